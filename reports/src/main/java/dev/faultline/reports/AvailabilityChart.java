@@ -25,9 +25,9 @@ import org.jfree.chart.ui.RectangleEdge;
 final class AvailabilityChart {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final StepRenderer.SeriesStyle SHARE =
-      new StepRenderer.SeriesStyle(Style.BLUE, 1.6f, true);
+      new StepRenderer.SeriesStyle(ChartStyle.BLUE, 1.6f, true);
   private static final StepRenderer.SeriesStyle THROUGHPUT =
-      new StepRenderer.SeriesStyle(Style.GREEN, 1.6f, true);
+      new StepRenderer.SeriesStyle(ChartStyle.GREEN, 1.6f, true);
 
   private final RunResult result;
   private final TimeScale scale;
@@ -45,7 +45,8 @@ final class AvailabilityChart {
     this.outcomes = OutcomeCurves.of(result.traffic());
   }
 
-  static SizedChart of(RunResult result, String scenario, Thresholds limits, NodeNames names) {
+  static ChartWithHeight of(
+      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
     AvailabilityChart chart = new AvailabilityChart(result);
     RunAnnotations annotations = new RunAnnotations(result, chart.scale, chart.outages, names);
     return new ChartLayout(result, scenario, chart.finding(limits), annotations)
@@ -57,7 +58,7 @@ final class AvailabilityChart {
             chart.legend(limits.availability()));
   }
 
-  private XYPlot share(List<Thresholds.Line> limits) {
+  private XYPlot share(List<ChartThresholds.Line> limits) {
     SuccessRateAxis axis = SuccessRateAxis.of(counts, limits);
     XYPlot plot =
         plot(
@@ -65,30 +66,31 @@ final class AvailabilityChart {
             new StepSeries(timeline, scale)
                 .add("success share", window -> axis.at(counts.get(window))),
             SHARE);
-    LimitLines.add(plot, limits, axis::at);
+    ThresholdLinePainter.add(plot, limits, axis::at);
     judged(limits).ifPresent(figure -> WorstSpanMarker.add(plot, figure, scale, axis::at));
     return plot;
   }
 
-  private Optional<JudgedFigure> judged(List<Thresholds.Line> limits) {
-    return Thresholds.worst(limits, result).flatMap(Thresholds.CheckedLimit::figure);
+  private Optional<WorstSloGateMeasurement> judged(List<ChartThresholds.Line> limits) {
+    return ChartThresholds.worst(limits, result).flatMap(ChartThresholds.CheckedLimit::figure);
   }
 
-  private String finding(Thresholds limits) {
+  private String finding(ChartThresholds limits) {
     if (result.endedInWarmUp()) {
       return numbers();
     }
     if (!TimeWindows.hasOperations(result)) {
       return ChartLayout.withoutOperations(result);
     }
-    Optional<Thresholds.CheckedLimit> worst = Thresholds.worst(limits.availability(), result);
+    Optional<ChartThresholds.CheckedLimit> worst =
+        ChartThresholds.worst(limits.availability(), result);
     return worst
-        .flatMap(Thresholds.CheckedLimit::ofWorstSpan)
+        .flatMap(ChartThresholds.CheckedLimit::ofWorstSpan)
         .orElseGet(() ->
             "availability "
                 + Units.percent(result.availability().share())
                 + ", "
-                + worst.map(Thresholds.CheckedLimit::inWords).orElseGet(this::outagesInWords));
+                + worst.map(ChartThresholds.CheckedLimit::inWords).orElseGet(this::outagesInWords));
   }
 
   private XYPlot rates() {
@@ -119,7 +121,7 @@ final class AvailabilityChart {
     XYPlot plot = new XYPlot(null, null, axis, new StepRenderer(List.of()));
     ChartLayout.clear(plot);
     plot.addAnnotation(
-        new Overlay((g2, area) -> {
+        new PlotOverlayAnnotation((g2, area) -> {
           for (int c = 0; c < outcomes.size(); c++) {
             Path2D shape = new Path2D.Float();
             for (int i = 0; i < windows; i++) {
@@ -141,11 +143,11 @@ final class AvailabilityChart {
 
   private static Color color(OutcomeCurves.Curve outcome) {
     return switch (outcome.key()) {
-      case "completed" -> Style.SKY_BLUE;
-      case "refused" -> Style.GREEN;
-      case "compensated" -> Style.VERMILION;
-      case "setAside" -> Style.BLACK;
-      default -> Style.PURPLE;
+      case "completed" -> ChartStyle.SKY_BLUE;
+      case "refused" -> ChartStyle.GREEN;
+      case "compensated" -> ChartStyle.VERMILION;
+      case "setAside" -> ChartStyle.BLACK;
+      default -> ChartStyle.PURPLE;
     };
   }
 
@@ -179,12 +181,12 @@ final class AvailabilityChart {
 
   private static NumberAxis rateAxis(String name, double most) {
     double top = 1.1 * (most > 0 ? most : 1);
-    double step = Ticks.step(top, 4);
-    List<Ticks.Tick> ticks = new ArrayList<>();
+    double step = AxisTicks.step(top, 4);
+    List<AxisTicks.Tick> ticks = new ArrayList<>();
     for (int i = 0; i * step <= top; i++) {
-      ticks.add(new Ticks.Tick(i * step, Units.plain(i * step)));
+      ticks.add(new AxisTicks.Tick(i * step, Units.plain(i * step)));
     }
-    return Ticks.linear(name, 0, top, ticks);
+    return AxisTicks.linear(name, 0, top, ticks);
   }
 
   /**
@@ -228,7 +230,7 @@ final class AvailabilityChart {
     };
   }
 
-  private List<LegendItem> legend(List<Thresholds.Line> limits) {
+  private List<LegendItem> legend(List<ChartThresholds.Line> limits) {
     if (!TimeWindows.hasOperations(result)) {
       return List.of();
     }
@@ -246,7 +248,7 @@ final class AvailabilityChart {
     }
     judged(limits).ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
     if (!outages.isEmpty()) {
-      legend.add(ChartLayout.area("outage", Style.OUTAGE_BAR));
+      legend.add(ChartLayout.area("outage", ChartStyle.OUTAGE_BAR));
     }
     return legend;
   }

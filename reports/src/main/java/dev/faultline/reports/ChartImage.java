@@ -18,11 +18,11 @@ final class ChartImage {
   private ChartImage() {}
 
   static byte[] png(JFreeChart chart) throws IOException {
-    return png(chart, Style.HEIGHT);
+    return png(chart, ChartStyle.HEIGHT);
   }
 
   static byte[] png(JFreeChart chart, int height) throws IOException {
-    BufferedImage image = new BufferedImage(Style.WIDTH, height, BufferedImage.TYPE_INT_RGB);
+    BufferedImage image = new BufferedImage(ChartStyle.WIDTH, height, BufferedImage.TYPE_INT_RGB);
     Graphics2D g2 = image.createGraphics();
     draw(chart, g2, height);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 17);
@@ -43,11 +43,11 @@ final class ChartImage {
    * @param title read out by screen readers and shown by browsers
    */
   static byte[] svg(JFreeChart chart, String title) {
-    return svg(chart, title, Style.HEIGHT);
+    return svg(chart, title, ChartStyle.HEIGHT);
   }
 
   static byte[] svg(JFreeChart chart, String title, int height) {
-    return SvgImage.of(g2 -> draw(chart, g2, height), Labels.printable(title), height)
+    return SvgImage.of(g2 -> draw(chart, g2, height), LabelTextFitter.printable(title), height)
         .getBytes(StandardCharsets.UTF_8);
   }
 
@@ -55,7 +55,7 @@ final class ChartImage {
     chart.setTextAntiAlias(true);
     g2.setRenderingHint(
         RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
-    chart.draw(g2, new Rectangle2D.Double(0, 0, Style.WIDTH, height));
+    chart.draw(g2, new Rectangle2D.Double(0, 0, ChartStyle.WIDTH, height));
     g2.dispose();
   }
 }

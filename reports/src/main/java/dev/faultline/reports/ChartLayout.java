@@ -23,8 +23,8 @@ import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 
 /**
- * Lays out a chart with a time axis: the title, the rows of annotations ({@link Lanes}), the
- * stacked plots and the legend.
+ * Lays out a chart with a time axis: the title, the rows of annotations ({@link
+ * AnnotationLaneLayout}), the stacked plots and the legend.
  */
 final class ChartLayout {
   /** The text that is shown instead of measurements if a run ended before anything was measured. */
@@ -45,7 +45,7 @@ final class ChartLayout {
   private final String title;
   private final String subtitlePrefix;
   private final RunAnnotations annotations;
-  private final Lanes lanes;
+  private final AnnotationLaneLayout lanes;
 
   /**
    * Lays out a single run.
@@ -74,13 +74,13 @@ final class ChartLayout {
    * @param numbers the measured figures for the subtitle
    * @param legend the items for the data; those for the annotations are added
    */
-  SizedChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+  ChartWithHeight chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
     if (plots.isEmpty()) {
       return chart(
           numbers, List.of(), GAP, items(legend), heightOfStack(List.of()) + LEGEND_HEIGHT);
     }
-    int whole = Math.max(Style.HEIGHT, minHeight());
-    int height = (PLOTS_HEIGHT + whole - Style.HEIGHT - lanesHeight()) / plots.size();
+    int whole = Math.max(ChartStyle.HEIGHT, minHeight());
+    int height = (PLOTS_HEIGHT + whole - ChartStyle.HEIGHT - lanesHeight()) / plots.size();
     plots.forEach(annotations::mark);
     List<Panel> panels = plots.stream().map(plot -> new Panel(plot, height)).toList();
     return chart(numbers, panels, plots.size() > 2 ? WIDE_GAP : GAP, items(legend), whole);
@@ -90,7 +90,7 @@ final class ChartLayout {
   record Panel(XYPlot plot, int height) {}
 
   /** Builds a chart of vertically stacked plots, without a legend or background annotations. */
-  SizedChart stack(String numbers, List<Panel> panels) {
+  ChartWithHeight stack(String numbers, List<Panel> panels) {
     return chart(numbers, panels, GAP, new LegendItemCollection(), heightOfStack(panels));
   }
 
@@ -110,7 +110,7 @@ final class ChartLayout {
    * area that is not text.
    */
   int minHeight() {
-    return Style.HEIGHT - PLOTS_HEIGHT + 4 * (lanesHeight() + GAP);
+    return ChartStyle.HEIGHT - PLOTS_HEIGHT + 4 * (lanesHeight() + GAP);
   }
 
   /**
@@ -118,9 +118,11 @@ final class ChartLayout {
    * would be too wide.
    */
   static String joinTitle(String name, String finding) {
-    ToDoubleFunction<String> width = text -> Labels.width(text, Style.TITLE_FONT);
-    double room = Style.PLOT_WIDTH - width.applyAsDouble(": " + finding);
-    return Labels.shorten(name, Math.max(room, Style.PLOT_WIDTH / 4.0), width) + ": " + finding;
+    ToDoubleFunction<String> width = text -> LabelTextFitter.width(text, ChartStyle.TITLE_FONT);
+    double room = ChartStyle.PLOT_WIDTH - width.applyAsDouble(": " + finding);
+    return LabelTextFitter.shorten(name, Math.max(room, ChartStyle.PLOT_WIDTH / 4.0), width)
+        + ": "
+        + finding;
   }
 
   /** Returns the image height that a {@link #stack} needs, in pixels. */
@@ -134,25 +136,26 @@ final class ChartLayout {
     return lanes.count() * LanesPlot.LANE_HEIGHT;
   }
 
-  private SizedChart chart(
+  private ChartWithHeight chart(
       String numbers, List<Panel> panels, int gap, LegendItemCollection legend, int height) {
     TimeScale scale = annotations.scale();
     NumberAxis time =
-        Ticks.linear("virtual time (" + scale.unit() + ")", 0, scale.max(), scale.ticks());
+        AxisTicks.linear("virtual time (" + scale.unit() + ")", 0, scale.max(), scale.ticks());
     CombinedDomainXYPlot combined = new CombinedDomainXYPlot(time);
     combined.setGap(gap);
-    combined.setInsets(new RectangleInsets(8, 0, 0, Style.RIGHT));
+    combined.setInsets(new RectangleInsets(8, 0, 0, ChartStyle.RIGHT));
     if (lanes.count() > 0) {
       add(combined, LanesPlot.of(lanes), lanesHeight());
     }
     panels.forEach(panel -> add(combined, panel.plot(), panel.height()));
     combined.setFixedLegendItems(legend);
-    SizedChart chart = new SizedChart(combined, height);
-    chart.setBackgroundPaint(Style.BACKGROUND);
+    ChartWithHeight chart = new ChartWithHeight(combined, height);
+    chart.setBackgroundPaint(ChartStyle.BACKGROUND);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
-    chart.addSubtitle(text(title(), Style.TITLE_FONT, Style.BLACK));
+    chart.addSubtitle(text(title(), ChartStyle.TITLE_FONT, ChartStyle.BLACK));
     chart.addSubtitle(
-        text(subtitlePrefix + Units.DOT + numbers, Style.SUBTITLE_FONT, Style.MUTED_TEXT));
+        text(
+            subtitlePrefix + Units.DOT + numbers, ChartStyle.SUBTITLE_FONT, ChartStyle.MUTED_TEXT));
     chart.addSubtitle(legend(combined));
     return chart;
   }
@@ -162,24 +165,24 @@ final class ChartLayout {
     plot.setBackgroundPaint(null);
     plot.setOutlineVisible(false);
     plot.setDomainGridlinesVisible(false);
-    plot.setRangeGridlinePaint(Style.GRID);
-    plot.setRangeGridlineStroke(Style.HAIRLINE);
+    plot.setRangeGridlinePaint(ChartStyle.GRID);
+    plot.setRangeGridlineStroke(ChartStyle.HAIRLINE);
     plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
   }
 
   private static void add(CombinedDomainXYPlot combined, XYPlot plot, int height) {
-    plot.getRangeAxis().setFixedDimension(Style.LEFT);
+    plot.getRangeAxis().setFixedDimension(ChartStyle.LEFT);
     combined.add(plot, height);
   }
 
   static LegendTitle legend(LegendItemSource plot) {
     LegendTitle legend = new LegendTitle(plot);
     legend.setPosition(RectangleEdge.BOTTOM);
-    legend.setItemFont(Style.LABEL_FONT);
-    legend.setItemPaint(Style.TEXT);
+    legend.setItemFont(ChartStyle.LABEL_FONT);
+    legend.setItemPaint(ChartStyle.TEXT);
     legend.setItemLabelPadding(new RectangleInsets(2, 4, 2, 14));
     // A two-row legend takes the full width, so it needs margins.
-    legend.setMargin(0, Style.RIGHT, 0, Style.RIGHT);
+    legend.setMargin(0, ChartStyle.RIGHT, 0, ChartStyle.RIGHT);
     legend.setFrame(BlockBorder.NONE);
     legend.setBackgroundPaint(null);
     return legend;
@@ -190,13 +193,15 @@ final class ChartLayout {
     title.setPaint(color);
     title.setHorizontalAlignment(HorizontalAlignment.LEFT);
     title.setTextAlignment(HorizontalAlignment.LEFT);
-    title.setPadding(new RectangleInsets(1, Style.LEFT, 1, Style.RIGHT));
+    title.setPadding(new RectangleInsets(1, ChartStyle.LEFT, 1, ChartStyle.RIGHT));
     return title;
   }
 
   private String title() {
-    return Labels.shorten(
-        Labels.printable(title), Style.PLOT_WIDTH, text -> Labels.width(text, Style.TITLE_FONT));
+    return LabelTextFitter.shorten(
+        LabelTextFitter.printable(title),
+        ChartStyle.PLOT_WIDTH,
+        text -> LabelTextFitter.width(text, ChartStyle.TITLE_FONT));
   }
 
   private static String subtitle(RunResult result) {

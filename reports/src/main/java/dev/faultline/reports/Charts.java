@@ -33,12 +33,12 @@ public final class Charts {
    *     writing itself failed
    */
   public static List<Path> write(RunResult result, String scenario, Path directory) {
-    return write(result, scenario, Thresholds.NONE, NodeNames.NONE, directory);
+    return write(result, scenario, ChartThresholds.NONE, NodeNames.NONE, directory);
   }
 
   /** Like {@link #write(RunResult, String, Path)}, with threshold lines and node display names. */
   public static List<Path> write(
-      RunResult result, String scenario, Thresholds limits, NodeNames names, Path directory) {
+      RunResult result, String scenario, ChartThresholds limits, NodeNames names, Path directory) {
     return write(
         files -> {
           draw("latency", LatencyChart.of(result, scenario, limits, names), scenario, files);
@@ -65,12 +65,16 @@ public final class Charts {
    * @throws ReportException as for {@link #write(RunResult, String, Path)}
    */
   public static List<Path> compare(String title, List<Subject> subjects, Path directory) {
-    return compare(title, subjects, Thresholds.NONE, NodeNames.NONE, directory);
+    return compare(title, subjects, ChartThresholds.NONE, NodeNames.NONE, directory);
   }
 
   /** Like {@link #compare(String, List, Path)}, with threshold lines and node display names. */
   public static List<Path> compare(
-      String title, List<Subject> subjects, Thresholds limits, NodeNames names, Path directory) {
+      String title,
+      List<Subject> subjects,
+      ChartThresholds limits,
+      NodeNames names,
+      Path directory) {
     return write(
         files ->
             draw("comparison", ComparisonChart.of(title, subjects, limits, names), title, files),
@@ -115,7 +119,7 @@ public final class Charts {
   }
 
   private static void measureText() {
-    Labels.width("text", Style.LABEL_FONT);
+    LabelTextFitter.width("text", ChartStyle.LABEL_FONT);
   }
 
   /** Returns the content of each file by its name, in drawing order. */
@@ -131,7 +135,7 @@ public final class Charts {
   }
 
   private static void draw(
-      String name, SizedChart chart, String scenario, Map<String, byte[]> files)
+      String name, ChartWithHeight chart, String scenario, Map<String, byte[]> files)
       throws IOException {
     if (!chart.isEmpty()) {
       draw(name, chart, chart.height(), scenario, files);

@@ -27,7 +27,13 @@ final class ComparisonChart {
   static final int MAX_RUNS = 6;
 
   private static final List<Color> COLORS =
-      List.of(Style.BLUE, Style.ORANGE, Style.GREEN, Style.PURPLE, Style.BLACK, Style.SKY_BLUE);
+      List.of(
+          ChartStyle.BLUE,
+          ChartStyle.ORANGE,
+          ChartStyle.GREEN,
+          ChartStyle.PURPLE,
+          ChartStyle.BLACK,
+          ChartStyle.SKY_BLUE);
 
   private static final float NARROWEST = 1.8f;
   private static final float WIDER = 1.4f;
@@ -53,7 +59,8 @@ final class ComparisonChart {
    *
    * @throws IllegalArgumentException if there are no subjects, or more than {@link #MAX_RUNS}
    */
-  static SizedChart of(String title, List<Subject> subjects, Thresholds limits, NodeNames names) {
+  static ChartWithHeight of(
+      String title, List<Subject> subjects, ChartThresholds limits, NodeNames names) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(subjects.size() + " runs in one chart");
     }
@@ -61,7 +68,8 @@ final class ComparisonChart {
     RunAnnotations annotations =
         RunAnnotations.common(subjects.getFirst().result(), chart.scale, names);
     String subtitlePrefix =
-        Labels.shorten(Labels.printable(title), 2 * MAX_NAME_LENGTH, String::length)
+        LabelTextFitter.shorten(
+                LabelTextFitter.printable(title), 2 * MAX_NAME_LENGTH, String::length)
             + Units.DOT
             + "seed "
             + subjects.getFirst().result().seed();
@@ -73,7 +81,8 @@ final class ComparisonChart {
     if (subjects.stream().anyMatch(subject -> TimeWindows.hasOperations(subject.result()))) {
       plots.add(chart.availability(limits.availability()));
     }
-    for (ComparedGauge level : ComparedGauge.of(subjects, chart.timeline.windows())) {
+    for (ComparisonGaugeSeries level :
+        ComparisonGaugeSeries.of(subjects, chart.timeline.windows())) {
       plots.add(chart.plot(level.axis(subjects), level::averages));
     }
     return new ChartLayout(ComparisonHeadline.of(subjects), subtitlePrefix, annotations)
@@ -83,15 +92,15 @@ final class ComparisonChart {
             chart.legend());
   }
 
-  private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, Thresholds all) {
-    List<Thresholds.Line> limits =
+  private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, ChartThresholds all) {
+    List<ChartThresholds.Line> limits =
         all.latency().stream().filter(line -> line.label().startsWith(quantile + " ")).toList();
     LatencyScale range = range(nanos).including(limits);
     XYPlot plot =
         plot(
-            Ticks.logarithmic("latency " + quantile, range.from(), range.to(), range.ticks()),
+            AxisTicks.logarithmic("latency " + quantile, range.from(), range.to(), range.ticks()),
             subject -> latency(subject, nanos));
-    LimitLines.add(plot, limits, limit -> Math.max(range.from(), limit));
+    ThresholdLinePainter.add(plot, limits, limit -> Math.max(range.from(), limit));
     return plot;
   }
 
@@ -118,7 +127,7 @@ final class ComparisonChart {
     return most == 0 ? LatencyScale.empty() : LatencyScale.of(least, most);
   }
 
-  private XYPlot availability(List<Thresholds.Line> limits) {
+  private XYPlot availability(List<ChartThresholds.Line> limits) {
     SuccessRateAxis axis =
         SuccessRateAxis.of(
             subjects.stream()
@@ -132,7 +141,7 @@ final class ComparisonChart {
               List<Availability.Counts> counts = timeline.counts(subject.result());
               return window -> axis.at(counts.get(window));
             });
-    LimitLines.add(plot, limits, axis::at);
+    ThresholdLinePainter.add(plot, limits, axis::at);
     return plot;
   }
 
@@ -158,7 +167,8 @@ final class ComparisonChart {
       Subject subject = subjects.get(i);
       String verdict = subject.result().verdict().name().toLowerCase(Locale.ROOT);
       String name =
-          Labels.shorten(Labels.printable(subject.name()), MAX_NAME_LENGTH, String::length);
+          LabelTextFitter.shorten(
+              LabelTextFitter.printable(subject.name()), MAX_NAME_LENGTH, String::length);
       legend.add(ChartLayout.line(name + ": " + verdict, COLORS.get(i), 4));
     }
     return legend;

@@ -24,7 +24,12 @@ import org.jfree.data.xy.XYDataset;
  */
 public final class DistributionChart {
   private static final List<Color> COLORS =
-      List.of(Style.BLUE, Style.VERMILION, Style.GREEN, Style.PURPLE, Style.ORANGE);
+      List.of(
+          ChartStyle.BLUE,
+          ChartStyle.VERMILION,
+          ChartStyle.GREEN,
+          ChartStyle.PURPLE,
+          ChartStyle.ORANGE);
   private static final double RING = 11;
 
   private DistributionChart() {}
@@ -66,13 +71,13 @@ public final class DistributionChart {
   static JFreeChart chart(String title, String subtitle, String axis, List<Curve> curves) {
     LatencyScale scale = scale(curves);
     XYPlot plot = new XYPlot();
-    plot.setDomainAxis(Ticks.logarithmic(axis, scale.from(), scale.to(), scale.ticks()));
-    plot.setRangeAxis(Ticks.linear("share of trials", 0, 1, shares()));
-    plot.getRangeAxis().setFixedDimension(Style.LEFT);
+    plot.setDomainAxis(AxisTicks.logarithmic(axis, scale.from(), scale.to(), scale.ticks()));
+    plot.setRangeAxis(AxisTicks.linear("share of trials", 0, 1, shares()));
+    plot.getRangeAxis().setFixedDimension(ChartStyle.LEFT);
     ChartLayout.clear(plot);
     plot.setDomainGridlinesVisible(true);
-    plot.setDomainGridlinePaint(Style.GRID);
-    plot.setInsets(new RectangleInsets(8, 0, 0, Style.RIGHT));
+    plot.setDomainGridlinePaint(ChartStyle.GRID);
+    plot.setInsets(new RectangleInsets(8, 0, 0, ChartStyle.RIGHT));
     plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
     plot.setDataset(0, measured(curves));
     plot.setRenderer(0, lines(curves.size()));
@@ -80,10 +85,10 @@ public final class DistributionChart {
     plot.setRenderer(1, rings(curves.size()));
     plot.setFixedLegendItems(legend(curves));
     JFreeChart chart = new JFreeChart(null, null, plot, false);
-    chart.setBackgroundPaint(Style.BACKGROUND);
+    chart.setBackgroundPaint(ChartStyle.BACKGROUND);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
-    chart.addSubtitle(ChartLayout.text(title, Style.TITLE_FONT, Style.BLACK));
-    chart.addSubtitle(ChartLayout.text(subtitle, Style.SUBTITLE_FONT, Style.MUTED_TEXT));
+    chart.addSubtitle(ChartLayout.text(title, ChartStyle.TITLE_FONT, ChartStyle.BLACK));
+    chart.addSubtitle(ChartLayout.text(subtitle, ChartStyle.SUBTITLE_FONT, ChartStyle.MUTED_TEXT));
     chart.addSubtitle(ChartLayout.legend(plot));
     return chart;
   }
@@ -100,10 +105,10 @@ public final class DistributionChart {
     return LatencyScale.of((long) least, (long) most);
   }
 
-  private static List<Ticks.Tick> shares() {
-    List<Ticks.Tick> ticks = new ArrayList<>();
+  private static List<AxisTicks.Tick> shares() {
+    List<AxisTicks.Tick> ticks = new ArrayList<>();
     for (int percent = 0; percent <= 100; percent += 10) {
-      ticks.add(new Ticks.Tick(percent / 100.0, percent % 20 == 0 ? percent + " %" : ""));
+      ticks.add(new AxisTicks.Tick(percent / 100.0, percent % 20 == 0 ? percent + " %" : ""));
     }
     return ticks;
   }
@@ -151,7 +156,7 @@ public final class DistributionChart {
     renderer.setUseOutlinePaint(true);
     for (int series = 0; series < count; series++) {
       renderer.setSeriesShape(series, new Ellipse2D.Double(-RING / 2, -RING / 2, RING, RING));
-      renderer.setSeriesFillPaint(series, Style.BACKGROUND);
+      renderer.setSeriesFillPaint(series, ChartStyle.BACKGROUND);
       renderer.setSeriesOutlinePaint(series, COLORS.get(series));
       renderer.setSeriesOutlineStroke(series, new BasicStroke(2.2f));
     }

@@ -25,10 +25,10 @@ final class FaultBands {
    * fault is at least one column wide.
    */
   static List<Band> of(List<FaultSpan> faults, TimeScale scale) {
-    int[] changes = new int[Style.PLOT_WIDTH + 1];
+    int[] changes = new int[ChartStyle.PLOT_WIDTH + 1];
     for (FaultSpan fault : faults) {
       if (fault.skipped().isEmpty() && fault.from() < scale.end()) {
-        int from = Math.min((int) Math.round(scale.pixel(fault.from())), Style.PLOT_WIDTH - 1);
+        int from = Math.min((int) Math.round(scale.pixel(fault.from())), ChartStyle.PLOT_WIDTH - 1);
         int to = (int) Math.round(scale.pixel(fault.to()));
         changes[from]++;
         changes[Math.max(to, from + 1)]--;

@@ -49,9 +49,9 @@ public record Flow(
 
     StepRenderer.SeriesStyle style() {
       return switch (this) {
-        case ATTEMPTS -> new StepRenderer.SeriesStyle(Style.GAUGE_LINE, 1.6f, false);
-        case OFFERED -> new StepRenderer.SeriesStyle(Style.BLACK, 1.1f, false);
-        case GOODPUT -> new StepRenderer.SeriesStyle(Style.GREEN, 1.6f, true);
+        case ATTEMPTS -> new StepRenderer.SeriesStyle(ChartStyle.GAUGE_LINE, 1.6f, false);
+        case OFFERED -> new StepRenderer.SeriesStyle(ChartStyle.BLACK, 1.1f, false);
+        case GOODPUT -> new StepRenderer.SeriesStyle(ChartStyle.GREEN, 1.6f, true);
       };
     }
   }

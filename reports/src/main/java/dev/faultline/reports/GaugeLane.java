@@ -29,7 +29,7 @@ record GaugeLane(String name, String greatest, List<Step> steps, List<Step> line
   record Step(int from, int to, double height) {}
 
   static GaugeLane of(LevelCurve level, long greatest, TimeScale scale) {
-    long[] columns = new long[Style.PLOT_WIDTH];
+    long[] columns = new long[ChartStyle.PLOT_WIDTH];
     List<Change> changes = level.changes();
     for (int i = 0; i < changes.size(); i++) {
       long until = i + 1 < changes.size() ? changes.get(i + 1).time() : scale.end();

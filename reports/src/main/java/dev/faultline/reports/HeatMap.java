@@ -38,12 +38,12 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
    */
   XYPlot plot(int height, long end) {
     int rows = grid.rows().size();
-    int every = (int) Math.max(1, Ticks.step(rows, Math.max(1, height / NAME_HEIGHT)));
-    List<Ticks.Tick> names = new ArrayList<>();
+    int every = (int) Math.max(1, AxisTicks.step(rows, Math.max(1, height / NAME_HEIGHT)));
+    List<AxisTicks.Tick> names = new ArrayList<>();
     for (int row = 0; row < rows; row += every) {
-      names.add(new Ticks.Tick(rows - row - 0.5, grid.rows().get(row).name()));
+      names.add(new AxisTicks.Tick(rows - row - 0.5, grid.rows().get(row).name()));
     }
-    return Overlay.plot(rows, names, (g2, area) -> draw(g2, area, end));
+    return PlotOverlayAnnotation.plot(rows, names, (g2, area) -> draw(g2, area, end));
   }
 
   /**
@@ -96,13 +96,15 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
   void drawKey(Graphics2D g2, double left, double top) {
     int width = (KEY_WIDTH - 2 * KEY_MARGIN) / scale.shades();
     List<String> labels = scale.labels();
-    g2.setFont(Style.LANE_FONT);
+    g2.setFont(ChartStyle.LANE_FONT);
     for (int i = 0; i < labels.size(); i++) {
       int x = (int) left + KEY_MARGIN + i * width;
       int y = (int) top + KEY_HEIGHT - SWATCH_HEIGHT;
-      g2.setPaint(Style.MUTED_TEXT);
+      g2.setPaint(ChartStyle.MUTED_TEXT);
       g2.drawString(
-          labels.get(i), (float) (x - Labels.width(labels.get(i), Style.LANE_FONT) / 2), y - 3f);
+          labels.get(i),
+          (float) (x - LabelTextFitter.width(labels.get(i), ChartStyle.LANE_FONT) / 2),
+          y - 3f);
       if (i < scale.shades()) {
         g2.setPaint(scale.color(i));
         g2.fillRect(x, y, width, SWATCH_HEIGHT);

@@ -37,7 +37,7 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
   }
 
   private static List<Double> linear(double greatest) {
-    double step = Ticks.step(greatest, MAX_SHADES);
+    double step = AxisTicks.step(greatest, MAX_SHADES);
     return IntStream.rangeClosed(0, (int) Math.ceil(greatest / step))
         .mapToObj(i -> i * step)
         .toList();
@@ -81,10 +81,11 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
     List<Color> ramp =
         switch (measure) {
           case QUEUE ->
-              List.of(LIGHTEST, new Color(0xF3C566), Style.VERMILION, new Color(0x4D1400));
+              List.of(LIGHTEST, new Color(0xF3C566), ChartStyle.VERMILION, new Color(0x4D1400));
           case UTILISATION ->
               List.of(LIGHTEST, new Color(0xA9D6F0), new Color(0x3E97CC), new Color(0x06365A));
-          case REQUESTS -> List.of(LIGHTEST, new Color(0x9BD8BF), Style.GREEN, new Color(0x003A2B));
+          case REQUESTS ->
+              List.of(LIGHTEST, new Color(0x9BD8BF), ChartStyle.GREEN, new Color(0x003A2B));
         };
     double place = (ramp.size() - 1.0) * shade / (shades() - 1);
     int below = Math.min((int) place, ramp.size() - 2);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.plot.XYPlot;
 
-/** Draws {@link Lanes} as a separate plot above the data plots. */
+/** Draws {@link AnnotationLaneLayout} as a separate plot above the data plots. */
 final class LanesPlot {
   /** Height of one lane, pixels. */
   static final int LANE_HEIGHT = 17;
@@ -24,30 +24,33 @@ final class LanesPlot {
 
   private LanesPlot() {}
 
-  static XYPlot of(Lanes lanes) {
-    List<Ticks.Tick> names = new ArrayList<>();
+  static XYPlot of(AnnotationLaneLayout lanes) {
+    List<AxisTicks.Tick> names = new ArrayList<>();
     for (int lane = 0; lane < lanes.count(); lane++) {
-      names.add(new Ticks.Tick(lanes.count() - lanes.nameCentre(lane), lanes.names().get(lane)));
+      names.add(
+          new AxisTicks.Tick(lanes.count() - lanes.nameCentre(lane), lanes.names().get(lane)));
     }
-    return Overlay.plot(lanes.count(), names, (g2, area) -> draw(g2, lanes, area));
+    return PlotOverlayAnnotation.plot(lanes.count(), names, (g2, area) -> draw(g2, lanes, area));
   }
 
-  private static void draw(Graphics2D g2, Lanes lanes, Rectangle2D area) {
+  private static void draw(Graphics2D g2, AnnotationLaneLayout lanes, Rectangle2D area) {
     double height = area.getHeight() / lanes.count();
-    g2.setFont(Style.LANE_FONT);
+    g2.setFont(ChartStyle.LANE_FONT);
     double top = area.getY() + (height - BAR_HEIGHT) / 2;
-    for (Lanes.Bar bar : lanes.bars()) {
+    for (AnnotationLaneLayout.Bar bar : lanes.bars()) {
       draw(g2, bar, area.getX(), top + bar.lane() * height);
     }
-    for (Lanes.Gauge level : lanes.levels()) {
-      double rest = level.isCompact() ? 0 : (Lanes.LANES_PER_GAUGE - 1) * height;
+    for (AnnotationLaneLayout.Gauge level : lanes.levels()) {
+      double rest = level.isCompact() ? 0 : (AnnotationLaneLayout.LANES_PER_GAUGE - 1) * height;
       double y = top + level.lane() * height;
       draw(g2, level.curve(), area.getX(), y, BAR_HEIGHT + rest);
     }
-    Pen pen = new Pen(g2, Style.LANE_FONT, Style.MUTED_TEXT);
-    for (Lanes.Caption caption : lanes.captions()) {
+    ChartPainter pen = new ChartPainter(g2, ChartStyle.LANE_FONT, ChartStyle.MUTED_TEXT);
+    for (AnnotationLaneLayout.Caption caption : lanes.captions()) {
       pen.text(
-          caption.text(), area.getX() + Lanes.GAP, top + caption.lane() * height + BAR_HEIGHT / 2);
+          caption.text(),
+          area.getX() + AnnotationLaneLayout.GAP,
+          top + caption.lane() * height + BAR_HEIGHT / 2);
     }
   }
 
@@ -64,10 +67,10 @@ final class LanesPlot {
               left + step.from(), top + height - high, step.to() - step.from(), high),
           false);
     }
-    g2.setPaint(Style.GAUGE_AREA);
+    g2.setPaint(ChartStyle.GAUGE_AREA);
     g2.fill(area);
-    g2.setPaint(Style.GRID);
-    g2.fill(new Rectangle2D.Double(left, top + height, Style.PLOT_WIDTH, 1));
+    g2.setPaint(ChartStyle.GRID);
+    g2.fill(new Rectangle2D.Double(left, top + height, ChartStyle.PLOT_WIDTH, 1));
     if (!curve.line().isEmpty()) {
       drawLine(g2, curve.line(), left, top + height, height);
     }
@@ -81,32 +84,35 @@ final class LanesPlot {
       line.lineTo(left + step.from(), bottom - step.height() * height);
       line.lineTo(left + step.to(), bottom - step.height() * height);
     }
-    g2.setPaint(Style.GAUGE_LINE);
-    g2.setStroke(Style.HAIRLINE);
+    g2.setPaint(ChartStyle.GAUGE_LINE);
+    g2.setStroke(ChartStyle.HAIRLINE);
     g2.draw(line);
   }
 
-  private static void draw(Graphics2D g2, Lanes.Bar bar, double left, double top) {
-    Lanes.Span span = bar.span();
+  private static void draw(Graphics2D g2, AnnotationLaneLayout.Bar bar, double left, double top) {
+    AnnotationLaneLayout.Span span = bar.span();
     // One pixel less separates consecutive bars.
     Rectangle2D box =
         new Rectangle2D.Double(left + span.from(), top, span.to() - span.from() - 1, BAR_HEIGHT);
-    g2.setStroke(Style.HAIRLINE);
+    g2.setStroke(ChartStyle.HAIRLINE);
     switch (span.type()) {
-      case FAULT -> fill(g2, box, Style.FAULT_BAR);
-      case WARM_UP -> fill(g2, box, Style.WARM_UP_BAR);
-      case RECOVERY -> fill(g2, box, Style.RECOVERY_BAR);
-      case LEADER -> fill(g2, box, Style.LEADER_BAR);
-      case SECOND_LEADER, OUTAGE -> fill(g2, box, Style.OUTAGE_BAR);
-      case VIOLATION -> fill(g2, box, Style.VERMILION);
+      case FAULT -> fill(g2, box, ChartStyle.FAULT_BAR);
+      case WARM_UP -> fill(g2, box, ChartStyle.WARM_UP_BAR);
+      case RECOVERY -> fill(g2, box, ChartStyle.RECOVERY_BAR);
+      case LEADER -> fill(g2, box, ChartStyle.LEADER_BAR);
+      case SECOND_LEADER, OUTAGE -> fill(g2, box, ChartStyle.OUTAGE_BAR);
+      case VIOLATION -> fill(g2, box, ChartStyle.VERMILION);
       case SKIPPED_FAULT -> {
         g2.setStroke(DASHED);
-        g2.setPaint(Style.FAULT_EDGE);
+        g2.setPaint(ChartStyle.FAULT_EDGE);
         g2.draw(box);
       }
     }
     if (!bar.text().isEmpty()) {
-      g2.setPaint(span.type() == Lanes.SpanType.VIOLATION ? Style.VERMILION_TEXT : Style.TEXT);
+      g2.setPaint(
+          span.type() == AnnotationLaneLayout.SpanType.VIOLATION
+              ? ChartStyle.VERMILION_TEXT
+              : ChartStyle.TEXT);
       g2.drawString(bar.text(), (float) (left + bar.textX()), (float) (top + BAR_HEIGHT - 3));
     }
   }

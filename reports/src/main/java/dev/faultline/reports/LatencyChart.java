@@ -37,9 +37,12 @@ final class LatencyChart {
 
   private static final List<Quantile> SHOWN =
       List.of(
-          new Quantile("p50", Latency::p50, new StepRenderer.SeriesStyle(Style.BLACK, 1.8f, false)),
-          new Quantile("p95", Latency::p95, new StepRenderer.SeriesStyle(Style.BLUE, 1.6f, false)),
-          new Quantile("p99", Latency::p99, new StepRenderer.SeriesStyle(Style.PURPLE, 3f, false)));
+          new Quantile(
+              "p50", Latency::p50, new StepRenderer.SeriesStyle(ChartStyle.BLACK, 1.8f, false)),
+          new Quantile(
+              "p95", Latency::p95, new StepRenderer.SeriesStyle(ChartStyle.BLUE, 1.6f, false)),
+          new Quantile(
+              "p99", Latency::p99, new StepRenderer.SeriesStyle(ChartStyle.PURPLE, 3f, false)));
 
   /**
    * The outcomes of operations that the chart distinguishes. Each matches one {@link
@@ -75,12 +78,14 @@ final class LatencyChart {
 
     ScatterRenderer.SeriesStyle style() {
       return switch (this) {
-        case OK -> new ScatterRenderer.SeriesStyle(MarkerShape.DOT, Style.SKY_BLUE);
-        case REFUSED -> new ScatterRenderer.SeriesStyle(MarkerShape.DASH, Style.GREEN);
-        case CUT_OFF -> new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, Style.MUTED_TEXT);
-        case NEVER_STARTED -> new ScatterRenderer.SeriesStyle(MarkerShape.DASH, Style.MUTED_TEXT);
-        case FAILED -> new ScatterRenderer.SeriesStyle(MarkerShape.CROSS, Style.VERMILION);
-        case TIMED_OUT -> new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, Style.ORANGE);
+        case OK -> new ScatterRenderer.SeriesStyle(MarkerShape.DOT, ChartStyle.SKY_BLUE);
+        case REFUSED -> new ScatterRenderer.SeriesStyle(MarkerShape.DASH, ChartStyle.GREEN);
+        case CUT_OFF ->
+            new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, ChartStyle.MUTED_TEXT);
+        case NEVER_STARTED ->
+            new ScatterRenderer.SeriesStyle(MarkerShape.DASH, ChartStyle.MUTED_TEXT);
+        case FAILED -> new ScatterRenderer.SeriesStyle(MarkerShape.CROSS, ChartStyle.VERMILION);
+        case TIMED_OUT -> new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, ChartStyle.ORANGE);
       };
     }
   }
@@ -111,7 +116,8 @@ final class LatencyChart {
 
   private LatencyChart() {}
 
-  static SizedChart of(RunResult result, String scenario, Thresholds limits, NodeNames names) {
+  static ChartWithHeight of(
+      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
     TimeScale scale = TimeScale.of(result);
     TimeWindows timeline = TimeWindows.of(List.of(result), scale);
     List<Optional<Latency>> perWindow = timeline.latencies(result);
@@ -122,7 +128,7 @@ final class LatencyChart {
         result.hasHistory() ? operations(result, scale) : windows(result, timeline, latencies);
     XYPlot plot = new XYPlot();
     plot.setRangeAxis(
-        Ticks.logarithmic("latency", latencies.from(), latencies.to(), latencies.ticks()));
+        AxisTicks.logarithmic("latency", latencies.from(), latencies.to(), latencies.ticks()));
     ChartLayout.clear(plot);
     plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
     plot.setDataset(SUCCESSES, marks(points, scale, List.of(PlottedOutcome.OK)));
@@ -132,10 +138,11 @@ final class LatencyChart {
     plot.setDataset(FAILURES, marks(points, scale, UNSUCCESSFUL));
     plot.setRenderer(
         FAILURES, new ScatterRenderer(UNSUCCESSFUL.stream().map(PlottedOutcome::style).toList()));
-    LimitLines.add(plot, limits.latency(), nanos -> Math.max(latencies.from(), nanos));
+    ThresholdLinePainter.add(plot, limits.latency(), nanos -> Math.max(latencies.from(), nanos));
 
-    Optional<JudgedFigure> judged =
-        Thresholds.worst(limits.latency(), result).flatMap(Thresholds.CheckedLimit::figure);
+    Optional<WorstSloGateMeasurement> judged =
+        ChartThresholds.worst(limits.latency(), result)
+            .flatMap(ChartThresholds.CheckedLimit::figure);
     judged.ifPresent(figure ->
         WorstSpanMarker.add(
             plot, figure, scale, nanos -> Math.clamp(nanos, latencies.from(), latencies.to())));
@@ -233,13 +240,13 @@ final class LatencyChart {
     return steps.dataset();
   }
 
-  private static String finding(RunResult result, Thresholds limits) {
+  private static String finding(RunResult result, ChartThresholds limits) {
     Optional<Latency> latency = result.latency();
     if (!result.endedInWarmUp() && !TimeWindows.hasOperations(result)) {
       return ChartLayout.withoutOperations(result);
     }
-    Optional<Thresholds.CheckedLimit> worst = Thresholds.worst(limits.latency(), result);
-    Optional<String> scoped = worst.flatMap(Thresholds.CheckedLimit::ofWorstSpan);
+    Optional<ChartThresholds.CheckedLimit> worst = ChartThresholds.worst(limits.latency(), result);
+    Optional<String> scoped = worst.flatMap(ChartThresholds.CheckedLimit::ofWorstSpan);
     if (scoped.isPresent()) {
       return scoped.get();
     }

@@ -30,10 +30,10 @@ record LatencyScale(double from, double to) {
   }
 
   /** Returns a copy that is wide enough to show the given limits. */
-  LatencyScale including(List<Thresholds.Line> limits) {
+  LatencyScale including(List<ChartThresholds.Line> limits) {
     double least = from;
     double most = to;
-    for (Thresholds.Line limit : limits) {
+    for (ChartThresholds.Line limit : limits) {
       least = Math.min(least, roundDown(Math.max(MIN_NANOS, limit.value() * 0.9)));
       most = Math.max(most, roundUp(limit.value() * 1.1));
     }
@@ -41,15 +41,15 @@ record LatencyScale(double from, double to) {
   }
 
   /** Labels the powers of ten, and on a short axis also 2 and 5 times each. */
-  List<Ticks.Tick> ticks() {
+  List<AxisTicks.Tick> ticks() {
     boolean fine = to <= 100 * from;
-    List<Ticks.Tick> ticks = new ArrayList<>();
+    List<AxisTicks.Tick> ticks = new ArrayList<>();
     for (double power = powerBelow(from); power <= to; power *= 10) {
       for (int factor = 1; factor < 10; factor++) {
         double value = factor * power;
         boolean labelled = factor == 1 || (fine && (factor == 2 || factor == 5));
         if (value >= from && value <= to) {
-          ticks.add(new Ticks.Tick(value, labelled ? Units.duration((long) value) : ""));
+          ticks.add(new AxisTicks.Tick(value, labelled ? Units.duration((long) value) : ""));
         }
       }
     }

@@ -14,7 +14,7 @@ import java.util.function.ToDoubleFunction;
 final class LeaderLane {
   private final ToDoubleFunction<String> widthOf;
   private final int lane;
-  private final List<Lanes.Bar> bars = new ArrayList<>();
+  private final List<AnnotationLaneLayout.Bar> bars = new ArrayList<>();
 
   private LeaderLane(int lane, ToDoubleFunction<String> widthOf) {
     this.lane = lane;
@@ -26,9 +26,10 @@ final class LeaderLane {
    *
    * @param spans in time order; the kind is the node's name, and the label includes the term
    */
-  static List<Lanes.Bar> of(List<Lanes.Span> spans, int lane, ToDoubleFunction<String> widthOf) {
+  static List<AnnotationLaneLayout.Bar> of(
+      List<AnnotationLaneLayout.Span> spans, int lane, ToDoubleFunction<String> widthOf) {
     LeaderLane leaders = new LeaderLane(lane, widthOf);
-    List<Lanes.Span> visible = visible(spans);
+    List<AnnotationLaneLayout.Span> visible = visible(spans);
     for (int i = 0; i < visible.size(); i++) {
       boolean isLast = i + 1 == visible.size();
       leaders.add(visible.get(i), isLast);
@@ -36,13 +37,14 @@ final class LeaderLane {
     return leaders.bars;
   }
 
-  private static List<Lanes.Span> visible(List<Lanes.Span> spans) {
-    List<Lanes.Span> visible = new ArrayList<>();
+  private static List<AnnotationLaneLayout.Span> visible(List<AnnotationLaneLayout.Span> spans) {
+    List<AnnotationLaneLayout.Span> visible = new ArrayList<>();
     double taken = 0;
-    for (Lanes.Span span : spans) {
+    for (AnnotationLaneLayout.Span span : spans) {
       double from = Math.max(taken, span.from());
       if (span.to() > from) {
-        Lanes.Span shown = new Lanes.Span(span.type(), span.kind(), span.label(), from, span.to());
+        AnnotationLaneLayout.Span shown =
+            new AnnotationLaneLayout.Span(span.type(), span.kind(), span.label(), from, span.to());
         visible.add(shown);
         taken = shown.to();
       }
@@ -50,23 +52,27 @@ final class LeaderLane {
     return visible;
   }
 
-  private void add(Lanes.Span span, boolean isLast) {
+  private void add(AnnotationLaneLayout.Span span, boolean isLast) {
     for (String text : List.of(span.label(), span.kind())) {
-      double room = widthOf.applyAsDouble(text) + 2 * Lanes.GAP;
+      double room = widthOf.applyAsDouble(text) + 2 * AnnotationLaneLayout.GAP;
       if (room <= span.to() - span.from()) {
-        bars.add(new Lanes.Bar(lane, span, text, span.from() + Lanes.GAP));
+        bars.add(
+            new AnnotationLaneLayout.Bar(lane, span, text, span.from() + AnnotationLaneLayout.GAP));
         return;
       }
-      if (isLast && span.to() + room <= Style.PLOT_WIDTH) {
-        bars.add(new Lanes.Bar(lane, span, text, span.to() + Lanes.GAP));
+      if (isLast && span.to() + room <= ChartStyle.PLOT_WIDTH) {
+        bars.add(
+            new AnnotationLaneLayout.Bar(lane, span, text, span.to() + AnnotationLaneLayout.GAP));
         return;
       }
       if (isLast && taken() + room <= span.from()) {
-        bars.add(new Lanes.Bar(lane, span, text, span.from() - room + Lanes.GAP));
+        bars.add(
+            new AnnotationLaneLayout.Bar(
+                lane, span, text, span.from() - room + AnnotationLaneLayout.GAP));
         return;
       }
     }
-    bars.add(new Lanes.Bar(lane, span, "", 0));
+    bars.add(new AnnotationLaneLayout.Bar(lane, span, "", 0));
   }
 
   private double taken() {

@@ -26,10 +26,10 @@ final class LinePanel {
   private static final int MIN_SYMBOL_GAP = 14;
   private static final int NUMBER_HEIGHT = 13;
 
-  private final Pen pen;
+  private final ChartPainter pen;
   private final Rectangle2D area;
   private final Along along;
-  private final MeasureScale scale;
+  private final MetricAxisScale scale;
   private final boolean isToScale;
 
   /** A data point of a curve; {@code place} is the index of its value on the x axis. */
@@ -50,7 +50,7 @@ final class LinePanel {
   /**
    * @param room the area for the plot, including its axes and heading
    */
-  LinePanel(Pen pen, Rectangle2D room, Along along, MeasureScale scale) {
+  LinePanel(ChartPainter pen, Rectangle2D room, Along along, MetricAxisScale scale) {
     this.pen = pen;
     this.area =
         new Rectangle2D.Double(
@@ -73,7 +73,7 @@ final class LinePanel {
   }
 
   /** Draws the curves, with the first one on top. */
-  void draw(String heading, List<Curve> curves, Optional<Ticks.Tick> limit) {
+  void draw(String heading, List<Curve> curves, Optional<AxisTicks.Tick> limit) {
     pen.bold().text(heading, area.getX(), headingY(), area.getWidth());
     drawScale();
     drawStops();
@@ -105,36 +105,36 @@ final class LinePanel {
 
   /** Shades the background at one value of the x axis. Call it before drawing anything else. */
   void highlight(int place) {
-    pen.in(Style.band(0)).box(x(place) - 16, area.getY(), 32, area.getHeight());
+    pen.in(ChartStyle.band(0)).box(x(place) - 16, area.getY(), 32, area.getHeight());
   }
 
   private void drawScale() {
     if (scale.hasFailures()) {
-      pen.in(Style.translucent(Style.VERMILION, 24))
+      pen.in(ChartStyle.translucent(ChartStyle.VERMILION, 24))
           .box(
               area.getX(),
               area.getY(),
               area.getWidth(),
-              area.getHeight() * (1 - MeasureScale.FINITE));
+              area.getHeight() * (1 - MetricAxisScale.FINITE));
     }
-    for (Ticks.Tick tick : scale.ticks()) {
+    for (AxisTicks.Tick tick : scale.ticks()) {
       double y = y(tick.value());
-      pen.in(Style.GRID).rule(area.getX(), y, area.getMaxX(), y);
-      pen.in(Style.LABEL_FONT).before(tick.label(), area.getX() - 6, y);
+      pen.in(ChartStyle.GRID).rule(area.getX(), y, area.getMaxX(), y);
+      pen.in(ChartStyle.LABEL_FONT).before(tick.label(), area.getX() - 6, y);
     }
   }
 
   /** Labels the x axis from right to left, skipping labels that do not fit. */
   private void drawStops() {
     double bottom = area.getMaxY();
-    Pen small = pen.in(Style.LABEL_FONT);
-    pen.in(Style.AXIS).rule(area.getX(), bottom, area.getMaxX(), bottom);
+    ChartPainter small = pen.in(ChartStyle.LABEL_FONT);
+    pen.in(ChartStyle.AXIS).rule(area.getX(), bottom, area.getMaxX(), bottom);
     double free = Double.POSITIVE_INFINITY;
     for (int i = along.stops().size() - 1; i >= 0; i--) {
       Stop stop = along.stops().get(i);
       double half = Math.max(small.width(stop.label()), small.width(stop.remark())) / 2 + 2;
       if (!stop.label().isEmpty() && x(i) + half <= free) {
-        pen.in(Style.AXIS).rule(x(i), bottom, x(i), bottom + 4);
+        pen.in(ChartStyle.AXIS).rule(x(i), bottom, x(i), bottom + 4);
         small.centred(stop.label(), x(i), bottom + 13);
         pen.muted().centred(stop.remark(), x(i), bottom + 27);
         free = x(i) - half;
@@ -148,10 +148,10 @@ final class LinePanel {
             bottom + (hasRemarks ? 44 : 32));
   }
 
-  private void drawLimit(Ticks.Tick limit, String heading) {
+  private void drawLimit(AxisTicks.Tick limit, String heading) {
     pen.dashes(area.getX(), y(limit.value()), area.getMaxX(), y(limit.value()));
     // The label goes above the plot, where no line crosses it, unless the heading is in the way.
-    Pen small = pen.in(Style.LABEL_FONT);
+    ChartPainter small = pen.in(ChartStyle.LABEL_FONT);
     String name = "limit " + limit.label();
     double left = area.getMaxX() - small.width(name);
     if (left - 33 < area.getX() + pen.bold().width(heading)) {
@@ -169,7 +169,7 @@ final class LinePanel {
   private void drawBand(Curve curve) {
     Path2D band = path(curve.dots(), SeedSpread::high);
     band.append(path(curve.dots().reversed(), SeedSpread::low), true);
-    pen.in(Style.translucent(curve.style().color(), 36)).fill(band);
+    pen.in(ChartStyle.translucent(curve.style().color(), 36)).fill(band);
   }
 
   private void drawLine(Curve curve) {

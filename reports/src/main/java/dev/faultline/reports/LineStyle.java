@@ -18,13 +18,13 @@ record LineStyle(int number) {
 
   private static final List<Color> COLORS =
       List.of(
-          Style.BLUE,
-          Style.ORANGE,
-          Style.PURPLE,
-          Style.GREEN,
-          Style.BLACK,
-          Style.VERMILION,
-          Style.SKY_BLUE);
+          ChartStyle.BLUE,
+          ChartStyle.ORANGE,
+          ChartStyle.PURPLE,
+          ChartStyle.GREEN,
+          ChartStyle.BLACK,
+          ChartStyle.VERMILION,
+          ChartStyle.SKY_BLUE);
 
   Color color() {
     return COLORS.get(number % COLORS.size());
@@ -35,7 +35,7 @@ record LineStyle(int number) {
     return new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, dashes, 0);
   }
 
-  void symbol(Pen pen, double x, double y, boolean filled) {
+  void symbol(ChartPainter pen, double x, double y, boolean filled) {
     Shape shape =
         switch (number % 5) {
           case 0 -> new Ellipse2D.Double(x - 3.8, y - 3.8, 7.6, 7.6);
@@ -44,12 +44,12 @@ record LineStyle(int number) {
           case 3 -> polygon(x, y, 4, 4.7);
           default -> polygon(x, y, 3, 5);
         };
-    pen.in(filled ? color() : Style.BACKGROUND).fill(shape);
+    pen.in(filled ? color() : ChartStyle.BACKGROUND).fill(shape);
     pen.in(color()).draw(shape, new BasicStroke(1.4f));
   }
 
   /** Draws a legend entry: a sample of the line, and its name. */
-  void label(Pen pen, String name, double left, double y, double room) {
+  void label(ChartPainter pen, String name, double left, double y, double room) {
     pen.in(color()).draw(new Line2D.Double(left, y, left + 32, y), stroke());
     symbol(pen, left + 16, y, true);
     pen.text(name, left + SAMPLE_WIDTH, y, room - SAMPLE_WIDTH);

@@ -56,13 +56,13 @@ record NinesScale(int first, int last) {
   }
 
   /** Returns the ticks, whose values are fractions from 0 to 1. */
-  List<Ticks.Tick> ticks() {
-    List<Ticks.Tick> ticks = new ArrayList<>();
+  List<AxisTicks.Tick> ticks() {
+    List<AxisTicks.Tick> ticks = new ArrayList<>();
     for (int nines = first; nines <= last; nines++) {
       double share = 1 - StrictMath.pow(10, -nines);
-      ticks.add(new Ticks.Tick(share, label(share)));
+      ticks.add(new AxisTicks.Tick(share, label(share)));
     }
-    ticks.add(new Ticks.Tick(1, label(1)));
+    ticks.add(new AxisTicks.Tick(1, label(1)));
     return ticks;
   }
 

@@ -60,7 +60,7 @@ final class RunAnnotations {
                     .map(load -> GaugeLane.of(load, result, scale)))
             .filter(lane -> !lane.steps().isEmpty())
             .toList(),
-        Lanes.MAX_GAUGES);
+        AnnotationLaneLayout.MAX_GAUGES);
   }
 
   private RunAnnotations(
@@ -131,16 +131,16 @@ final class RunAnnotations {
   List<LegendItem> legend() {
     List<LegendItem> legend = new ArrayList<>();
     if (warmUp > 0) {
-      legend.add(ChartLayout.area("warm-up, not in the figures", Style.WARM_UP_BAR));
+      legend.add(ChartLayout.area("warm-up, not in the figures", ChartStyle.WARM_UP_BAR));
     }
     if (faults.stream().anyMatch(fault -> fault.skipped().isEmpty())) {
-      legend.add(ChartLayout.area("fault active", Style.FAULT_BAR));
+      legend.add(ChartLayout.area("fault active", ChartStyle.FAULT_BAR));
     }
     if (hasRecovery()) {
-      legend.add(ChartLayout.area("recovery", Style.RECOVERY_BAR));
+      legend.add(ChartLayout.area("recovery", ChartStyle.RECOVERY_BAR));
     }
     if (!violations.isEmpty()) {
-      legend.add(ChartLayout.line("violation", Style.VERMILION, 2));
+      legend.add(ChartLayout.line("violation", ChartStyle.VERMILION, 2));
     }
     return legend;
   }
@@ -148,26 +148,27 @@ final class RunAnnotations {
   /** Adds the annotations to a data plot as bands and lines. */
   void mark(XYPlot plot) {
     if (warmUp > 0) {
-      behind(plot, area(0, scale.at(warmUp), Style.WARM_UP_BAND));
+      behind(plot, area(0, scale.at(warmUp), ChartStyle.WARM_UP_BAND));
     }
     for (FaultBands.Band band : FaultBands.of(faults, scale)) {
       behind(
           plot,
-          area(scale.atPixel(band.from()), scale.atPixel(band.to()), Style.band(band.depth())));
+          area(
+              scale.atPixel(band.from()), scale.atPixel(band.to()), ChartStyle.band(band.depth())));
     }
     if (hasRecovery()) {
-      behind(plot, area(scale.at(duration), scale.max(), Style.RECOVERY_BAND));
-      behind(plot, line(duration, Style.FAULT_EDGE, RECOVERY_STROKE));
+      behind(plot, area(scale.at(duration), scale.max(), ChartStyle.RECOVERY_BAND));
+      behind(plot, line(duration, ChartStyle.FAULT_EDGE, RECOVERY_STROKE));
     }
     for (Outage outage : outages) {
-      behind(plot, area(scale.at(outage.from()), scale.at(outage.to()), Style.OUTAGE_BAND));
+      behind(plot, area(scale.at(outage.from()), scale.at(outage.to()), ChartStyle.OUTAGE_BAND));
     }
     long previous = -1;
     for (Violation violation : violations) {
       // Violations in the same pixel column share one line.
       long pixel = Math.round(scale.pixel(violation.time()));
       if (pixel != previous) {
-        Marker line = line(violation.time(), Style.VERMILION, VIOLATION_STROKE);
+        Marker line = line(violation.time(), ChartStyle.VERMILION, VIOLATION_STROKE);
         plot.addDomainMarker(0, line, Layer.FOREGROUND, false);
       }
       previous = pixel;
@@ -175,17 +176,17 @@ final class RunAnnotations {
   }
 
   /** Returns the labelled lanes that go above the plots. */
-  Lanes lanes() {
-    List<Lanes.Span> spans = new ArrayList<>();
+  AnnotationLaneLayout lanes() {
+    List<AnnotationLaneLayout.Span> spans = new ArrayList<>();
     faults.forEach(fault -> spans.add(span(fault)));
     if (warmUp > 0) {
-      spans.add(span(Lanes.SpanType.WARM_UP, "", "warm-up", 0, warmUp));
+      spans.add(span(AnnotationLaneLayout.SpanType.WARM_UP, "", "warm-up", 0, warmUp));
     }
     if (hasRecovery()) {
       String label = end > scale.end() ? "recovery until " + Units.duration(end) : "recovery";
       spans.add(
           span(
-              Lanes.SpanType.RECOVERY,
+              AnnotationLaneLayout.SpanType.RECOVERY,
               "",
               chartsRecovery ? label : label + ", not charted",
               duration,
@@ -194,20 +195,21 @@ final class RunAnnotations {
     spans.addAll(leaders());
     for (Outage outage : outages) {
       String length = Units.duration(outage.to() - outage.from());
-      spans.add(span(Lanes.SpanType.OUTAGE, "", length, outage.from(), outage.to()));
+      spans.add(span(AnnotationLaneLayout.SpanType.OUTAGE, "", length, outage.from(), outage.to()));
     }
     spans.addAll(violations());
-    return Lanes.of(spans, levels, maxGauges, label -> Labels.width(label, Style.LANE_FONT));
+    return AnnotationLaneLayout.of(
+        spans, levels, maxGauges, label -> LabelTextFitter.width(label, ChartStyle.LANE_FONT));
   }
 
-  private Lanes.Span span(FaultSpan fault) {
+  private AnnotationLaneLayout.Span span(FaultSpan fault) {
     // A crash is labelled "crash n4", a partition only "n1 | n2 n3".
     String label = names.in(fault.label());
     String name = label.startsWith(fault.kind()) ? label : fault.kind() + " " + label;
     return fault.skipped().isEmpty()
-        ? span(Lanes.SpanType.FAULT, fault.kind(), name, fault.from(), fault.to())
+        ? span(AnnotationLaneLayout.SpanType.FAULT, fault.kind(), name, fault.from(), fault.to())
         : span(
-            Lanes.SpanType.SKIPPED_FAULT,
+            AnnotationLaneLayout.SpanType.SKIPPED_FAULT,
             fault.kind(),
             name + " (skipped)",
             fault.from(),
@@ -218,14 +220,14 @@ final class RunAnnotations {
    * Returns a time span for each period of leadership. A second leader in the same term, which is a
    * protocol bug, is marked so that it gets a separate lane.
    */
-  private List<Lanes.Span> leaders() {
-    List<Lanes.Span> spans = new ArrayList<>();
+  private List<AnnotationLaneLayout.Span> leaders() {
+    List<AnnotationLaneLayout.Span> spans = new ArrayList<>();
     Map<Long, NodeId> first = new HashMap<>();
     for (LeaderSpan leader : leaders) {
-      Lanes.SpanType type =
+      AnnotationLaneLayout.SpanType type =
           leader.node().equals(first.computeIfAbsent(leader.term(), term -> leader.node()))
-              ? Lanes.SpanType.LEADER
-              : Lanes.SpanType.SECOND_LEADER;
+              ? AnnotationLaneLayout.SpanType.LEADER
+              : AnnotationLaneLayout.SpanType.SECOND_LEADER;
       String label = leader.node() + " (" + leader.term() + ")";
       spans.add(span(type, leader.node().name(), label, leader.from(), leader.to()));
     }
@@ -233,23 +235,25 @@ final class RunAnnotations {
   }
 
   /** Returns one span per failed check, at its first violation. */
-  private List<Lanes.Span> violations() {
+  private List<AnnotationLaneLayout.Span> violations() {
     Map<String, List<Violation>> checks = new LinkedHashMap<>();
     for (Violation violation : violations) {
       checks.computeIfAbsent(violation.check(), check -> new ArrayList<>()).add(violation);
     }
-    List<Lanes.Span> spans = new ArrayList<>();
+    List<AnnotationLaneLayout.Span> spans = new ArrayList<>();
     checks.forEach((check, found) -> {
       long time = found.getFirst().time();
       String label = found.size() == 1 ? check : check + " ×" + found.size();
-      spans.add(span(Lanes.SpanType.VIOLATION, check, label, time, time));
+      spans.add(span(AnnotationLaneLayout.SpanType.VIOLATION, check, label, time, time));
     });
     return spans;
   }
 
-  private Lanes.Span span(Lanes.SpanType type, String kind, String label, long from, long to) {
-    double begin = Math.min(scale.pixel(from), Style.PLOT_WIDTH - Lanes.MIN_WIDTH);
-    return new Lanes.Span(type, kind, label, begin, scale.pixel(to));
+  private AnnotationLaneLayout.Span span(
+      AnnotationLaneLayout.SpanType type, String kind, String label, long from, long to) {
+    double begin =
+        Math.min(scale.pixel(from), ChartStyle.PLOT_WIDTH - AnnotationLaneLayout.MIN_WIDTH);
+    return new AnnotationLaneLayout.Span(type, kind, label, begin, scale.pixel(to));
   }
 
   private static void behind(XYPlot plot, Marker marker) {
@@ -265,7 +269,7 @@ final class RunAnnotations {
 
   private Marker line(long time, Color color, BasicStroke stroke) {
     // At the end of the axis, half of the line would be clipped.
-    double last = scale.atPixel(Style.PLOT_WIDTH - stroke.getLineWidth() / 2);
+    double last = scale.atPixel(ChartStyle.PLOT_WIDTH - stroke.getLineWidth() / 2);
     ValueMarker marker = new ValueMarker(Math.min(scale.at(time), last), color, stroke);
     marker.setAlpha(1f);
     return marker;

@@ -71,7 +71,7 @@ final class ScatterRenderer extends AbstractXYItemRenderer {
         if (paths.get(i).getCurrentPoint() != null) {
           int least = style.mark().opacity();
           int opacity = least + i * (FULL_OPACITY - least) / (paths.size() - 1);
-          g2.setPaint(Style.translucent(style.color(), opacity));
+          g2.setPaint(ChartStyle.translucent(style.color(), opacity));
           g2.draw(paths.get(i));
         }
       }

@@ -40,13 +40,14 @@ final class ServersChart {
       int rows = grid.rows().size();
       int height =
           rows * Math.max(Math.ceilDiv(leastMap, rows), Math.min(ROW_HEIGHT, MAP_HEIGHT / rows));
-      XYPlot heading = Overlay.plot(1, List.of(), (g2, area) -> drawHeading(map, g2, area));
+      XYPlot heading =
+          PlotOverlayAnnotation.plot(1, List.of(), (g2, area) -> drawHeading(map, g2, area));
       panels.add(new ChartLayout.Panel(heading, HeatMap.KEY_HEIGHT + 2));
       panels.add(new ChartLayout.Panel(map.plot(height, scale.end()), height));
     }
   }
 
-  SizedChart chart() {
+  ChartWithHeight chart() {
     return frame.stack(numbers(), panels);
   }
 
@@ -64,8 +65,8 @@ final class ServersChart {
   }
 
   private static void drawHeading(HeatMap map, Graphics2D g2, Rectangle2D area) {
-    g2.setFont(Style.SUBTITLE_FONT);
-    g2.setPaint(Style.BLACK);
+    g2.setFont(ChartStyle.SUBTITLE_FONT);
+    g2.setPaint(ChartStyle.BLACK);
     g2.drawString(map.caption(), (float) area.getX(), (float) area.getMaxY() - 3);
     map.drawKey(g2, area.getMaxX() - HeatMap.KEY_WIDTH, area.getMaxY() - HeatMap.KEY_HEIGHT);
   }

@@ -21,7 +21,7 @@ import org.jfree.data.xy.XYDataset;
  */
 final class StepRenderer extends AbstractXYItemRenderer {
   private static final long serialVersionUID = 1;
-  private static final Color HALO = Style.translucent(Style.BACKGROUND, 190);
+  private static final Color HALO = ChartStyle.translucent(ChartStyle.BACKGROUND, 190);
 
   /**
    * The style of one series.
@@ -129,7 +129,7 @@ final class StepRenderer extends AbstractXYItemRenderer {
 
     void prepare(Graphics2D g2, SeriesStyle style) {
       if (style.filled()) {
-        g2.setPaint(Style.translucent(style.color(), 48));
+        g2.setPaint(ChartStyle.translucent(style.color(), 48));
         g2.fill(below);
       } else {
         g2.setPaint(HALO);

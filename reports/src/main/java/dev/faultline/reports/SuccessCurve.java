@@ -17,7 +17,7 @@ public record SuccessCurve(
   public record Label(double at, String text) {}
 
   /** Returns the curve of a run. */
-  public static SuccessCurve of(Availability availability, Thresholds limits) {
+  public static SuccessCurve of(Availability availability, ChartThresholds limits) {
     List<Counts> windows = availability.perWindow();
     SuccessRateAxis axis = SuccessRateAxis.of(windows, limits.availability());
     return new SuccessCurve(

@@ -10,8 +10,8 @@ import org.jfree.chart.axis.NumberAxis;
 /** The axis of the success rate: linear in percent, or in nines if that is more informative. */
 record SuccessRateAxis(Optional<NinesScale> nines) {
   /** Returns an axis that covers the windows of one or more runs. */
-  static SuccessRateAxis of(List<Counts> windows, List<Thresholds.Line> lines) {
-    List<Double> limits = lines.stream().map(Thresholds.Line::value).toList();
+  static SuccessRateAxis of(List<Counts> windows, List<ChartThresholds.Line> lines) {
+    List<Double> limits = lines.stream().map(ChartThresholds.Line::value).toList();
     double[] shares =
         windows.stream()
             .filter(counts -> counts.due() > 0)
@@ -45,18 +45,19 @@ record SuccessRateAxis(Optional<NinesScale> nines) {
    * clipped.
    */
   NumberAxis axis() {
-    return Ticks.linear(nines.isPresent() ? "success (nines)" : "success share", 0, 103, ticks());
+    return AxisTicks.linear(
+        nines.isPresent() ? "success (nines)" : "success share", 0, 103, ticks());
   }
 
-  List<Ticks.Tick> ticks() {
-    List<Ticks.Tick> ticks = new ArrayList<>();
+  List<AxisTicks.Tick> ticks() {
+    List<AxisTicks.Tick> ticks = new ArrayList<>();
     if (nines.isPresent()) {
-      for (Ticks.Tick tick : nines.get().ticks()) {
-        ticks.add(new Ticks.Tick(at(tick.value()), tick.label()));
+      for (AxisTicks.Tick tick : nines.get().ticks()) {
+        ticks.add(new AxisTicks.Tick(at(tick.value()), tick.label()));
       }
     } else {
       for (int percent = 0; percent <= 100; percent += 25) {
-        ticks.add(new Ticks.Tick(percent, percent + " %"));
+        ticks.add(new AxisTicks.Tick(percent, percent + " %"));
       }
     }
     return ticks;

@@ -38,12 +38,12 @@ final class SvgImage {
     // Two decimals are precise enough, and keep a file with thousands of markers small.
     context.setPrecision(2);
     SVGGraphics2D g2 = new Recorder(context);
-    g2.setSVGCanvasSize(new Dimension(Style.WIDTH, height));
+    g2.setSVGCanvasSize(new Dimension(ChartStyle.WIDTH, height));
     drawing.accept(g2);
 
     Element root = g2.getRoot(document.getDocumentElement());
     root.setAttribute("xmlns", NAMESPACE);
-    root.setAttribute("viewBox", "0 0 " + Style.WIDTH + " " + height);
+    root.setAttribute("viewBox", "0 0 " + ChartStyle.WIDTH + " " + height);
     root.setAttribute("role", "img");
     root.setAttribute("font-family", FONTS);
     Element name = document.createElementNS(NAMESPACE, "title");

@@ -29,30 +29,30 @@ record SweepBars(SweepView view) {
         view,
         SweepHeadline.of(view),
         SweepLayout.rankingFootnote(view, SweepMeasure.latency(view), "whiskers"),
-        EntryTable.bottom(view.compared()) + 36,
+        SweepChartTable.bottom(view.compared()) + 36,
         this::drawRanking);
   }
 
-  private void drawRanking(Pen pen) {
-    EntryTable table = new EntryTable(pen, view.compared());
+  private void drawRanking(ChartPainter pen) {
+    SweepChartTable table = new SweepChartTable(pen, view.compared());
     double left = drawNames(table);
     double checks = SweepLayout.RIGHT - Math.max(NUMBER, table.width(Entry::checks, 210));
     double right = checks - GAP - 5 * NUMBER;
     SweepMeasure latency = SweepMeasure.latency(view);
-    MeasureScale scale = MeasureScale.duration(axisMaximum(latency));
+    MetricAxisScale scale = MetricAxisScale.duration(axisMaximum(latency));
     table.bars(latency.heading(), left, right - left, scale, latency::at, Measured::holds);
     latency
         .limit()
         .filter(limit -> scale.at(limit) <= 1)
         .ifPresent(limit ->
             table.mark(
-                "limit " + MeasureScale.time(limit), left + (right - left) * scale.at(limit)));
+                "limit " + MetricAxisScale.time(limit), left + (right - left) * scale.at(limit)));
     if (latency.isScoped()) {
       table.numbers(
           "worst",
           right + NUMBER,
           pen.bold(),
-          point -> MeasureScale.time(latency.at(point).middle()));
+          point -> MetricAxisScale.time(latency.at(point).middle()));
       table.percentile(99, right + 2 * NUMBER);
     } else {
       table.percentile(99, right + NUMBER);
@@ -107,20 +107,20 @@ record SweepBars(SweepView view) {
                 ? " Orange: a seed is below the limit."
                 : " Orange: some operations failed.")
             + (longestOutage() == 0 ? " No run had an outage." : ""),
-        EntryTable.bottom(view.compared()) + (share.limit().isPresent() ? 36 : 24),
+        SweepChartTable.bottom(view.compared()) + (share.limit().isPresent() ? 36 : 24),
         this::drawAvailability);
   }
 
-  private void drawAvailability(Pen pen) {
-    EntryTable table = new EntryTable(pen, view.compared());
+  private void drawAvailability(ChartPainter pen) {
+    SweepChartTable table = new SweepChartTable(pen, view.compared());
     double left = drawNames(table);
     double longest = longestOutage();
     double room = SweepLayout.RIGHT - left;
     double width = (longest == 0 ? room : room / 2 - GAP) - NUMBER;
     SweepMeasure share = SweepMeasure.availability(view);
     Predicate<Measured> isAvailable = point -> share.at(point).low() >= share.limit().orElse(1.0);
-    MeasureScale scale =
-        MeasureScale.availability(
+    MetricAxisScale scale =
+        MetricAxisScale.availability(
             view.compared().stream().map(entry -> share.at(entry.point())).toList(),
             share.limit(),
             0);
@@ -138,11 +138,11 @@ record SweepBars(SweepView view) {
         SweepLines.OUTAGES,
         SweepLayout.RIGHT - NUMBER - width,
         width,
-        MeasureScale.duration(longest),
+        MetricAxisScale.duration(longest),
         Measured::outage,
         isAvailable);
     table.numbers(
-        "outages", SweepLayout.RIGHT, pen, point -> MeasureScale.time(point.outage().middle()));
+        "outages", SweepLayout.RIGHT, pen, point -> MetricAxisScale.time(point.outage().middle()));
   }
 
   private double longestOutage() {
@@ -153,7 +153,7 @@ record SweepBars(SweepView view) {
   }
 
   /** Draws the name column and returns the x coordinate of the next column. */
-  private static double drawNames(EntryTable table) {
+  private static double drawNames(SweepChartTable table) {
     table.rules(SweepLayout.LEFT);
     table.names(SweepLayout.LEFT, NAMES);
     return SweepLayout.LEFT + table.width(Entry::name, NAMES) + GAP;

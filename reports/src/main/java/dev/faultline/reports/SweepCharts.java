@@ -54,7 +54,7 @@ public final class SweepCharts {
     Optional<SweepLines> lines = view.along().map(along -> new SweepLines(view, along));
     sheets.put("sweep", lines.map(SweepLines::overview).orElseGet(bars::ranking));
     lines.ifPresent(each -> sheets.put("latency", each.latency()));
-    sheets.put("distribution", new SweepDistribution(view).sheet());
+    sheets.put("distribution", new SweepLatencyPercentileChart(view).sheet());
     sheets.put(
         "availability",
         lines
@@ -62,10 +62,10 @@ public final class SweepCharts {
             .map(SweepLines::availability)
             .orElseGet(bars::availability));
     if (view.compared().stream().anyMatch(entry -> entry.load().isPresent())) {
-      sheets.put("servers", new SweepServers(view).sheet());
+      sheets.put("servers", new SweepServerLoadChart(view).sheet());
     }
     if (view.compared().stream().anyMatch(entry -> entry.flow().isPresent())) {
-      sheets.put("goodput", new SweepGoodput(view).sheet());
+      sheets.put("goodput", new SweepGoodputChart(view).sheet());
     }
     return sheets;
   }

@@ -50,7 +50,7 @@ final class SweepHeadline {
         + ": "
         + best.name()
         + ", "
-        + MeasureScale.time(p99(best).middle())
+        + MetricAxisScale.time(p99(best).middle())
         + (best.point().holds() ? describeTies(close) : ", but not all its checks hold");
   }
 

@@ -17,9 +17,9 @@ import org.jfree.chart.plot.PlotState;
  * @param bottom the y coordinate at which the drawing ends; it starts at {@link #TOP}
  */
 record SweepLayout(
-    SweepView view, String title, String footnote, int bottom, Consumer<Pen> drawing) {
+    SweepView view, String title, String footnote, int bottom, Consumer<ChartPainter> drawing) {
   static final int LEFT = 28;
-  static final int RIGHT = Style.WIDTH - Style.RIGHT;
+  static final int RIGHT = ChartStyle.WIDTH - ChartStyle.RIGHT;
   static final int WIDTH = RIGHT - LEFT;
   static final int TOP = 72;
 
@@ -87,16 +87,16 @@ record SweepLayout(
 
   JFreeChart chart() {
     JFreeChart chart = new JFreeChart(null, null, new FullImagePlot(this), false);
-    chart.setBackgroundPaint(Style.BACKGROUND);
+    chart.setBackgroundPaint(ChartStyle.BACKGROUND);
     return chart;
   }
 
-  private void draw(Pen pen) {
-    pen.in(Style.TITLE_FONT).in(Style.BLACK).text(title, LEFT, 24, WIDTH);
+  private void draw(ChartPainter pen) {
+    pen.in(ChartStyle.TITLE_FONT).in(ChartStyle.BLACK).text(title, LEFT, 24, WIDTH);
     String facts =
         Stream.concat(Stream.of(view.scenario()), view.facts().stream())
             .collect(Collectors.joining(Units.DOT));
-    pen.in(Style.MUTED_TEXT).text(facts, LEFT, 48, WIDTH);
+    pen.in(ChartStyle.MUTED_TEXT).text(facts, LEFT, 48, WIDTH);
     drawing.accept(pen);
     pen.muted().text(footnote, LEFT, bottom + FOOT / 2.0, WIDTH);
   }
@@ -119,7 +119,7 @@ record SweepLayout(
     @Override
     public void draw(
         Graphics2D g2, Rectangle2D area, Point2D anchor, PlotState parent, PlotRenderingInfo info) {
-      sheet.draw(new Pen(g2, Style.SUBTITLE_FONT, Style.TEXT));
+      sheet.draw(new ChartPainter(g2, ChartStyle.SUBTITLE_FONT, ChartStyle.TEXT));
     }
   }
 }

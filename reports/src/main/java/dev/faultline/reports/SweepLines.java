@@ -44,7 +44,7 @@ record SweepLines(SweepView view, Along along) {
     return SweepLayout.rankingFootnote(view, latency, "bands");
   }
 
-  private void drawOnlyLine(Pen pen) {
+  private void drawOnlyLine(ChartPainter pen) {
     int panels = longestOutage() > 0 ? 3 : 2;
     SweepMeasure latency = SweepMeasure.latency(view);
     draw(new LinePanel(pen, room(0, panels), along, scale(List.of(latency))), latency);
@@ -54,8 +54,8 @@ record SweepLines(SweepView view, Along along) {
     }
   }
 
-  private void drawRanked(Pen pen) {
-    EntryTable table = new EntryTable(pen, view.compared());
+  private void drawRanked(ChartPainter pen) {
+    SweepChartTable table = new SweepChartTable(pen, view.compared());
     double checks = SweepLayout.RIGHT - Math.max(90, table.width(Entry::checks, 140));
     double numbers = checks - 18 - 3 * NUMBER;
     double left =
@@ -68,7 +68,8 @@ record SweepLines(SweepView view, Along along) {
     panel.highlight(view.compared().getFirst().point().place());
     draw(panel, latency);
     panel.number(Curve.of(view, latency::at));
-    pen.bold().text(view.where().strip(), left, EntryTable.headY(), numbers + NUMBER / 2.0 - left);
+    pen.bold()
+        .text(view.where().strip(), left, SweepChartTable.headY(), numbers + NUMBER / 2.0 - left);
     table.rules(left);
     table.ranks(left + GAP - 8);
     table.legend(left + GAP, numbers - left - GAP);
@@ -96,7 +97,7 @@ record SweepLines(SweepView view, Along along) {
             + ": "
             + (judged.isScoped() ? judged.heading() : "p99")
             + " "
-            + SweepView.range(view.pointsOfLines(), judged::at, MeasureScale::time),
+            + SweepView.range(view.pointsOfLines(), judged::at, MetricAxisScale::time),
         judged.isScoped() && view.seeds() > 1
             ? "Of "
                 + Units.count(view.seeds(), "seed")
@@ -133,8 +134,8 @@ record SweepLines(SweepView view, Along along) {
         });
   }
 
-  private MeasureScale scale(List<SweepMeasure> measures) {
-    return MeasureScale.latency(
+  private MetricAxisScale scale(List<SweepMeasure> measures) {
+    return MetricAxisScale.latency(
         view.pointsOfLines().flatMap(point -> measures.stream().map(each -> each.at(point))),
         measures.stream().flatMap(each -> each.limit().stream()).toList());
   }
@@ -143,17 +144,17 @@ record SweepLines(SweepView view, Along along) {
     panel.draw(measure.heading(), Curve.of(view, measure::at), measure.tick());
   }
 
-  private void drawAvailability(Pen pen, Rectangle2D room) {
+  private void drawAvailability(ChartPainter pen, Rectangle2D room) {
 
     SweepMeasure share = SweepMeasure.availability(view);
     List<SeedSpread> shares = view.pointsOfLines().map(share::at).toList();
     draw(
-        new LinePanel(pen, room, along, MeasureScale.availability(shares, share.limit(), 1)),
+        new LinePanel(pen, room, along, MetricAxisScale.availability(shares, share.limit(), 1)),
         share);
   }
 
-  private void drawOutages(Pen pen, Rectangle2D room) {
-    new LinePanel(pen, room, along, MeasureScale.duration(longestOutage()))
+  private void drawOutages(ChartPainter pen, Rectangle2D room) {
+    new LinePanel(pen, room, along, MetricAxisScale.duration(longestOutage()))
         .draw(OUTAGES, Curve.of(view, Measured::outage), Optional.empty());
   }
 
@@ -171,17 +172,17 @@ record SweepLines(SweepView view, Along along) {
         SweepLayout.LEFT + index * step, SweepLayout.TOP, step - GAP, HEIGHT);
   }
 
-  private SweepLayout withLegend(String title, String footnote, Consumer<Pen> panels) {
+  private SweepLayout withLegend(String title, String footnote, Consumer<ChartPainter> panels) {
     List<Line> named = view.isOneLine() ? List.of() : view.lines();
     double widest =
         named.stream()
-            .mapToDouble(line -> Labels.width(line.name(), Style.SUBTITLE_FONT))
+            .mapToDouble(line -> LabelTextFitter.width(line.name(), ChartStyle.SUBTITLE_FONT))
             .max()
             .orElse(0);
     double step = Math.min(SweepLayout.WIDTH, widest + LineStyle.SAMPLE_WIDTH + GAP);
     int columns = (int) (SweepLayout.WIDTH / step);
     int top = SweepLayout.TOP + HEIGHT;
-    Consumer<Pen> legend =
+    Consumer<ChartPainter> legend =
         pen -> {
           for (int i = 0; i < named.size(); i++) {
             int y = top + 14 + i / columns * LEGEND_ROW;

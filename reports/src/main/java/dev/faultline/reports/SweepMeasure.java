@@ -88,10 +88,10 @@ record SweepMeasure(
   }
 
   /** Returns the limit as an axis tick. */
-  Optional<Ticks.Tick> tick() {
+  Optional<AxisTicks.Tick> tick() {
     return limit.map(it ->
-        new Ticks.Tick(
-            it, measure == Measure.LATENCY ? MeasureScale.time(it) : NinesScale.label(it)));
+        new AxisTicks.Tick(
+            it, measure == Measure.LATENCY ? MetricAxisScale.time(it) : NinesScale.label(it)));
   }
 
   /**

@@ -67,7 +67,7 @@ public record SweepView(
    * A gate that limits a measurement in part of a run, selected by {@code window} or {@code
    * during}.
    *
-   * @param key see {@link JudgedFigure#key}
+   * @param key see {@link WorstSloGateMeasurement#key}
    * @param heading for example {@code p99 in the worst 10 s}
    * @param limit a fraction in [0, 1], or nanoseconds
    */

@@ -111,19 +111,19 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
 
   /** Converts a time to pixels from the left edge of a plot, clamped to the plot. */
   double pixel(long nanos) {
-    return Style.PLOT_WIDTH * (double) Math.clamp(nanos, 0, end) / end;
+    return ChartStyle.PLOT_WIDTH * (double) Math.clamp(nanos, 0, end) / end;
   }
 
   /** Converts a pixel position to a time in the unit of this axis. */
   double atPixel(double pixel) {
-    return max() * pixel / Style.PLOT_WIDTH;
+    return max() * pixel / ChartStyle.PLOT_WIDTH;
   }
 
-  List<Ticks.Tick> ticks() {
-    double step = Ticks.step(max(), MAX_STEPS);
-    List<Ticks.Tick> ticks = new ArrayList<>();
+  List<AxisTicks.Tick> ticks() {
+    double step = AxisTicks.step(max(), MAX_STEPS);
+    List<AxisTicks.Tick> ticks = new ArrayList<>();
     for (int i = 0; i * step <= max(); i++) {
-      ticks.add(new Ticks.Tick(i * step, Units.plain(i * step)));
+      ticks.add(new AxisTicks.Tick(i * step, Units.plain(i * step)));
     }
     return ticks;
   }

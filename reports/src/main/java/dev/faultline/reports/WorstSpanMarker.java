@@ -23,10 +23,11 @@ final class WorstSpanMarker {
    *
    * @param onAxis converts the measured value to a value on the plot's axis
    */
-  static void add(XYPlot plot, JudgedFigure figure, TimeScale scale, DoubleUnaryOperator onAxis) {
+  static void add(
+      XYPlot plot, WorstSloGateMeasurement figure, TimeScale scale, DoubleUnaryOperator onAxis) {
     WorstSpan span = figure.span();
     plot.addAnnotation(
-        new Overlay((g2, area) -> {
+        new PlotOverlayAnnotation((g2, area) -> {
           double value = onAxis.applyAsDouble(span.value());
           double y = plot.getRangeAxis().valueToJava2D(value, area, RectangleEdge.LEFT);
           double left = area.getX() + scale.pixel(span.from());
@@ -38,12 +39,13 @@ final class WorstSpanMarker {
             bar.moveTo(x, y - END);
             bar.lineTo(x, y + END);
           }
-          new Pen(g2, Style.LABEL_FONT, Style.VERMILION_TEXT).draw(bar, new BasicStroke(WIDTH));
+          new ChartPainter(g2, ChartStyle.LABEL_FONT, ChartStyle.VERMILION_TEXT)
+              .draw(bar, new BasicStroke(WIDTH));
         }),
         false);
   }
 
   static LegendItem legend() {
-    return ChartLayout.line("worst span", Style.VERMILION_TEXT, WIDTH);
+    return ChartLayout.line("worst span", ChartStyle.VERMILION_TEXT, WIDTH);
   }
 }

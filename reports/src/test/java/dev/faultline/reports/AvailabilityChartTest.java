@@ -69,7 +69,7 @@ class AvailabilityChartTest {
             .result();
     assertThat(result.availability().outages()).hasSize(1);
     assertThat(backMarkers(share(result), IntervalMarker.class))
-        .filteredOn(marker -> marker.getPaint().equals(Style.OUTAGE_BAND))
+        .filteredOn(marker -> marker.getPaint().equals(ChartStyle.OUTAGE_BAND))
         .hasSize(1);
     assertThat(texts(Drawn.availability(result, "x")).getLast()).contains("one outage, 1.5");
   }
@@ -117,7 +117,8 @@ class AvailabilityChartTest {
 
   @Test
   void anEmptyHistory() {
-    SizedChart chart = Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
+    ChartWithHeight chart =
+        Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
     assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
     assertThat(chart.isEmpty()).isTrue();
   }

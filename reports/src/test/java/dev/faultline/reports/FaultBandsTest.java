@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class FaultBandsTest {
   /** One column of pixels is one second. */
-  private static final long END = Style.PLOT_WIDTH * SECONDS;
+  private static final long END = ChartStyle.PLOT_WIDTH * SECONDS;
 
   @Test
   void aBandForEachFault() {
@@ -44,13 +44,14 @@ class FaultBandsTest {
   void whatIsSkippedOrAfterTheEndIsNotShown() {
     FaultSpan skipped =
         new FaultSpan("f", "crash", "crash", List.of(), SECONDS, 2 * SECONDS, "no leader");
-    assertThat(bands(skipped, fault(Style.PLOT_WIDTH + 5, Style.PLOT_WIDTH + 6))).isEmpty();
+    assertThat(bands(skipped, fault(ChartStyle.PLOT_WIDTH + 5, ChartStyle.PLOT_WIDTH + 6)))
+        .isEmpty();
   }
 
   @Test
   void bandsEndWithTheAxis() {
-    assertThat(bands(fault(Style.PLOT_WIDTH - 10, Style.PLOT_WIDTH + 99)))
-        .containsExactly(new Band(Style.PLOT_WIDTH - 10, Style.PLOT_WIDTH, 1));
+    assertThat(bands(fault(ChartStyle.PLOT_WIDTH - 10, ChartStyle.PLOT_WIDTH + 99)))
+        .containsExactly(new Band(ChartStyle.PLOT_WIDTH - 10, ChartStyle.PLOT_WIDTH, 1));
   }
 
   @Property(tries = 200)
@@ -60,7 +61,7 @@ class FaultBandsTest {
     FaultSpan[] faults =
         starts.stream().map(start -> fault(start, start + length)).toArray(FaultSpan[]::new);
     List<Integer> depths = new ArrayList<>();
-    for (int column = 0; column < Style.PLOT_WIDTH; column++) {
+    for (int column = 0; column < ChartStyle.PLOT_WIDTH; column++) {
       depths.add(0);
     }
     for (Band band : bands(faults)) {
@@ -68,7 +69,7 @@ class FaultBandsTest {
         assertThat(depths.set(column, band.depth())).as("column %s", column).isZero();
       }
     }
-    for (int column = 0; column < Style.PLOT_WIDTH; column++) {
+    for (int column = 0; column < ChartStyle.PLOT_WIDTH; column++) {
       int at = column;
       long active = starts.stream().filter(start -> start <= at && at < start + length).count();
       assertThat(depths.get(column)).isEqualTo((int) Math.min(FaultBands.MAX_DEPTH, active));

@@ -26,7 +26,7 @@ import org.jfree.data.xy.XYDataset;
 import org.junit.jupiter.api.Test;
 
 class LatencyChartTest {
-  private static final double PIXEL_OF_A_MINUTE = 60.0 / Style.PLOT_WIDTH;
+  private static final double PIXEL_OF_A_MINUTE = 60.0 / ChartStyle.PLOT_WIDTH;
 
   @Test
   void aPointForEachOperationByOutcome() {

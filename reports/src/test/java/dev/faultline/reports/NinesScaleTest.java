@@ -14,7 +14,7 @@ class NinesScaleTest {
     NinesScale nines = NinesScale.around(DoubleStream.of(0.5, 0.999, 1, Double.NaN));
 
     assertThat(nines.ticks())
-        .extracting(Ticks.Tick::label)
+        .extracting(AxisTicks.Tick::label)
         .containsExactly("0 %", "90 %", "99 %", "99.9 %", "99.99 %", "100 %");
     assertThat(nines.at(0.999)).isCloseTo(3 * nines.at(0.9), within(1e-9));
     assertThat(DoubleStream.of(0, 0.9999, 0.99999, 1).map(nines::at).toArray())
@@ -27,8 +27,8 @@ class NinesScaleTest {
 
   @Test
   void sharesOnBothSidesOfALimitLieApart() {
-    MeasureScale scale =
-        MeasureScale.availability(
+    MetricAxisScale scale =
+        MetricAxisScale.availability(
             List.of(new SeedSpread(0.8, 0.9989, 0.9997)), Optional.of(0.999), 1);
 
     assertThat(scale.at(0.9997) - scale.at(0.9989)).isGreaterThan(0.1);
@@ -37,8 +37,8 @@ class NinesScaleTest {
   @Test
   void aLimitLiesWithinTheScale() {
     for (double limit : List.of(0.5, 0.95, 0.99, 0.999, 0.99999)) {
-      MeasureScale scale =
-          MeasureScale.availability(List.of(new SeedSpread(1, 1, 1)), Optional.of(limit), 1);
+      MetricAxisScale scale =
+          MetricAxisScale.availability(List.of(new SeedSpread(1, 1, 1)), Optional.of(limit), 1);
 
       assertThat(scale.at(limit)).as("%s", limit).isBetween(0.0, 0.95);
     }

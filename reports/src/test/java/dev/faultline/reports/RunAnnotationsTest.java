@@ -4,7 +4,7 @@ import static dev.faultline.reports.SampleRun.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.faultline.reports.Lanes.SpanType;
+import dev.faultline.reports.AnnotationLaneLayout.SpanType;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.List;
@@ -19,10 +19,10 @@ class RunAnnotationsTest {
             .leader("n2", 4, 20 * SECONDS, 50 * SECONDS)
             .leader("n3", 4, 55 * SECONDS, 60 * SECONDS)
             .result();
-    Lanes lanes =
+    AnnotationLaneLayout lanes =
         new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
     assertThat(lanes.bars())
-        .extracting(bar -> bar.span().type(), Lanes.Bar::text)
+        .extracting(bar -> bar.span().type(), AnnotationLaneLayout.Bar::text)
         .containsExactly(
             tuple(SpanType.LEADER, "n1 (1)"),
             tuple(SpanType.LEADER, "n2 (4)"),
@@ -48,18 +48,21 @@ class RunAnnotationsTest {
                 8)
             .violation("no-doubt", 50 * SECONDS)
             .result();
-    Lanes lanes =
+    AnnotationLaneLayout lanes =
         new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names())
         .containsExactly("", "leader (term)", "inDoubt", "(max 4)", "violations");
-    assertThat(lanes.levels()).singleElement().extracting(Lanes.Gauge::lane).isEqualTo(2);
+    assertThat(lanes.levels())
+        .singleElement()
+        .extracting(AnnotationLaneLayout.Gauge::lane)
+        .isEqualTo(2);
     assertThat(lanes.levels().getFirst().curve().steps())
         .as("the peak of a moment has a column; what the recovery adds is cut off at the top")
         .containsExactly(
             new GaugeLane.Step(90, 91, 1),
             new GaugeLane.Step(91, 180, 0.25),
-            new GaugeLane.Step(720, Style.PLOT_WIDTH, 1));
+            new GaugeLane.Step(720, ChartStyle.PLOT_WIDTH, 1));
   }
 
   @Test
@@ -68,19 +71,19 @@ class RunAnnotationsTest {
     for (int i = 1; i <= 7; i++) {
       run.level("level" + i, 0, i);
     }
-    Lanes lanes =
+    AnnotationLaneLayout lanes =
         new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
             .lanes();
 
     assertThat(lanes.levels()).hasSize(5);
     assertThat(lanes.names()).endsWith("level4", "level5", "+ 2 gauges");
-    assertThat(lanes.levels()).allMatch(Lanes.Gauge::isCompact);
+    assertThat(lanes.levels()).allMatch(AnnotationLaneLayout.Gauge::isCompact);
   }
 
   @Test
   void theTwoLinesOfALevelsLabelStandTogether() {
     SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS).level("a", 0, 1).level("b", 0, 2);
-    Lanes lanes =
+    AnnotationLaneLayout lanes =
         new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
             .lanes();
 

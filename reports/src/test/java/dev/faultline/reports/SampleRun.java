@@ -12,7 +12,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
-import dev.faultline.metrics.LedgerTotals;
+import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
 import dev.faultline.simulation.RunResult;
@@ -141,7 +141,8 @@ final class SampleRun {
       times.ended(stall[1]);
     }
     Readings none = Readings.NONE;
-    LedgerTotals totals = new LedgerTotals(new Period(0, duration, 1), times);
+    OperationStatsAccumulator totals =
+        new OperationStatsAccumulator(new Period(0, duration, 1), times);
     history.stream()
         .sorted(Comparator.comparingLong(Operation::completed))
         .forEachOrdered(operation -> totals.add(LedgerEntry.of(operation)));

@@ -34,9 +34,9 @@ class ScalesTest {
   void momentsAndPixelsAgree() {
     TimeScale scale = scale(60 * SECONDS);
     assertThat(scale.at(15 * SECONDS)).isEqualTo(15.0);
-    assertThat(scale.pixel(15 * SECONDS)).isEqualTo(Style.PLOT_WIDTH / 4.0);
+    assertThat(scale.pixel(15 * SECONDS)).isEqualTo(ChartStyle.PLOT_WIDTH / 4.0);
     assertThat(scale.atPixel(scale.pixel(15 * SECONDS))).isEqualTo(15.0);
-    assertThat(scale.pixel(90 * SECONDS)).isEqualTo(Style.PLOT_WIDTH);
+    assertThat(scale.pixel(90 * SECONDS)).isEqualTo(ChartStyle.PLOT_WIDTH);
   }
 
   @Test
@@ -89,7 +89,7 @@ class ScalesTest {
     return TimeScale.of(new SampleRun(end, end).result());
   }
 
-  private static List<String> labels(List<Ticks.Tick> ticks) {
-    return ticks.stream().map(Ticks.Tick::label).filter(label -> !label.isEmpty()).toList();
+  private static List<String> labels(List<AxisTicks.Tick> ticks) {
+    return ticks.stream().map(AxisTicks.Tick::label).filter(label -> !label.isEmpty()).toList();
   }
 }

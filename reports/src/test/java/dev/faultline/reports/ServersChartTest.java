@@ -155,13 +155,13 @@ class ServersChartTest {
           .violation("rule" + i, 50 * SECOND)
           .leader("n" + i, 1, i * SECOND, (i + 1) * SECOND);
     }
-    for (SizedChart chart :
+    for (ChartWithHeight chart :
         List.of(
             new ServersChart(run(3, 5, 10 * SECOND), "x", NodeNames.NONE).chart(),
             Drawn.latency(crowded.result(), "x"),
             Drawn.availability(crowded.result(), "x"))) {
       ChartRenderingInfo drawn = new ChartRenderingInfo();
-      chart.createBufferedImage(Style.WIDTH, chart.height(), drawn);
+      chart.createBufferedImage(ChartStyle.WIDTH, chart.height(), drawn);
 
       assertThat(drawn.getPlotInfo().getSubplotInfo(0).getDataArea().getHeight())
           .as("of the plots, without titles and legend")
@@ -174,7 +174,7 @@ class ServersChartTest {
     RunResult result =
         new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("sessionsPerClient", 0, 3).result();
 
-    Lanes lanes =
+    AnnotationLaneLayout lanes =
         new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names()).contains("sessions/client");

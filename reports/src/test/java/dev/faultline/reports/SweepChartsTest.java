@@ -94,8 +94,8 @@ class SweepChartsTest {
 
   @Test
   void failuresLieBeyondEveryLatency() {
-    MeasureScale scale =
-        MeasureScale.latency(Stream.of(new SeedSpread(1e6, 1e8, FAILED)), List.of());
+    MetricAxisScale scale =
+        MetricAxisScale.latency(Stream.of(new SeedSpread(1e6, 1e8, FAILED)), List.of());
 
     assertThat(scale.at(1e7)).isCloseTo((scale.at(1e6) + scale.at(1e8)) / 2, within(1e-9));
     assertThat(scale.at(FAILED)).isStrictlyBetween(scale.at(1e8), 1.0);
@@ -164,6 +164,6 @@ class SweepChartsTest {
   @Test
   void sixLinesHaveOneBlue() {
     assertThat(IntStream.range(0, 6).mapToObj(number -> new LineStyle(number).color()))
-        .doesNotContain(Style.SKY_BLUE);
+        .doesNotContain(ChartStyle.SKY_BLUE);
   }
 }

@@ -24,7 +24,7 @@ final class AnomalyClassifier<S, O, R> {
     this.history = part.effective();
   }
 
-  Anomaly of(Contradiction found, LongestPrefix prefix) {
+  Anomaly of(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     // A write that occurs twice in a value misleads the search about the order of the others.
     return repeatedIn(prefix.next()).orElseGet(() -> byKind(found, prefix));
   }
@@ -87,7 +87,7 @@ final class AnomalyClassifier<S, O, R> {
     return model.effect(request(operation), result(operation));
   }
 
-  private Anomaly byKind(Contradiction found, LongestPrefix prefix) {
+  private Anomaly byKind(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     List<Operation> named = found.named();
     Operation first = named.getFirst();
     Operation last = named.getLast();
@@ -131,7 +131,8 @@ final class AnomalyClassifier<S, O, R> {
    * linearized if it is part of the contradiction, otherwise the last one in the contradiction to
    * return a result.
    */
-  private static Anomaly anomaly(String headline, Contradiction found, LongestPrefix prefix) {
+  private static Anomaly anomaly(
+      String headline, NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     List<Operation> all = found.operations();
     Operation offender =
         all.contains(prefix.next())
@@ -144,7 +145,7 @@ final class AnomalyClassifier<S, O, R> {
   }
 
   /** Returns the headline for an operation that observed an already overwritten state. */
-  private String outdated(Contradiction found) {
+  private String outdated(NonLinearizableSubset found) {
     Operation last = found.named().getLast();
     String sequence = sequence(found.named());
     if (effect(last) instanceof Model.Effect.Nothing || fitsAsRead(last)) {
@@ -172,7 +173,7 @@ final class AnomalyClassifier<S, O, R> {
    * applied twice or an impossible result. It tries the result on each state of the longest
    * linearizable prefix.
    */
-  private Anomaly unexplained(Contradiction found, LongestPrefix prefix) {
+  private Anomaly unexplained(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     Operation next = prefix.next();
     if (!prefix.certain()) {
       return new Anomaly(

@@ -2,7 +2,7 @@ package dev.faultline.check;
 
 import static dev.faultline.check.HistoryPartition.NONE;
 
-import dev.faultline.check.Contradiction.Kind;
+import dev.faultline.check.NonLinearizableSubset.Kind;
 import dev.faultline.history.Operation;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -13,25 +13,25 @@ import java.util.stream.Stream;
 
 /**
  * Finds small proofs that one partition of a history is not linearizable: an operation that
- * observed a state before it was produced, or two {@linkplain StateClusters groups of operations}
- * of which each must come before the other in real time.
+ * observed a state before it was produced, or two {@linkplain OperationClustersByState groups of
+ * operations} of which each must come before the other in real time.
  *
  * <p>The search is sound but not complete.
  */
 final class ContradictionFinder {
   private final HistoryPartition<?, ?, ?> partition;
-  private final StateClusters clusters;
+  private final OperationClustersByState clusters;
 
   ContradictionFinder(HistoryPartition<?, ?, ?> partition) {
     this.partition = partition;
-    this.clusters = new StateClusters(partition);
+    this.clusters = new OperationClustersByState(partition);
   }
 
   /**
    * Tries each kind of contradiction in turn, and returns the earliest instance of the first kind
    * that it finds.
    */
-  Optional<Contradiction> find() {
+  Optional<NonLinearizableSubset> find() {
     int[] needing = lastNeeding();
     return readBeforeWrite()
         .or(() -> staleWithinCluster(needing))
@@ -44,7 +44,7 @@ final class ContradictionFinder {
    * Finds an operation that observed a state before any operation that could produce that state was
    * invoked.
    */
-  private Optional<Contradiction> readBeforeWrite() {
+  private Optional<NonLinearizableSubset> readBeforeWrite() {
     return IntStream.range(0, partition.completed())
         .filter(i -> partition.needed(i) != NONE && isTooEarly(i, partition.needed(i)))
         .boxed()
@@ -60,7 +60,7 @@ final class ContradictionFinder {
         && partition.returned(i) < partition.invoked(clusters.producer(state));
   }
 
-  private Contradiction describeTooEarly(int i) {
+  private NonLinearizableSubset describeTooEarly(int i) {
     int later = clusters.producer(partition.needed(i));
     if (later != NONE) {
       return contradiction(
@@ -76,9 +76,9 @@ final class ContradictionFinder {
 
   /**
    * Finds an operation that observed a state after another operation of the same {@linkplain
-   * StateClusters cluster} had overwritten it.
+   * OperationClustersByState cluster} had overwritten it.
    */
-  private Optional<Contradiction> staleWithinCluster(int[] last) {
+  private Optional<NonLinearizableSubset> staleWithinCluster(int[] last) {
     int[] first = firstToSeeOrPass();
     return IntStream.range(0, partition.knownStates())
         .filter(state -> first[state] != NONE && last[clusters.before(state)] != NONE)
@@ -91,7 +91,7 @@ final class ContradictionFinder {
   }
 
   /** Finds an operation that would have to take effect twice, to produce two observed states. */
-  private Optional<Contradiction> appliedTwice(int[] needing) {
+  private Optional<NonLinearizableSubset> appliedTwice(int[] needing) {
     int[] known = new int[partition.size()];
     Arrays.fill(known, NONE);
     for (int state = 0; state < partition.knownStates(); state++) {
@@ -106,7 +106,7 @@ final class ContradictionFinder {
     return Optional.empty();
   }
 
-  private Contradiction describeTwice(int producer, int one, int other) {
+  private NonLinearizableSubset describeTwice(int producer, int one, int other) {
     return contradiction(
         Kind.TWICE,
         partition.describe(producer)
@@ -121,9 +121,9 @@ final class ContradictionFinder {
 
   /**
    * Finds a write that ran entirely within a time in which the operations of one {@linkplain
-   * StateClusters cluster} must have taken effect, although none of them observed it.
+   * OperationClustersByState cluster} must have taken effect, although none of them observed it.
    */
-  private Optional<Contradiction> unobservedChange() {
+  private Optional<NonLinearizableSubset> unobservedChange() {
     return IntStream.range(0, partition.completed())
         .filter(i -> clusters.of(i) == NONE && partition.alwaysChanges(i))
         .filter(i -> spanAround(i) != NONE)
@@ -133,15 +133,15 @@ final class ContradictionFinder {
   }
 
   /**
-   * Returns the {@linkplain StateClusters cluster} whose time span strictly contains operation
-   * {@code i}, or {@code NONE}.
+   * Returns the {@linkplain OperationClustersByState cluster} whose time span strictly contains
+   * operation {@code i}, or {@code NONE}.
    */
   private int spanAround(int i) {
     int span = clusters.furthestOf(clusters.spansBefore(partition.invoked(i)));
     return span != NONE && clusters.lastBegin(span) > partition.returned(i) ? span : NONE;
   }
 
-  private Contradiction describeUnobservedChange(int i, int span) {
+  private NonLinearizableSubset describeUnobservedChange(int i, int span) {
     return describeInversion(firstToEnd(span), i, firstToBeginAfter(i, span));
   }
 
@@ -193,10 +193,10 @@ final class ContradictionFinder {
   }
 
   /**
-   * Finds two {@linkplain StateClusters clusters of operations} of which each would have to precede
-   * the other.
+   * Finds two {@linkplain OperationClustersByState clusters of operations} of which each would have
+   * to precede the other.
    */
-  private Optional<Contradiction> bothOrders() {
+  private Optional<NonLinearizableSubset> bothOrders() {
     int[] spans = clusters.spans();
     // If two spans overlap, the later one starts inside the earlier one.
     Stream<Pair> ofSpans =
@@ -214,9 +214,9 @@ final class ContradictionFinder {
   }
 
   /**
-   * Two {@linkplain StateClusters clusters of operations} to test for a conflict: one that has a
-   * time span, and one with an operation invoked after that span starts. Each is identified by its
-   * first state.
+   * Two {@linkplain OperationClustersByState clusters of operations} to test for a conflict: one
+   * that has a time span, and one with an operation invoked after that span starts. Each is
+   * identified by its first state.
    */
   private record Pair(int span, int state) {}
 
@@ -228,7 +228,7 @@ final class ContradictionFinder {
     return Math.max(clusters.firstEnd(pair.span), clusters.firstEnd(pair.state));
   }
 
-  private Contradiction describeBothOrders(Pair pair) {
+  private NonLinearizableSubset describeBothOrders(Pair pair) {
     int firstOfOne = firstToEnd(pair.span);
     int firstOfOther = firstToEnd(pair.state);
     int thenOther = firstToBeginAfter(firstOfOne, pair.state);
@@ -254,7 +254,7 @@ final class ContradictionFinder {
         thenOne);
   }
 
-  private Contradiction describeInversion(int first, int between, int last) {
+  private NonLinearizableSubset describeInversion(int first, int between, int last) {
     if (first == NONE) {
       return contradiction(
           Kind.OUTDATED,
@@ -285,7 +285,8 @@ final class ContradictionFinder {
   }
 
   private int firstToBeginAfter(int operation, int state) {
-    long end = operation == NONE ? StateClusters.BEFORE_ALL : partition.returned(operation);
+    long end =
+        operation == NONE ? OperationClustersByState.BEFORE_ALL : partition.returned(operation);
     return cluster(state)
         .filter(i -> partition.invoked(i) > end)
         .min(Comparator.comparingLong(partition::invoked))
@@ -300,7 +301,7 @@ final class ContradictionFinder {
    * Creates a contradiction between these operations, and adds as evidence the operations whose
    * results reveal the states that they saw or produced.
    */
-  private Contradiction contradiction(Kind kind, String message, int... operations) {
+  private NonLinearizableSubset contradiction(Kind kind, String message, int... operations) {
     int[] others =
         Arrays.stream(operations)
             .map(partition::witness)
@@ -310,7 +311,7 @@ final class ContradictionFinder {
             .toArray();
     String shown =
         Arrays.stream(others).mapToObj(partition::describe).collect(Collectors.joining(" and "));
-    return new Contradiction(
+    return new NonLinearizableSubset(
         kind,
         Arrays.stream(operations).mapToObj(partition::at).toList(),
         Arrays.stream(others).mapToObj(partition::at).toList(),

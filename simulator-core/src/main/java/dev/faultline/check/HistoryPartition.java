@@ -62,8 +62,8 @@ final class HistoryPartition<S, O, R> {
   private final List<S> states = new ArrayList<>();
   private final LongIntMap steps;
   private final int initial;
-  private final ProducerIndex<S> producers;
-  private final StateInference deductions;
+  private final StateProducerIndex<S> producers;
+  private final OperationEffectInference deductions;
   private final int knownStates;
   private int indistinctId = NONE;
 
@@ -81,8 +81,8 @@ final class HistoryPartition<S, O, R> {
    * @param history operations of one partition that may have had an effect, by invocation
    * @param failed operations of this partition that had none, for explanations
    * @param merged whether states that the history cannot distinguish get the same id
-   * @param maxWords the memory limit for {@link StateInference}, in 64-bit words; a lower one may
-   *     slow the search
+   * @param maxWords the memory limit for {@link OperationEffectInference}, in 64-bit words; a lower
+   *     one may slow the search
    */
   HistoryPartition(
       Model<S, O, R> model,
@@ -111,7 +111,7 @@ final class HistoryPartition<S, O, R> {
       classify(i);
     }
     producers = findProducers();
-    deductions = new StateInference(this, needed, maxWords);
+    deductions = new OperationEffectInference(this, needed, maxWords);
     knownStates = states.size();
     findPriors();
   }
@@ -167,10 +167,10 @@ final class HistoryPartition<S, O, R> {
     }
   }
 
-  private ProducerIndex<S> findProducers() {
+  private StateProducerIndex<S> findProducers() {
     int[] varies = IntStream.range(0, operations.length).filter(this::varies).toArray();
     List<O> request = Arrays.stream(varies).mapToObj(this::operation).toList();
-    return new ProducerIndex<>(this, states.size(), varies, model.authors(request));
+    return new StateProducerIndex<>(this, states.size(), varies, model.authors(request));
   }
 
   /**
@@ -267,7 +267,7 @@ final class HistoryPartition<S, O, R> {
    * Returns whether the operation certainly took effect, may have produced an observed state, or
    * was observed by no other operation.
    */
-  StateInference.Role role(int i) {
+  OperationEffectInference.Role role(int i) {
     return deductions.role(i);
   }
 
@@ -278,7 +278,7 @@ final class HistoryPartition<S, O, R> {
     return deductions.witness(i);
   }
 
-  ProducerIndex<S> producers() {
+  StateProducerIndex<S> producers() {
     return producers;
   }
 

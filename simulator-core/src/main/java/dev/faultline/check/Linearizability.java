@@ -104,7 +104,7 @@ public final class Linearizability<S, O, R> {
   /** Checks a history, whose operations and results must be those of the model. */
   public Report check(List<Operation> history) {
     SearchBudget budget = new SearchBudget(maxSteps, maxWords);
-    List<PartitionCheck> checks = checks(history);
+    List<HistoryPartitionChecker> checks = checks(history);
     checks.forEach(check -> check.checkQuickly(budget));
     checks.forEach(check -> check.checkThoroughly(budget));
     Optional<Counterexample> counterexample =
@@ -113,19 +113,19 @@ public final class Linearizability<S, O, R> {
             .min(Comparator.comparingLong(Counterexample::time));
     return new Report(
         counterexample.isPresent() ? Verdict.VIOLATION : verdict(checks),
-        checks.stream().mapToLong(PartitionCheck::operations).sum(),
+        checks.stream().mapToLong(HistoryPartitionChecker::operations).sum(),
         maxSteps - budget.left(),
         counterexample);
   }
 
-  private static Verdict verdict(List<PartitionCheck> checks) {
+  private static Verdict verdict(List<HistoryPartitionChecker> checks) {
     return checks.stream().allMatch(check -> check.verdict() == Verdict.PASS)
         ? Verdict.PASS
         : Verdict.UNDECIDED;
   }
 
   /** Creates one check per partition, in the order in which the partitions first appear. */
-  private List<PartitionCheck> checks(List<Operation> history) {
+  private List<HistoryPartitionChecker> checks(List<Operation> history) {
     List<Operation> ordered = new ArrayList<>(history);
     ordered.sort(Comparator.comparingLong(Operation::invoked).thenComparingLong(Operation::id));
     Map<Object, SubHistory<S, O, R>> parts = new LinkedHashMap<>();
@@ -143,7 +143,7 @@ public final class Linearizability<S, O, R> {
         }
       }
     }
-    return parts.values().stream().map(PartitionCheck::new).toList();
+    return parts.values().stream().map(HistoryPartitionChecker::new).toList();
   }
 
   private boolean mayChangeSomething(Operation operation) {

@@ -18,8 +18,9 @@ import java.util.Set;
  *       because it can be moved there in any order that has it later.
  *   <li>Only one of several interchangeable operations is tried.
  *   <li>A state is not left while a pending operation needs it and nothing can restore it.
- *   <li>The candidate that {@link StateClusters#preferences} ranks first is tried first. The others
- *       are collected only if it fails, and those that may never have taken effect come last.
+ *   <li>The candidate that {@link OperationClustersByState#preferences} ranks first is tried first.
+ *       The others are collected only if it fails, and those that may never have taken effect come
+ *       last.
  *   <li>Only dead ends are memoized.
  * </ul>
  */
@@ -46,7 +47,7 @@ final class LinearizationSearch {
   private final SearchBudget budget;
   private final long[] preferences;
   private final Hash128Set deadEnds = new Hash128Set();
-  private final DecisionStack decisions = new DecisionStack();
+  private final BacktrackingStack decisions = new BacktrackingStack();
 
   private int state;
 
@@ -67,7 +68,7 @@ final class LinearizationSearch {
     this.budget = budget;
     placement = new PartialLinearization(partition);
     this.heuristic = heuristic;
-    preferences = new StateClusters(partition).preferences();
+    preferences = new OperationClustersByState(partition).preferences();
     state = partition.initial();
     counted = partition.written();
   }

@@ -26,7 +26,7 @@ record SubHistory<S, O, R>(
    * Assigns integer ids to the operations and states, for the search.
    *
    * @param merged whether states that the history cannot distinguish get the same id
-   * @param maxWords the memory limit for {@link StateInference}, in 64-bit words
+   * @param maxWords the memory limit for {@link OperationEffectInference}, in 64-bit words
    */
   HistoryPartition<S, O, R> number(boolean merged, long maxWords) {
     return new HistoryPartition<>(model, effective, failed, merged, maxWords);

@@ -175,7 +175,7 @@ public record Violation(
    */
   public static Violation thrown(String what, Throwable thrown, long time, long event) {
     return new Violation(
-        "exception", what, time, event, List.of(), Optional.of(StackText.of(thrown)));
+        "exception", what, time, event, List.of(), Optional.of(StackTraceFormatter.of(thrown)));
   }
 
   /**
@@ -187,7 +187,7 @@ public record Violation(
    */
   public static Violation ofDeterminism(
       String what, String remedy, Throwable place, long time, long event) {
-    String stack = StackText.of(remedy, place);
+    String stack = StackTraceFormatter.of(remedy, place);
     return new Violation(DETERMINISM, what, time, event, List.of(), Optional.of(stack));
   }
 }

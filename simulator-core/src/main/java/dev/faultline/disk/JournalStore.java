@@ -3,7 +3,7 @@ package dev.faultline.disk;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link Journal}: the records that the node sees, and the durable ones. */
-final class JournalStore<R> extends Store implements Journal<R> {
+final class JournalStore<R> extends DiskStore implements Journal<R> {
   private final SimulatedDisk disk;
   private final RecordRange<R> visible = new RecordRange<>();
 
@@ -34,7 +34,8 @@ final class JournalStore<R> extends Store implements Journal<R> {
 
   @Override
   public void append(R record) {
-    disk.written(new Write(this, Write.Kind.APPEND, visible.end(), record, disk.hasRoom()));
+    disk.written(
+        new UnsyncedWrite(this, UnsyncedWrite.Kind.APPEND, visible.end(), record, disk.hasRoom()));
     visible.add(new Stored.Value<>(record));
   }
 
@@ -43,7 +44,7 @@ final class JournalStore<R> extends Store implements Journal<R> {
     requireWithin(size, "truncate to");
     if (size < visible.end()) {
       visible.cutFrom(size);
-      disk.written(new Write(this, Write.Kind.TRUNCATE, size, null, true));
+      disk.written(new UnsyncedWrite(this, UnsyncedWrite.Kind.TRUNCATE, size, null, true));
     }
   }
 
@@ -52,7 +53,7 @@ final class JournalStore<R> extends Store implements Journal<R> {
     requireWithin(position, "drop before");
     if (position > visible.first()) {
       visible.cutBefore(position);
-      disk.written(new Write(this, Write.Kind.DROP, position, null, true));
+      disk.written(new UnsyncedWrite(this, UnsyncedWrite.Kind.DROP, position, null, true));
     }
   }
 
@@ -71,7 +72,7 @@ final class JournalStore<R> extends Store implements Journal<R> {
   }
 
   @Override
-  void persist(Write write) {
+  void persist(UnsyncedWrite write) {
     switch (write.kind()) {
       case TRUNCATE -> durable.cutFrom(write.position());
       case DROP -> durable.cutBefore(write.position());
@@ -80,8 +81,8 @@ final class JournalStore<R> extends Store implements Journal<R> {
   }
 
   @Override
-  void persistDamaged(Write write, @Nullable Object garbage) {
-    if (write.kind() == Write.Kind.APPEND) {
+  void persistDamaged(UnsyncedWrite write, @Nullable Object garbage) {
+    if (write.kind() == UnsyncedWrite.Kind.APPEND) {
       put(write.position(), damaged(garbage));
     }
   }

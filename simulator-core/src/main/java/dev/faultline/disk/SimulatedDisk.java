@@ -41,8 +41,8 @@ public final class SimulatedDisk implements Disk, Receiver {
   private final Ordinals ordinals;
   private final DiskSettings settings;
   private Sampler syncTime;
-  private final Map<String, Store> stores = new TreeMap<>();
-  private final Deque<Write> unsyncedWrites = new ArrayDeque<>();
+  private final Map<String, DiskStore> stores = new TreeMap<>();
+  private final Deque<UnsyncedWrite> unsyncedWrites = new ArrayDeque<>();
 
   private List<Waiter> waiting = new ArrayList<>();
   private List<Waiter> currentWaiters = new ArrayList<>();
@@ -84,8 +84,8 @@ public final class SimulatedDisk implements Disk, Receiver {
   @Override
   @SuppressWarnings("unchecked")
   public <T> Cell<T> cell(String name) {
-    Store store = stores.computeIfAbsent(name, n -> new CellStore<>(n, this));
-    if (store instanceof CellStore<?> cell) {
+    DiskStore store = stores.computeIfAbsent(name, n -> new SimulatedDiskCell<>(n, this));
+    if (store instanceof SimulatedDiskCell<?> cell) {
       return (Cell<T>) cell;
     }
     throw new IllegalArgumentException("'" + name + "' is a journal on this disk, not a cell");
@@ -94,7 +94,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   @Override
   @SuppressWarnings("unchecked")
   public <R> Journal<R> journal(String name) {
-    Store store = stores.computeIfAbsent(name, n -> new JournalStore<>(n, this));
+    DiskStore store = stores.computeIfAbsent(name, n -> new JournalStore<>(n, this));
     if (store instanceof JournalStore<?> journal) {
       return (Journal<R>) journal;
     }
@@ -164,7 +164,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     if (syncIncarnation != incarnation) {
       return;
     }
-    List<Write> writes = takeCovered();
+    List<UnsyncedWrite> writes = takeCovered();
     boolean succeeds = failing == 0 && allFit(writes);
     persistCovered(writes, succeeds);
     syncs++;
@@ -210,8 +210,8 @@ public final class SimulatedDisk implements Disk, Receiver {
     }
   }
 
-  private List<Write> takeCovered() {
-    List<Write> writes = new ArrayList<>(covered);
+  private List<UnsyncedWrite> takeCovered() {
+    List<UnsyncedWrite> writes = new ArrayList<>(covered);
     for (int i = 0; i < covered; i++) {
       writes.add(unsyncedWrites.removeFirst());
     }
@@ -219,8 +219,8 @@ public final class SimulatedDisk implements Disk, Receiver {
     return writes;
   }
 
-  private static boolean allFit(List<Write> writes) {
-    for (Write write : writes) {
+  private static boolean allFit(List<UnsyncedWrite> writes) {
+    for (UnsyncedWrite write : writes) {
       if (!write.fits()) {
         return false;
       }
@@ -231,7 +231,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   /**
    * Makes the writes that a sync covers durable or, if the sync failed, a random subset of them.
    */
-  private void persistCovered(List<Write> writes, boolean succeeds) {
+  private void persistCovered(List<UnsyncedWrite> writes, boolean succeeds) {
     if (succeeds) {
       writes.forEach(write -> write.store().persist(write));
     } else {
@@ -244,7 +244,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return full == 0;
   }
 
-  void written(Write write) {
+  void written(UnsyncedWrite write) {
     writes++;
     unsyncedWrites.addLast(write);
   }
@@ -261,11 +261,11 @@ public final class SimulatedDisk implements Disk, Receiver {
     waiting.clear();
     currentWaiters.clear();
     results.clear();
-    List<Write> lost = new ArrayList<>(unsyncedWrites);
+    List<UnsyncedWrite> lost = new ArrayList<>(unsyncedWrites);
     unsyncedWrites.clear();
     requested = 0;
     int survivors = persistRandomly(lost, settings.holes());
-    stores.values().forEach(Store::reopen);
+    stores.values().forEach(DiskStore::reopen);
     return lost.size() - survivors;
   }
 
@@ -289,7 +289,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Erases the disk; the node must be down. */
   public void wipe() {
-    stores.values().forEach(Store::wipe);
+    stores.values().forEach(DiskStore::wipe);
   }
 
   /**
@@ -299,10 +299,10 @@ public final class SimulatedDisk implements Disk, Receiver {
    *
    * @return the number of writes that survive
    */
-  private int persistRandomly(List<Write> writes, boolean holes) {
+  private int persistRandomly(List<UnsyncedWrite> writes, boolean holes) {
     int survivors = 0;
-    for (Store store : stores.values()) {
-      List<Write> own = writes.stream().filter(write -> write.store() == store).toList();
+    for (DiskStore store : stores.values()) {
+      List<UnsyncedWrite> own = writes.stream().filter(write -> write.store() == store).toList();
       if (own.isEmpty()) {
         continue;
       }
@@ -315,9 +315,9 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private int persistRandomPrefix(Store store, List<Write> writes) {
+  private int persistRandomPrefix(DiskStore store, List<UnsyncedWrite> writes) {
     int survivors = Draws.below(draw(Decision.CRASHED_WRITE, store.key()), writes.size() + 1);
-    for (Write write : writes.subList(0, survivors)) {
+    for (UnsyncedWrite write : writes.subList(0, survivors)) {
       store.persist(write);
     }
     if (survivors < writes.size() && tears(store)) {
@@ -326,9 +326,9 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private int persistRandomSubset(Store store, List<Write> writes) {
+  private int persistRandomSubset(DiskStore store, List<UnsyncedWrite> writes) {
     int survivors = 0;
-    for (Write write : writes) {
+    for (UnsyncedWrite write : writes) {
       if (tears(store)) {
         tear(write);
       } else if (Draws.chance(draw(Decision.CRASHED_WRITE, store.key()), 0.5)) {
@@ -339,18 +339,18 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private boolean tears(Store store) {
+  private boolean tears(DiskStore store) {
     return Draws.chance(draw(Decision.CRASHED_WRITE, store.key() ^ 1), settings.damage().value());
   }
 
-  private void tear(Write write) {
+  private void tear(UnsyncedWrite write) {
     Object value = write.value();
     if (value != null) {
       write.store().persistDamaged(write, garbage(write.store(), value));
     }
   }
 
-  private @Nullable Object garbage(Store store, Object value) {
+  private @Nullable Object garbage(DiskStore store, Object value) {
     return settings.checksums()
         ? null
         : Corruption.alter(value, draw(Decision.DISK_CORRUPTION, store.key() ^ 2)).orElse(null);
@@ -373,7 +373,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return rot.damagedAny;
   }
 
-  private final class RandomBitRot implements Store.BitRot {
+  private final class RandomBitRot implements DiskStore.BitRot {
     private final Share share;
     private boolean damagedAny;
 
@@ -382,7 +382,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     }
 
     @Override
-    public boolean damages(Store store, long position) {
+    public boolean damages(DiskStore store, long position) {
       long who = host.id().key() ^ store.key();
       long bits = choices.bits(Decision.DISK_CORRUPTION, who, engine.now(), position + 1_000_000);
       boolean damages = Draws.chance(bits, share.value());
@@ -391,7 +391,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     }
 
     @Override
-    public @Nullable Object garbage(Store store, long position, Object value) {
+    public @Nullable Object garbage(DiskStore store, long position, Object value) {
       return SimulatedDisk.this.garbage(store, value);
     }
   }
@@ -455,7 +455,7 @@ public final class SimulatedDisk implements Disk, Receiver {
       return List.of();
     }
     List<String> names = new ArrayList<>(2);
-    for (Write write : unsyncedWrites) {
+    for (UnsyncedWrite write : unsyncedWrites) {
       if (write.value() != null && !names.contains(write.store().name())) {
         names.add(write.store().name());
       }

@@ -1,7 +1,7 @@
 package dev.faultline.engine;
 
 /**
- * A priority queue of (time, rank) pairs: a {@link Heap} with a short sorted buffer for the
+ * A priority queue of (time, rank) pairs: a {@link EventMinHeap} with a short sorted buffer for the
  * earliest pairs. Most new entries are messages that are due before all pending timers. In a heap
  * they would sift up to the root; in the buffer they only pass a few neighbours.
  */
@@ -14,7 +14,7 @@ final class BufferedHeap {
    */
   private final long[] buffer = new long[2 * CAPACITY];
 
-  private final Heap heap = new Heap();
+  private final EventMinHeap heap = new EventMinHeap();
   private int buffered;
 
   boolean isEmpty() {
@@ -34,17 +34,17 @@ final class BufferedHeap {
   }
 
   void add(long time, long rank) {
-    if (heap.size() > 0 && TimeRankPairs.precedes(heap.firstTime(), heap.firstRank(), time, rank)) {
+    if (heap.size() > 0 && EventSortKeys.precedes(heap.firstTime(), heap.firstRank(), time, rank)) {
       heap.add(time, rank);
       return;
     }
     int index = buffered++;
     while (index > 0
-        && TimeRankPairs.precedes(buffer[2 * index - 2], buffer[2 * index - 1], time, rank)) {
-      TimeRankPairs.set(buffer, index, buffer[2 * index - 2], buffer[2 * index - 1]);
+        && EventSortKeys.precedes(buffer[2 * index - 2], buffer[2 * index - 1], time, rank)) {
+      EventSortKeys.set(buffer, index, buffer[2 * index - 2], buffer[2 * index - 1]);
       index--;
     }
-    TimeRankPairs.set(buffer, index, time, rank);
+    EventSortKeys.set(buffer, index, time, rank);
     if (buffered == CAPACITY) {
       spill();
     }
@@ -57,21 +57,21 @@ final class BufferedHeap {
   }
 
   /** Visits every (time, rank) pair, in no particular order. */
-  void forEach(TimeRankPairs.Visitor visitor) {
-    TimeRankPairs.visit(buffer, 0, buffered, visitor);
+  void forEach(EventSortKeys.Visitor visitor) {
+    EventSortKeys.visit(buffer, 0, buffered, visitor);
     heap.forEach(visitor);
   }
 
   private void spill() {
     buffered = CAPACITY / 2;
-    TimeRankPairs.visit(buffer, 0, buffered, heap::add);
+    EventSortKeys.visit(buffer, 0, buffered, heap::add);
     System.arraycopy(buffer, 2 * buffered, buffer, 0, 2 * buffered);
   }
 
   private void refill() {
     buffered = Math.min(heap.size(), CAPACITY / 4);
     for (int index = buffered - 1; index >= 0; index--) {
-      TimeRankPairs.set(buffer, index, heap.firstTime(), heap.firstRank());
+      EventSortKeys.set(buffer, index, heap.firstTime(), heap.firstRank());
       heap.removeFirst();
     }
   }

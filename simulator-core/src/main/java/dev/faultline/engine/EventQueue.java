@@ -125,7 +125,7 @@ final class EventQueue {
 
   /** Visits every pending entry, in no particular order. */
   void forEach(Engine.PendingVisitor visitor) {
-    TimeRankPairs.Visitor each =
+    EventSortKeys.Visitor each =
         (time, rank) -> visitor.visit(entry(rank), time, rank >>> SLOT_BITS);
     heap.forEach(each);
     if (wheel != null) {
@@ -146,7 +146,7 @@ final class EventQueue {
   }
 
   private void updateFirst(long time, long rank) {
-    if (TimeRankPairs.precedes(time, rank, firstTime, firstRank)) {
+    if (EventSortKeys.precedes(time, rank, firstTime, firstRank)) {
       firstTime = time;
       firstRank = rank;
     }

@@ -113,7 +113,7 @@ final class TimingWheel {
     if (ahead <= 0 || ahead >= counts.length || count == CAPACITY) {
       return false;
     }
-    TimeRankPairs.set(buckets, bucket * CAPACITY + count, time, rank);
+    EventSortKeys.set(buckets, bucket * CAPACITY + count, time, rank);
     counts[bucket]++;
     if (count == 0) {
       occupied.set(bucket);
@@ -129,10 +129,10 @@ final class TimingWheel {
   }
 
   /** Visits every (time, rank) pair, in no particular order. */
-  void forEach(TimeRankPairs.Visitor visitor) {
-    TimeRankPairs.visit(open, next, end, visitor);
+  void forEach(EventSortKeys.Visitor visitor) {
+    EventSortKeys.visit(open, next, end, visitor);
     for (int bucket = 0; bucket < counts.length; bucket++) {
-      TimeRankPairs.visit(buckets, bucket * CAPACITY, bucket * CAPACITY + counts[bucket], visitor);
+      EventSortKeys.visit(buckets, bucket * CAPACITY, bucket * CAPACITY + counts[bucket], visitor);
     }
   }
 
@@ -175,7 +175,7 @@ final class TimingWheel {
       start += count;
     }
     for (int i = from; i < from + end; i++) {
-      TimeRankPairs.set(
+      EventSortKeys.set(
           open, digitStarts[digit(buckets[2 * i])]++, buckets[2 * i], buckets[2 * i + 1]);
     }
   }
@@ -190,11 +190,11 @@ final class TimingWheel {
       long rank = open[2 * i + 1];
       int index = i;
       while (index > 0
-          && TimeRankPairs.precedes(time, rank, open[2 * index - 2], open[2 * index - 1])) {
-        TimeRankPairs.set(open, index, open[2 * index - 2], open[2 * index - 1]);
+          && EventSortKeys.precedes(time, rank, open[2 * index - 2], open[2 * index - 1])) {
+        EventSortKeys.set(open, index, open[2 * index - 2], open[2 * index - 1]);
         index--;
       }
-      TimeRankPairs.set(open, index, time, rank);
+      EventSortKeys.set(open, index, time, rank);
     }
   }
 }

@@ -34,12 +34,12 @@ public sealed interface Effect {
 
   /** Returns the target, or empty if the effect names its links directly or needs no nodes. */
   default Optional<Target> aim() {
-    return TargetBinder.target(this);
+    return FaultTargetAccessor.target(this);
   }
 
   /** Returns a copy with another target, or this effect if it has no target. */
   default Effect aimedAt(Target other) {
-    return TargetBinder.at(this, other);
+    return FaultTargetAccessor.at(this, other);
   }
 
   /** Returns every node that this effect names, in its target or elsewhere. */

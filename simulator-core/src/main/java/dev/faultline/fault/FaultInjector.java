@@ -186,7 +186,7 @@ public final class FaultInjector {
             action.id(),
             action.anchor(),
             action.lasts(),
-            TargetBinder.atReporter(action.effect(), reporter))
+            FaultTargetAccessor.atReporter(action.effect(), reporter))
         : action;
   }
 
@@ -251,7 +251,7 @@ public final class FaultInjector {
               turnId(action.id(), i + 1),
               new Anchor.At(Duration.ofNanos(time)),
               Optional.of(rolling.down()),
-              TargetBinder.at(rolling.each(), turns.get(i).nodes()));
+              FaultTargetAccessor.at(rolling.each(), turns.get(i).nodes()));
       Runnable whenOver = i + 1 == turns.size() ? over : null;
       at(time, () -> begin(turn, 0, whenOver));
     }
@@ -266,7 +266,7 @@ public final class FaultInjector {
   }
 
   private void inject(FaultAction action, List<NodeId> nodes, Runnable over) {
-    Effect bound = TargetBinder.at(action.effect(), nodes);
+    Effect bound = FaultTargetAccessor.at(action.effect(), nodes);
     Optional<Effect> resolved = targets.withSpare(bound, action.id(), engine.now());
     if (resolved.isPresent()) {
       inject(action, resolved.get(), nodes, over);
@@ -454,7 +454,7 @@ public final class FaultInjector {
    */
   public List<NodeId> healCore(int size) {
     endPending();
-    List<NodeId> core = new CoreSelector(cluster, network).of(cluster.core(size));
+    List<NodeId> core = new HealthyQuorumSelector(cluster, network).of(cluster.core(size));
     effects.keepOutside(core);
     List.copyOf(active).forEach(this::finish);
     restartServers();

@@ -68,7 +68,7 @@ public record Availability(
   private static Availability of(
       List<Operation> history, long until, Windows windows, long shortestOutage) {
     ClassCounts counts = new ClassCounts();
-    WindowCounter perWindow = new WindowCounter(windows, until);
+    WindowedOperationCounter perWindow = new WindowedOperationCounter(windows, until);
     OutageFinder finder = new OutageFinder(shortestOutage);
     history.stream()
         .filter(operation -> operation.intended() < until)
@@ -112,7 +112,7 @@ public record Availability(
    */
   public static List<Counts> perWindow(
       List<Operation> history, LedgerContext ledger, long until, Windows windows) {
-    WindowCounter counter = new WindowCounter(windows, until);
+    WindowedOperationCounter counter = new WindowedOperationCounter(windows, until);
     history.stream()
         .filter(operation -> operation.intended() < until)
         .map(ledger::entryOf)

@@ -57,7 +57,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
                   ? " that counts for availability"
                   : ""));
     }
-    GateMeasurement reading = read(served.get(), stats, traffic.disruptions());
+    SloGateMeasurement reading = read(served.get(), stats, traffic.disruptions());
     if (of.isEmpty()) {
       reading =
           reading.withText(
@@ -66,7 +66,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     reading = reading.onAppliedLoad(stats, ending.readings());
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     reading = byTime(omitted.limit(reading, tolerated()), omitted, omitted.measured());
-    return PassDowngrades.ifOnlyRefusals(reading.judgement(name(), expected(), ending), ending);
+    return PassVerdictDowngrader.ifOnlyRefusals(
+        reading.judgement(name(), expected(), ending), ending);
   }
 
   /**
@@ -74,16 +75,17 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
    * waits. A gate on one kind of operation is left as it is, because that time is not tracked by
    * kind.
    */
-  private GateMeasurement byTime(GateMeasurement reading, CoordinatedOmission omitted, Span span) {
+  private SloGateMeasurement byTime(
+      SloGateMeasurement reading, CoordinatedOmission omitted, Span span) {
     return of.isEmpty() ? omitted.limitLosses(reading, tolerated(), span) : reading;
   }
 
   /**
-   * Returns this availability limit as a {@link Gate}, which can be evaluated on any time interval
-   * of a run.
+   * Returns this availability limit as a {@link SloGate}, which can be evaluated on any time
+   * interval of a run.
    */
-  Gate gate(Readings readings, CoordinatedOmission omitted) {
-    return new Gate(
+  SloGate gate(Readings readings, CoordinatedOmission omitted) {
+    return new SloGate(
         expected(),
         tolerated(),
         entry -> covers(entry, readings),
@@ -98,8 +100,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
   }
 
-  private GateMeasurement read(Tally.Served served, OperationStats stats, Disruptions found) {
-    GateMeasurement reading = read(served);
+  private SloGateMeasurement read(Tally.Served served, OperationStats stats, Disruptions found) {
+    SloGateMeasurement reading = read(served);
     ClassCounts counts = stats.counts();
     boolean lostOnlyAtEnd =
         counts.counted()
@@ -111,8 +113,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         : reading;
   }
 
-  private GateMeasurement read(Tally.Served served) {
-    return new GateMeasurement(
+  private SloGateMeasurement read(Tally.Served served) {
+    return new SloGateMeasurement(
         served.share() >= atLeast.value() ? Verdict.PASS : Verdict.VIOLATION,
         served.due(),
         served.share(),

@@ -45,7 +45,7 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
    * Turns a pass into undecided if closed-loop clients were in an outage, or were blocked, for more
    * than the tolerated fraction of a time interval.
    */
-  GateMeasurement limit(GateMeasurement reading, double tolerated, Span span) {
+  SloGateMeasurement limit(SloGateMeasurement reading, double tolerated, Span span) {
     return reading.verdict() == Verdict.PASS && exceeds(tolerated, span)
         ? reading.undecided(WHY)
         : reading;
@@ -55,7 +55,7 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
    * Turns a pass into undecided if closed-loop clients spent more than the tolerated fraction of a
    * time interval on quick errors and on being blocked.
    */
-  GateMeasurement limitLosses(GateMeasurement reading, double tolerated, Span span) {
+  SloGateMeasurement limitLosses(SloGateMeasurement reading, double tolerated, Span span) {
     if (loops == 0 || span.to() <= span.from() || reading.verdict() != Verdict.PASS) {
       return reading;
     }
@@ -71,8 +71,8 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
         : reading;
   }
 
-  /** Like {@link #limit(GateMeasurement, double, Span)}, for the whole run after the warm-up. */
-  GateMeasurement limit(GateMeasurement reading, double tolerated) {
+  /** Like {@link #limit(SloGateMeasurement, double, Span)}, for the whole run after the warm-up. */
+  SloGateMeasurement limit(SloGateMeasurement reading, double tolerated) {
     return limit(reading, tolerated, measured);
   }
 }

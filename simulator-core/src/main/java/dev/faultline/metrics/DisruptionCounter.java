@@ -47,7 +47,7 @@ final class DisruptionCounter {
   private final NavigableMap<Long, Long> blocking = new TreeMap<>();
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(MIN_THRESHOLD);
-  private final RefusalStreaks refusals;
+  private final RefusalPeriodFinder refusals;
   private final long warmUp;
   private final Latencies baseline = Latencies.coarse();
   private final Latencies baselineOfWarmUp = Latencies.coarse();
@@ -89,7 +89,7 @@ final class DisruptionCounter {
     this.closedLoop = closedLoop;
     this.timeout = Math.min(timeout, planned);
     this.faults = faults;
-    this.refusals = new RefusalStreaks(planned);
+    this.refusals = new RefusalPeriodFinder(planned);
     this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MAX_BUCKETS * SECOND));
   }
 

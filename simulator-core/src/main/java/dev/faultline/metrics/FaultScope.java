@@ -23,12 +23,13 @@ final class FaultScope {
   private static final long SHORTEST_PART = 1_000_000_000;
 
   private final Validation gate;
-  private final SpanEvaluator reader;
+  private final SloGateIntervalEvaluator reader;
   private final Ending ending;
   private final List<FaultImpact> impacts;
   private final long warmUp;
 
-  FaultScope(Validation gate, SpanEvaluator reader, List<FaultImpact> impacts, Ending ending) {
+  FaultScope(
+      Validation gate, SloGateIntervalEvaluator reader, List<FaultImpact> impacts, Ending ending) {
     this.gate = gate;
     this.reader = reader;
     this.ending = ending;
@@ -100,7 +101,7 @@ final class FaultScope {
   private Optional<String> interrupted() {
     return withOpen(spans())
         .filter(reading -> reading.verdict() != Verdict.PASS)
-        .map(GateMeasurement::words)
+        .map(SloGateMeasurement::words)
         .findFirst()
         .map(words -> "with those that were open at the fault's start: " + words);
   }
@@ -120,7 +121,7 @@ final class FaultScope {
                   dips.stream().flatMap(span -> reader.read(span).stream()),
                   withOpen(dips.stream()))
               .filter(reading -> reading.verdict() == Verdict.VIOLATION)
-              .map(GateMeasurement::words)
+              .map(SloGateMeasurement::words)
               .map(words ->
                   impact.inWords()
                       + " lasts to the end of the run, which dilutes the figure ("
@@ -130,7 +131,7 @@ final class FaultScope {
         .findFirst();
   }
 
-  private Stream<GateMeasurement> withOpen(Stream<Span> spans) {
+  private Stream<SloGateMeasurement> withOpen(Stream<Span> spans) {
     return spans
         .filter(span -> span.from() < span.to())
         .flatMap(span -> reader.readWithOpen(span).stream());

@@ -5,7 +5,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Symptoms;
-import dev.faultline.metrics.DipFinder.Dip;
+import dev.faultline.metrics.ServiceDipFinder.Dip;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +51,7 @@ final class ImpactAnalysis {
   private final long planned;
   private final long threshold;
   private final NavigableMap<Long, Availability.Outage> outages = new TreeMap<>();
-  private final LossBaseline baseline;
+  private final PreFaultLossBaseline baseline;
   private final List<FaultImpact> perFault;
 
   /** The dips by start time; they do not overlap. */
@@ -83,8 +83,9 @@ final class ImpactAnalysis {
     threshold = disruptions.outageThreshold();
     Availability.outagesAfter(ending.readings().period().from(), disruptions)
         .forEach(outage -> outages.put(outage.from(), outage));
-    baseline = LossBaseline.of(disruptions, ending.readings().period().from(), byStart.firstKey());
-    DipFinder.of(disruptions, baseline.background(), byStart.navigableKeySet(), measured)
+    baseline =
+        PreFaultLossBaseline.of(disruptions, ending.readings().period().from(), byStart.firstKey());
+    ServiceDipFinder.of(disruptions, baseline.background(), byStart.navigableKeySet(), measured)
         .forEach(dip -> dips.put(dip.from(), dip));
     faults.forEach(fault -> claimed.addAll(dipsAfter(fault)));
     perFault = List.copyOf(measureAll());
@@ -123,7 +124,7 @@ final class ImpactAnalysis {
   }
 
   List<UnexplainedLoss> unexplained() {
-    BackgroundLoss background = baseline.background();
+    FaultFreeLossRate background = baseline.background();
     Set<Dip> explained = new HashSet<>();
     faults.forEach(fault -> explained.addAll(dipsOf(fault)));
     return dips.values().stream()
@@ -144,7 +145,7 @@ final class ImpactAnalysis {
     perFault.forEach(impact -> outside.subMap(impact.fault().from(), impact.until()).clear());
     List<Bucket> all = List.copyOf(outside.values());
     return hidesDips() || baseline.isExceededBy(all, MANY_SEEDS)
-        ? BackgroundLoss.of(all).lost()
+        ? FaultFreeLossRate.of(all).lost()
         : 0;
   }
 
@@ -204,7 +205,8 @@ final class ImpactAnalysis {
       served += bucket.from() < from ? 0 : bucket.succeeded();
       lost += bucket.from() < from ? bucket.interrupted() : bucket.lost();
     }
-    boolean isUnknown = own.isEmpty() && (served == 0 || (hidesDips() && lost > DipFinder.STRAY));
+    boolean isUnknown =
+        own.isEmpty() && (served == 0 || (hidesDips() && lost > ServiceDipFinder.STRAY));
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recovery(fault, own, next);
     return new FaultImpact(
         fault,
@@ -288,12 +290,12 @@ final class ImpactAnalysis {
    */
   private boolean isStray(Dip dip, long previous) {
     long since = Math.max(previous, changeUpTo(dip.from()));
-    if (dip.lost() > DipFinder.STRAY || since >= dip.from()) {
+    if (dip.lost() > ServiceDipFinder.STRAY || since >= dip.from()) {
       return false;
     }
     Collection<Bucket> all = buckets.subMap(since, true, dip.from(), true).values();
     return all.stream().mapToLong(Bucket::lost).sum()
-            <= DipFinder.MARGIN * all.stream().mapToLong(Bucket::succeeded).sum()
+            <= ServiceDipFinder.MARGIN * all.stream().mapToLong(Bucket::succeeded).sum()
         && !all.isEmpty();
   }
 

@@ -46,7 +46,8 @@ final class ImpactPeriods {
     return buckets -> {
       long count = buckets.stream().mapToLong(slow).sum();
       long all = buckets.stream().mapToLong(Bucket::succeeded).sum();
-      return count > DipFinder.STRAY && (double) count > Disruptions.SLOW_SHARE * (double) all;
+      return count > ServiceDipFinder.STRAY
+          && (double) count > Disruptions.SLOW_SHARE * (double) all;
     };
   }
 
@@ -60,7 +61,7 @@ final class ImpactPeriods {
           buckets.stream().mapToDouble(each -> (double) (each.to() - each.from())).sum();
       double slow = buckets.stream().mapToDouble(each -> (double) each.slowNanos()).sum();
       return loops > 0
-          && buckets.stream().mapToLong(Bucket::slow).sum() > DipFinder.STRAY
+          && buckets.stream().mapToLong(Bucket::slow).sum() > ServiceDipFinder.STRAY
           && slow > Disruptions.SLOW_SHARE * loops * length;
     };
   }

@@ -36,11 +36,12 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       List<FaultImpact> impacts = FaultImpact.of(ending);
-      MissedDetections missed = new MissedDetections(threshold, impacts, ending);
+      MissedFaultDetectionFinder missed =
+          new MissedFaultDetectionFinder(threshold, impacts, ending);
       Function<FaultImpact, TimeTo> figure =
           impact -> missed.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
-      return PassDowngrades.ifDipsMasked(
-          PassDowngrades.downgradeIf(
+      return PassVerdictDowngrader.ifDipsMasked(
+          PassVerdictDowngrader.downgradeIf(
               times(this, ending, impacts, figure, "detection"), missed::caveat),
           impacts.stream().filter(impact -> impact.detect().stayedOut()));
     }
@@ -82,12 +83,12 @@ public sealed interface ImpactThreshold extends Validation {
       List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
       Judgement measured = times(this, ending, impacts, FaultImpact::recover, "recovery");
       Judgement judgement =
-          PassDowngrades.ifUnattributedLosses(
-              PassDowngrades.ifDipsMasked(measured, impacts.stream()), analysis, ending);
+          PassVerdictDowngrader.ifUnattributedLosses(
+              PassVerdictDowngrader.ifDipsMasked(measured, impacts.stream()), analysis, ending);
       if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
         return judgement;
       }
-      return new HiddenDegradation(threshold, impacts, ending)
+      return new LingeringDegradationFinder(threshold, impacts, ending)
           .caveat(impact -> true)
           .or(() -> sharedDip(analysis))
           .map(ThresholdResults::undecided)
@@ -132,9 +133,9 @@ public sealed interface ImpactThreshold extends Validation {
       Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
       List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
       Judgement judgement =
-          PassDowngrades.downgradeIf(worst(impacts, ending), () -> carriedOver(impacts));
-      return PassDowngrades.downgradeIf(
-          PassDowngrades.ifUnattributedLosses(judgement, analysis, ending),
+          PassVerdictDowngrader.downgradeIf(worst(impacts, ending), () -> carriedOver(impacts));
+      return PassVerdictDowngrader.downgradeIf(
+          PassVerdictDowngrader.ifUnattributedLosses(judgement, analysis, ending),
           () ->
               Optional.of(CoordinatedOmission.WHY)
                   .filter(why -> omitted.exceeds(0, omitted.measured())));
@@ -183,7 +184,7 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return PassDowngrades.downgradeIf(
+      return PassVerdictDowngrader.downgradeIf(
           total(this, ending, Symptoms::executedTwice, "requests executed twice"),
           () -> stillWaiting(ending));
     }
@@ -215,7 +216,7 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return PassDowngrades.downgradeIf(
+      return PassVerdictDowngrader.downgradeIf(
           total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),
           () -> uncounted(ending));
     }

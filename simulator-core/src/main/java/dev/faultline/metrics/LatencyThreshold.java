@@ -74,18 +74,18 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     return read(Traffic.of(ending).measured(), omitted.measured(), ending.readings())
         .map(reading -> omitted.limit(reading, tolerated()))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
-        .map(judgement -> PassDowngrades.ifOnlyRefusals(judgement, ending))
+        .map(judgement -> PassVerdictDowngrader.ifOnlyRefusals(judgement, ending))
         .orElseGet(() ->
             ThresholdResults.undecided(
                 "no operation succeeded" + ThresholdResults.afterWarmUp(ending)));
   }
 
   /**
-   * Returns this latency limit as a {@link Gate}, which can be evaluated on any time interval of a
-   * run.
+   * Returns this latency limit as a {@link SloGate}, which can be evaluated on any time interval of
+   * a run.
    */
-  Gate gate(Readings readings) {
-    return new Gate(
+  SloGate gate(Readings readings) {
+    return new SloGate(
         threshold.toString(),
         tolerated(),
         entry -> true,
@@ -101,7 +101,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   }
 
   /** Evaluates the latency limit on a set of operations; empty if none of them has a latency. */
-  private Optional<GateMeasurement> read(OperationStats stats, Span span, Readings readings) {
+  private Optional<SloGateMeasurement> read(OperationStats stats, Span span, Readings readings) {
     Latencies all = Latencies.fine();
     all.addAll(stats.latencies());
     all.addAll(stats.unanswered());
@@ -122,8 +122,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
       verdict = Verdict.UNDECIDED;
     }
     double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
-    GateMeasurement reading =
-        new GateMeasurement(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
+    SloGateMeasurement reading =
+        new SloGateMeasurement(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
             .onAppliedLoad(stats, readings);
     double loopNanos =
         (double) readings.ledger().closedLoops() * (double) (span.to() - span.from());

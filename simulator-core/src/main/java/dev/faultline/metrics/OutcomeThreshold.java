@@ -153,8 +153,8 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
     String expected =
         shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
-    GateMeasurement reading =
-        new GateMeasurement(
+    SloGateMeasurement reading =
+        new SloGateMeasurement(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), measured);
     for (Bound bound : bounds) {
       long unresolved = unresolved(bound, counts, ending);
@@ -181,14 +181,14 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     Judgement judgement = reading.judgement(name(), expected, ending);
     return sees(OperationClass.REFUSED)
         ? judgement
-        : PassDowngrades.ifOnlyRefusals(judgement, ending);
+        : PassVerdictDowngrader.ifOnlyRefusals(judgement, ending);
   }
 
   /**
    * Turns a pass into undecided if a limit on a number of operations is missed once the warm-up is
    * included, because the run's summary shows that total.
    */
-  private GateMeasurement withWarmUp(GateMeasurement reading, ClassCounts all) {
+  private SloGateMeasurement withWarmUp(SloGateMeasurement reading, ClassCounts all) {
     return bounds.stream()
         .filter(bound -> reading.verdict() == Verdict.PASS)
         .filter(bound -> bound.threshold().unit() != Threshold.Unit.SHARE && !bound.holds(all, 0))

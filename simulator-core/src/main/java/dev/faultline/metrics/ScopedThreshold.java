@@ -28,10 +28,10 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
    */
   private static final int STEPS = 10;
 
-  private static final Comparator<GateMeasurement> SEVERITY =
-      Comparator.comparing((GateMeasurement reading) -> reading.verdict() == Verdict.VIOLATION)
+  private static final Comparator<SloGateMeasurement> SEVERITY =
+      Comparator.comparing((SloGateMeasurement reading) -> reading.verdict() == Verdict.VIOLATION)
           .thenComparing(reading -> reading.verdict() == Verdict.UNDECIDED)
-          .thenComparingDouble(GateMeasurement::severity);
+          .thenComparingDouble(SloGateMeasurement::severity);
 
   public ScopedThreshold {
     if (!(gate instanceof AvailabilityThreshold || gate instanceof LatencyThreshold)) {
@@ -53,24 +53,28 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
   @Override
   public Judgement judge(Ending ending) {
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    Gate limit =
+    SloGate limit =
         gate instanceof AvailabilityThreshold availability
             ? availability.gate(ending.readings(), omitted)
             : ((LatencyThreshold) gate).gate(ending.readings());
-    SpanEvaluator reader = new SpanEvaluator(limit, omitted, ending);
+    SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, omitted, ending);
     if (window.isPresent()) {
       return worst(windows(window.get().toNanos(), ending), reader)
           .map(worst ->
               judgement(
-                  worst, limit, ending, plain -> PassDowngrades.ifOnlyRefusals(plain, ending)))
+                  worst,
+                  limit,
+                  ending,
+                  plain -> PassVerdictDowngrader.ifOnlyRefusals(plain, ending)))
           .orElseGet(() -> ThresholdResults.undecided("no window has an operation to check"));
     }
     Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
     FaultScope faults = new FaultScope(gate, reader, ImpactAnalysis.perFault(analysis), ending);
     UnaryOperator<Judgement> downgrade =
         plain ->
-            PassDowngrades.downgradeIf(
-                PassDowngrades.ifUnattributedLosses(plain, analysis, ending), faults::caveat);
+            PassVerdictDowngrader.downgradeIf(
+                PassVerdictDowngrader.ifUnattributedLosses(plain, analysis, ending),
+                faults::caveat);
     return worst(faults.spans(), reader)
         .map(worst -> judgement(worst, limit, ending, downgrade))
         .orElseGet(() -> ThresholdResults.undecided("no fault affected an operation"));
@@ -86,20 +90,20 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         .mapToObj(from -> new Span(from, from + length));
   }
 
-  private static Optional<Map.Entry<Span, GateMeasurement>> worst(
-      Stream<Span> spans, SpanEvaluator reader) {
+  private static Optional<Map.Entry<Span, SloGateMeasurement>> worst(
+      Stream<Span> spans, SloGateIntervalEvaluator reader) {
     return spans
         .flatMap(span -> reader.read(span).map(reading -> Map.entry(span, reading)).stream())
         .max(Map.Entry.comparingByValue(SEVERITY));
   }
 
   private Judgement judgement(
-      Map.Entry<Span, GateMeasurement> worst,
-      Gate limit,
+      Map.Entry<Span, SloGateMeasurement> worst,
+      SloGate limit,
       Ending ending,
       UnaryOperator<Judgement> downgrade) {
     Span span = worst.getKey();
-    GateMeasurement reading = worst.getValue();
+    SloGateMeasurement reading = worst.getValue();
     Judgement judgement = downgrade.apply(reading.judgement(name(), limit.expected(), ending));
     if (reading.operations() == 0) {
       return judgement;

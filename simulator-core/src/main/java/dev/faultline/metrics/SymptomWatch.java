@@ -45,7 +45,7 @@ public final class SymptomWatch implements FactObserver {
   private final long slot;
   private final FaultTimes faults;
   private final Optional<LostWrites> lostWrites;
-  private final RepeatCounter executed;
+  private final DuplicateKeyCounter executed;
 
   /** The observers by fact class; testing each fact against several interfaces would be slow. */
   private final ClassTable<FactObserver[]> routes = new ClassTable<>(this::route);
@@ -84,7 +84,7 @@ public final class SymptomWatch implements FactObserver {
     this.faults = faults;
     this.until = period.until();
     this.slot = Slots.lengthIn(period);
-    this.executed = new RepeatCounter(hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED);
+    this.executed = new DuplicateKeyCounter(hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED);
     this.detects = detects;
     this.lostWrites = lostWrites;
   }

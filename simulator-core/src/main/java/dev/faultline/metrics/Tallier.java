@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /** An operation counter: it summarizes operations as they end, in constant space. */
 public final class Tallier implements Counter {
   private final Period period;
-  private final LedgerTotals totals;
-  private final KindCounter kinds = new KindCounter();
-  private final WindowCounter windows;
+  private final OperationStatsAccumulator totals;
+  private final OperationKindCounter kinds = new OperationKindCounter();
+  private final WindowedOperationCounter windows;
   private final Latencies[] latencyPerWindow;
   private final Slots slots;
 
@@ -29,17 +29,18 @@ public final class Tallier implements Counter {
    * @param severalOpen has no effect: metrics are defined identically for all clients
    */
   public Tallier(Period period, boolean severalOpen) {
-    this(period, new LedgerTotals(period, new FaultTimes()));
+    this(period, new OperationStatsAccumulator(period, new FaultTimes()));
   }
 
   /**
    * Creates a counter that adds each operation to these totals, and also counts operations over
    * time and by kind.
    */
-  public Tallier(Period period, LedgerTotals totals) {
+  public Tallier(Period period, OperationStatsAccumulator totals) {
     int count = period.windowsBefore(period.until());
     this.period = period;
-    this.windows = new WindowCounter(new Windows(period.window(), count), period.until());
+    this.windows =
+        new WindowedOperationCounter(new Windows(period.window(), count), period.until());
     this.latencyPerWindow =
         Stream.generate(Latencies::coarse).limit(count).toArray(Latencies[]::new);
     this.totals = totals;

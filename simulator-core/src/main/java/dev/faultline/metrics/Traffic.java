@@ -22,7 +22,7 @@ import org.apiguardian.api.API;
  * availability exclude the warm-up; counts and time series include it.
  */
 @API(status = API.Status.STABLE)
-public sealed interface Traffic permits HistoryTraffic, CountedTraffic {
+public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTrafficStats {
   /**
    * @param until the end of the fault phase, as far as the run came; virtual nanoseconds
    * @param planned how long it would have been
@@ -30,8 +30,8 @@ public sealed interface Traffic permits HistoryTraffic, CountedTraffic {
   static Traffic of(List<Operation> history, Readings readings, long until, long planned) {
     return readings
         .tally()
-        .<Traffic>map(tally -> new CountedTraffic(tally, readings))
-        .orElseGet(() -> new HistoryTraffic(history, readings, until, planned));
+        .<Traffic>map(tally -> new CounterBasedTrafficStats(tally, readings))
+        .orElseGet(() -> new HistoryBasedTrafficStats(history, readings, until, planned));
   }
 
   /** Returns the statistics of a finished run. */

@@ -101,6 +101,6 @@ public interface Context<M> {
    * @param name the prefix, which must be the same in every incarnation
    */
   default <N> Context<N> embed(String name, Function<N, M> wrap) {
-    return new EmbeddedContext<>(this, wrap, name);
+    return new EmbeddedProtocolContext<>(this, wrap, name);
   }
 }

@@ -169,7 +169,7 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
 
   @Override
   public <N> Context<N> embed(Function<N, M> wrap) {
-    return new EmbeddedContext<>(this, wrap);
+    return new EmbeddedProtocolContext<>(this, wrap);
   }
 
   @Override

@@ -15,8 +15,8 @@ import dev.faultline.network.Network;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Distribution;
 import dev.faultline.trace.EventKind;
+import dev.faultline.trace.KernelSignalNames;
 import dev.faultline.trace.Recorder;
-import dev.faultline.trace.Signals;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
@@ -40,7 +40,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private static final TypeName START = TypeName.of("start");
   private static final TypeName SYNC = TypeName.of("sync");
   private static final TypeName WORK = TypeName.of("work");
-  private static final TypeName STOP = TypeName.of(Signals.STOP);
+  private static final TypeName STOP = TypeName.of(KernelSignalNames.STOP);
 
   private final World world;
   private final NodeId id;
@@ -240,7 +240,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
    * @param formatter writes the initial content, which is durable without a sync
    */
   public void format(Consumer<Disk> formatter) {
-    formatter.accept(new PreBootDisk(this::disk));
+    formatter.accept(new InitialContentDisk(this::disk));
     if (disk != null) {
       disk.settle();
     }
@@ -302,7 +302,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public boolean listens() {
-    return node instanceof SessionHost<M> host
+    return node instanceof MultiSessionNode<M> host
         ? host.listens()
         : node instanceof ConnectionListener;
   }
@@ -427,7 +427,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
         running.receive(from, (M) message);
       } else if (ends.receiver().equals(id)) {
         running.receive(ends.sender(), (M) message);
-      } else if (running instanceof SessionHost<M> host) {
+      } else if (running instanceof MultiSessionNode<M> host) {
         host.receive(ends.receiver(), ends.sender(), (M) message);
       }
       runDeferred();

@@ -3,7 +3,7 @@ package dev.faultline.node;
 import dev.faultline.engine.Event;
 import dev.faultline.network.Addresses;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Signals;
+import dev.faultline.trace.KernelSignalNames;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  * to the listener are lambdas of {@link Machine}, because reported stack traces end at that class.
  */
 final class MachineConnections {
-  private static final TypeName REFUSED = TypeName.of(Signals.REFUSED);
-  private static final TypeName DISCONNECTED = TypeName.of(Signals.DISCONNECTED);
+  private static final TypeName REFUSED = TypeName.of(KernelSignalNames.REFUSED);
+  private static final TypeName DISCONNECTED = TypeName.of(KernelSignalNames.DISCONNECTED);
 
   /** The payload that traces show for a connection event: the peer at the other end. */
   private record Peer(NodeId peer) {}
@@ -33,7 +33,9 @@ final class MachineConnections {
   static <M> void disconnected(
       Machine<M> machine, Event event, NodeId peer, Consumer<ConnectionListener<M>> notification) {
     List<NodeId> all =
-        machine.program() instanceof SessionHost<M> host ? host.sessions() : List.of(machine.id());
+        machine.program() instanceof MultiSessionNode<M> host
+            ? host.sessions()
+            : List.of(machine.id());
     notifySessions(machine, event, DISCONNECTED, peer, all, notification);
   }
 
@@ -50,7 +52,8 @@ final class MachineConnections {
         () -> {
           for (NodeId session : sessions) {
             Node<M> node = machine.program();
-            Node<M> program = node instanceof SessionHost<M> host ? host.session(session) : node;
+            Node<M> program =
+                node instanceof MultiSessionNode<M> host ? host.session(session) : node;
             if (program instanceof ConnectionListener<?> listener) {
               notification.accept((ConnectionListener<M>) listener);
             }

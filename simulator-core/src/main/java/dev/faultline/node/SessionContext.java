@@ -88,6 +88,6 @@ final class SessionContext<M> implements Context<M> {
 
   @Override
   public <N> Context<N> embed(Function<N, M> wrap) {
-    return new EmbeddedContext<>(this, wrap);
+    return new EmbeddedProtocolContext<>(this, wrap);
   }
 }

@@ -31,7 +31,7 @@ public record Chance(
 
   /**
    * Gives each link and server a fixed random speed, which may change at a few given times; see
-   * {@link PriorityChoices}.
+   * {@link PctPriorityChoices}.
    */
   public record Priorities(
       @About("Any integer; selects the speeds.") long salt,
@@ -55,7 +55,7 @@ public record Chance(
       source = new SaltedChoices(source, salt.from().toNanos(), salt.salt());
     }
     return priorities.isPresent()
-        ? new PriorityChoices(source, priorities.get(), end.toNanos())
+        ? new PctPriorityChoices(source, priorities.get(), end.toNanos())
         : source;
   }
 }

@@ -37,7 +37,7 @@ final class FastMath {
     double estimate = scale * estimateExp(exponent);
     return Math.abs(exponent) < MAX_EXPONENT && truncatesExactly(estimate, estimate * TOLERANCE)
         ? (long) estimate
-        : SampleLimits.clamp(scale * StrictMath.exp(exponent));
+        : SampledValueBounds.clamp(scale * StrictMath.exp(exponent));
   }
 
   /** Maps 64 random bits, read as a quantile, to a sample of the exponential distribution. */
@@ -46,7 +46,7 @@ final class FastMath {
     double estimate = -estimateLog(1 - quantile) * mean;
     return truncatesExactly(estimate, (estimate + mean) * TOLERANCE)
         ? (long) estimate
-        : SampleLimits.clamp(-StrictMath.log1p(-quantile) * mean);
+        : SampledValueBounds.clamp(-StrictMath.log1p(-quantile) * mean);
   }
 
   private static boolean truncatesExactly(double estimate, double error) {

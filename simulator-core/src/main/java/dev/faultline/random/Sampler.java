@@ -49,8 +49,8 @@ public interface Sampler {
     double below = NormalQuantile.cumulative(-mean / sigma);
     return bits -> {
       double quantile = below + (1 - below) * Draws.openUnit(bits);
-      return SampleLimits.clamp(
-          mean + sigma * NormalQuantile.at(Math.min(quantile, SampleLimits.BELOW_ONE)));
+      return SampledValueBounds.clamp(
+          mean + sigma * NormalQuantile.at(Math.min(quantile, SampledValueBounds.BELOW_ONE)));
     };
   }
 

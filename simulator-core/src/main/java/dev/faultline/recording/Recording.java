@@ -48,7 +48,7 @@ public class Recording implements Tape {
   private final List<Step> starts = new ArrayList<>();
   private final List<TraceEntry.Reported> facts = new ArrayList<>();
   private final List<TraceEntry.Lost> lost = new ArrayList<>();
-  private final StateTracker states = new StateTracker();
+  private final NodeStateDiffTracker states = new NodeStateDiffTracker();
   private final List<Wait> waits = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
   private final Map<Class<?>, long[]> skippedFacts = new HashMap<>();

@@ -173,7 +173,7 @@ public interface Service {
    * @throws IllegalArgumentException when the kind is unknown
    */
   default Record draw(String kind, String key, String uniqueValue, String expectedValue) {
-    return kind(kind).draw(new FixedChooser(key, uniqueValue, expectedValue));
+    return kind(kind).draw(new FixedArgumentChooser(key, uniqueValue, expectedValue));
   }
 
   /**

@@ -23,7 +23,8 @@ public final class Services {
    */
   public static List<Service> visibleTo(ClassLoader loader) {
     List<Service> services =
-        new ArrayList<>(List.of(new KvService(), new RegisterService(), new DecisionService()));
+        new ArrayList<>(
+            List.of(new KvService(), new RegisterService(), new SingleDecreeConsensusService()));
     ServiceLoader.load(Service.class, loader).stream()
         .map(ServiceLoader.Provider::get)
         .sorted(Comparator.comparing(Service::name))

@@ -82,7 +82,7 @@ final class FaultFreeBaseline {
   }
 
   /** Returns an undecided verdict if the load is too high even without faults. */
-  Optional<Liveness> undecidedByLoad(GoodputSample last) {
+  Optional<LivenessResult> undecidedByLoad(GoodputSample last) {
     if (withoutFaults(last).succeeded() == 0) {
       return Optional.of(undecided("without faults nothing succeeds by then either"));
     }
@@ -118,7 +118,7 @@ final class FaultFreeBaseline {
     return StrictMath.sqrt(succeededInBoth * failing);
   }
 
-  static Liveness undecided(String why) {
-    return new Liveness(Verdict.UNDECIDED, "goodput is not back, but " + why);
+  static LivenessResult undecided(String why) {
+    return new LivenessResult(Verdict.UNDECIDED, "goodput is not back, but " + why);
   }
 }

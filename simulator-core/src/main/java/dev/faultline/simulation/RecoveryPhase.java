@@ -49,7 +49,8 @@ final class RecoveryPhase {
   }
 
   private boolean probe(Workload workload, Recovery recovery, List<NodeId> core) {
-    Optional<Liveness> found = new ProbeRecovery(simulation, core).check(workload, recovery);
+    Optional<LivenessResult> found =
+        new ProbeWriteRecoveryCheck(simulation, core).check(workload, recovery);
     found.ifPresent(this::report);
     return found.filter(liveness -> liveness.verdict() == Verdict.PASS).isPresent();
   }
@@ -57,8 +58,8 @@ final class RecoveryPhase {
   /** Checks that goodput recovers; a run without faults is not checked. */
   private boolean checkGoodput(Recovery recovery) {
     simulation.cluster().servers().forEach(Machine::hasten);
-    GoodputRecovery goodput = new GoodputRecovery(simulation, recovery);
-    Optional<Liveness> found =
+    GoodputRecoveryCheck goodput = new GoodputRecoveryCheck(simulation, recovery);
+    Optional<LivenessResult> found =
         simulation.faults().spans().isEmpty()
             ? Optional.empty()
             : Optional.of(goodput.check(bounds.forGoodput(recovery), bounds::backlog))
@@ -70,7 +71,7 @@ final class RecoveryPhase {
         && found.stream().noneMatch(liveness -> liveness.verdict() == Verdict.VIOLATION);
   }
 
-  private void report(Liveness found) {
+  private void report(LivenessResult found) {
     if (found.verdict() == Verdict.VIOLATION) {
       judges.add(found.asViolation(simulation.engine().now(), simulation.recorder().events()));
     }

@@ -9,7 +9,7 @@ import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Saturation;
-import dev.faultline.metrics.LedgerTotals;
+import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.metrics.SymptomWatch;
 import dev.faultline.metrics.Tallier;
 import dev.faultline.metrics.Windows;
@@ -35,8 +35,8 @@ final class RunMetrics {
   private final Period period;
   private final boolean severalOpen;
   private final Optional<Tallier> tallier;
-  private final LedgerTotals totals;
-  private final BatchingCounter counter;
+  private final OperationStatsAccumulator totals;
+  private final BatchingOperationCounter counter;
   private final int closedLoops;
   private final Ledger ledger;
   private final FaultInjector faults;
@@ -68,9 +68,10 @@ final class RunMetrics {
             .map(WorkloadSettings::closedLoops)
             .orElse(0);
     long timeout = settings.workload().map(load -> load.timeout().toNanos()).orElse(0L);
-    this.totals = new LedgerTotals(period, faults.times(), timeout, closedLoops > 0);
+    this.totals = new OperationStatsAccumulator(period, faults.times(), timeout, closedLoops > 0);
     this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
-    this.counter = new BatchingCounter(tallier.isPresent() ? tallier.get()::add : totals::add);
+    this.counter =
+        new BatchingOperationCounter(tallier.isPresent() ? tallier.get()::add : totals::add);
     this.ledger = new Ledger(end, Optional.of(counter), keepsHistory, faults.times());
   }
 

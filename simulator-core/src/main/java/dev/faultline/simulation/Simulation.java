@@ -41,7 +41,7 @@ public final class Simulation {
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final Options options;
-  private final Wiring wiring;
+  private final SimulationAssembler wiring;
   private final Engine engine;
   private final Recorder recorder;
   private final Judges judges;
@@ -74,7 +74,7 @@ public final class Simulation {
     this.deployment = deployment;
     this.settings = settings;
     this.options = options;
-    this.wiring = new Wiring(deployment, settings, options, this::notifyWatches);
+    this.wiring = new SimulationAssembler(deployment, settings, options, this::notifyWatches);
     this.engine = wiring.engine;
     this.recorder = wiring.recorder;
     this.judges = wiring.judges;

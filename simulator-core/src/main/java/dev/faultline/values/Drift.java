@@ -44,7 +44,7 @@ public record Drift(long partsPerBillion) {
               throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'");
         };
     String number = trimmed.substring(0, trimmed.length() - unit.length()).strip();
-    BigDecimal value = Numbers.parse(number, EXPECTED, text).movePointRight(digits);
+    BigDecimal value = NumberText.parse(number, EXPECTED, text).movePointRight(digits);
     if (value.abs().compareTo(BigDecimal.valueOf(10_000_000_000L)) > 0) {
       throw new IllegalArgumentException("a drift is between -90% and 800%, got " + trimmed);
     }

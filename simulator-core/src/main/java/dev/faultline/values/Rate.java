@@ -13,7 +13,9 @@ public record Rate(double perSecond) {
   public Rate {
     if (!(perSecond > 0 && perSecond <= 1e9)) {
       throw new IllegalArgumentException(
-          "a rate is above 0/s and at most 1000000000/s, got " + Numbers.plain(perSecond) + "/s");
+          "a rate is above 0/s and at most 1000000000/s, got "
+              + NumberText.plain(perSecond)
+              + "/s");
     }
   }
 
@@ -28,7 +30,7 @@ public record Rate(double perSecond) {
     if (slash < 0) {
       throw new IllegalArgumentException("expected " + expected + ", got '" + text + "'");
     }
-    BigDecimal count = Numbers.parse(text.substring(0, slash).strip(), expected, text);
+    BigDecimal count = NumberText.parse(text.substring(0, slash).strip(), expected, text);
     double seconds =
         switch (text.substring(slash + 1).strip()) {
           case "s" -> 1;
@@ -48,7 +50,7 @@ public record Rate(double perSecond) {
   /** Formats the rate per second, minute or hour, choosing a unit that parses back exactly. */
   @Override
   public String toString() {
-    String perSecondForm = Numbers.plain(perSecond) + "/s";
+    String perSecondForm = NumberText.plain(perSecond) + "/s";
     if (perSecond >= 1) {
       return perSecondForm;
     }
@@ -65,6 +67,6 @@ public record Rate(double perSecond) {
   }
 
   private static String rounded(double count) {
-    return Numbers.plain(Math.rint(count * 1e9) / 1e9);
+    return NumberText.plain(Math.rint(count * 1e9) / 1e9);
   }
 }

@@ -37,7 +37,7 @@ public final class Ledger {
   private final @Nullable Counter counter;
   private final boolean keepsHistory;
   private final FaultTimes faults;
-  private final AgeLimits ages;
+  private final UnfinishedOperationAgeLimits ages;
   private long due;
   private long begun;
   private @Nullable Cohorts cohorts;
@@ -67,7 +67,7 @@ public final class Ledger {
     this.counter = counter.orElse(null);
     this.keepsHistory = keepsHistory;
     this.faults = faults;
-    this.ages = new AgeLimits(end);
+    this.ages = new UnfinishedOperationAgeLimits(end);
   }
 
   void scheduled(long time, NodeId client, Record operation) {

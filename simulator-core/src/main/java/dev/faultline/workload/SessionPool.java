@@ -3,8 +3,8 @@ package dev.faultline.workload;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
+import dev.faultline.node.MultiSessionNode;
 import dev.faultline.node.Node;
-import dev.faultline.node.SessionHost;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Termination;
 import dev.faultline.trace.Level;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the protocol's messages
  */
-public final class SessionPool<M> implements Client<M, Object, Object>, SessionHost<M> {
+public final class SessionPool<M> implements Client<M, Object, Object>, MultiSessionNode<M> {
   /** The maximum number of sessions per client; further operations wait. */
   public static final int LIMIT = 1_000;
 
@@ -150,7 +150,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
       }
     }
     Session<M> opened =
-        add(SessionHost.context(context, context.self().session(sessions.size() + 1)));
+        add(MultiSessionNode.context(context, context.self().session(sessions.size() + 1)));
     opened.busyUntil = time + timeoutNanos;
     context.report(new PoolSize(sessions.size()));
     opened.client.start();

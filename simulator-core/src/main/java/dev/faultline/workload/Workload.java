@@ -84,7 +84,7 @@ public final class Workload {
       NodeId client = machines.get(i).id();
       OperationSource source =
           operations.isPresent()
-              ? new ListedOperations(listed.getOrDefault(client, List.of()))
+              ? new ExplicitOperationSource(listed.getOrDefault(client, List.of()))
               : new GeneratedOperations(client, i, settings, mix, choices, 0);
       drivers.add(
           new ClientDriver(

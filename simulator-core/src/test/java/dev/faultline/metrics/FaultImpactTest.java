@@ -372,7 +372,7 @@ class FaultImpactTest {
 
   @Test
   void theLatestKeysAreRememberedAndOldOnesForgotten() {
-    RecentKeys keys = new RecentKeys(1024);
+    DuplicateKeyDetector keys = new DuplicateKeyDetector(1024);
     assertThat(LongStream.range(0, 5000).filter(key -> keys.isSecond(key, true))).isEmpty();
     assertThat(LongStream.range(5000 - 1024, 5000).filter(key -> keys.isSecond(key, false)))
         .hasSize(1024);

@@ -11,7 +11,7 @@ import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Symptoms;
-import dev.faultline.metrics.LedgerTotals;
+import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.trace.Effectuation;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -61,8 +61,9 @@ class RunMetricsTest {
   @Test
   void aFaultInterruptsWhatEndsAtItsInstantWhateverTheSizeOfABatch() {
     FaultTimes faults = new FaultTimes();
-    LedgerTotals totals = new LedgerTotals(new Period(0, 10 * SECOND, SECOND), faults);
-    BatchingCounter counter = new BatchingCounter(totals::add);
+    OperationStatsAccumulator totals =
+        new OperationStatsAccumulator(new Period(0, 10 * SECOND, SECOND), faults);
+    BatchingOperationCounter counter = new BatchingOperationCounter(totals::add);
     Record request = new Stage.Note("request");
     Outcome<Object> timeout = new Outcome.Unknown<>();
     for (int id = 0; id < 2000; id++) {

@@ -1,7 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.Interruption;
+import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.terminal.Ink;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
@@ -64,7 +64,7 @@ public final class InProcess {
             new Uninterrupted()));
   }
 
-  private record Uninterrupted() implements Interruption {
+  private record Uninterrupted() implements InterruptHandler {
     @Override
     public void listen() {}
 

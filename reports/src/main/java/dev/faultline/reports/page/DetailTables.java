@@ -39,11 +39,11 @@ final class DetailTables {
 
   private final Account account;
   private final Recording recording;
-  private final Selection selection;
+  private final PageEventSelector selection;
   private final NodeIndex nodes;
   private final StringTable names;
 
-  DetailTables(Account account, Selection selection, NodeIndex nodes, StringTable names) {
+  DetailTables(Account account, PageEventSelector selection, NodeIndex nodes, StringTable names) {
     this.account = account;
     this.recording = account.recording();
     this.selection = selection;
@@ -146,7 +146,7 @@ final class DetailTables {
     for (Recording.Wait wait : recording.waits()) {
       if (selection.details(wait.event())) {
         held.event().add(wait.event());
-        held.time().add(Micros.of(wait.to() - wait.from()));
+        held.time().add(MicrosecondConverter.of(wait.to() - wait.from()));
         held.why().add(wait.why());
       }
     }

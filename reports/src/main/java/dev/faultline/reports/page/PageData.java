@@ -28,7 +28,7 @@ record PageData(int format, String program, String title) {
       List<Fault> faults,
       List<Leader> leaders,
       List<Level> levels,
-      LoadData load,
+      WindowedMetricsData load,
       List<Check> checks,
       List<List<Object>> coverage,
       long measured,

@@ -1,6 +1,6 @@
 package dev.faultline.reports.page;
 
-import dev.faultline.reports.Thresholds;
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeId;
@@ -29,7 +29,7 @@ public record PageRun(
     String scenarioText,
     Account account,
     Story story,
-    Thresholds limits,
+    ChartThresholds limits,
     NodeNames names,
     Map<NodeId, String> tiers) {
 
@@ -52,7 +52,7 @@ public record PageRun(
         scenarioText,
         account,
         story,
-        Thresholds.NONE,
+        ChartThresholds.NONE,
         NodeNames.NONE,
         Map.of());
   }

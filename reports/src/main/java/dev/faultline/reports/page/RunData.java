@@ -69,7 +69,7 @@ final class RunData {
   }
 
   private PageData.Run data(int share) {
-    Selection selection = new Selection(recording, story, result.faults(), share);
+    PageEventSelector selection = new PageEventSelector(recording, story, result.faults(), share);
     StepTables tables = new StepTables(recording, nodes, names);
     Packed steps = tables.steps(selection);
     Packed lost = tables.lost();
@@ -99,15 +99,15 @@ final class RunData {
                 new PageData.Leader(
                     nodes.of(span.node()),
                     span.term(),
-                    Micros.of(span.from()),
-                    Micros.of(span.to())))
+                    MicrosecondConverter.of(span.from()),
+                    MicrosecondConverter.of(span.to())))
             .toList(),
         result.levels().stream().map(RunData::level).toList(),
-        LoadData.of(result, run.limits()),
+        WindowedMetricsData.of(result, run.limits()),
         result.checks().stream().map(this::check).toList(),
         coverage(),
-        Micros.of(result.measured()),
-        Micros.of(result.end()),
+        MicrosecondConverter.of(result.measured()),
+        MicrosecondConverter.of(result.end()),
         result.events(),
         names.names(),
         steps,
@@ -117,10 +117,12 @@ final class RunData {
   }
 
   private List<LeaderSpan> leaders() {
-    return recording.skippedFacts() == 0 ? LeaderClaims.of(recording, recorded) : result.leaders();
+    return recording.skippedFacts() == 0
+        ? LeadershipIntervalFinder.of(recording, recorded)
+        : result.leaders();
   }
 
-  private List<String> notes(Selection selection) {
+  private List<String> notes(PageEventSelector selection) {
     String further =
         "The run went on after its first violation, at event "
             + recording.events()
@@ -146,15 +148,17 @@ final class RunData {
         availability.succeeded(),
         availability.outages().size(),
         availability.outages().stream()
-            .mapToLong(outage -> Micros.of(outage.to() - outage.from()))
+            .mapToLong(outage -> MicrosecondConverter.of(outage.to() - outage.from()))
             .max()
             .orElse(0),
-        latency.map(known -> Micros.of(known.p50())).orElse(0L),
-        latency.map(known -> Micros.of(known.p99())).orElse(0L),
-        latency.map(known -> Micros.of(known.max())).orElse(0L),
+        latency.map(known -> MicrosecondConverter.of(known.p50())).orElse(0L),
+        latency.map(known -> MicrosecondConverter.of(known.p99())).orElse(0L),
+        latency.map(known -> MicrosecondConverter.of(known.max())).orElse(0L),
         result.messages(),
-        result.readings().isAboutLoad() ? Micros.of(result.traffic().latencies().mean()) : 0,
-        Micros.of(result.readings().period().from()),
+        result.readings().isAboutLoad()
+            ? MicrosecondConverter.of(result.traffic().latencies().mean())
+            : 0,
+        MicrosecondConverter.of(result.readings().period().from()),
         symptoms.executedTwice().map(Symptoms.Counts::total).orElse(0L),
         symptoms.writesLost().map(Symptoms.Counts::total).orElse(0L),
         result.traffic().measured().counts().of(OperationClass.REFUSED));
@@ -166,7 +170,10 @@ final class RunData {
         story.steps().stream()
             .map(step ->
                 new PageData.Step(
-                    step.text(), step.events(), Micros.of(step.time()), step.culprit()))
+                    step.text(),
+                    step.events(),
+                    MicrosecondConverter.of(step.time()),
+                    step.culprit()))
             .toList(),
         List.copyOf(picture.events()),
         nodes.of(picture.nodes()),
@@ -176,7 +183,11 @@ final class RunData {
         picture.contradiction(),
         picture.operations().stream().map(this::bar).toList(),
         picture.gaps().stream()
-            .map(gap -> new PageData.Gap(Micros.of(gap.from()), Micros.of(gap.to()), gap.text()))
+            .map(gap ->
+                new PageData.Gap(
+                    MicrosecondConverter.of(gap.from()),
+                    MicrosecondConverter.of(gap.to()),
+                    gap.text()))
             .toList());
   }
 
@@ -193,8 +204,8 @@ final class RunData {
   private PageData.Bar bar(Story.Bar bar) {
     return new PageData.Bar(
         nodes.of(bar.operation().client()),
-        Micros.of(bar.operation().invoked()),
-        Micros.of(bar.operation().completed()),
+        MicrosecondConverter.of(bar.operation().invoked()),
+        MicrosecondConverter.of(bar.operation().completed()),
         account.briefWords(bar.operation()),
         DetailTables.result(bar.operation()),
         switch (bar.operation().outcome()) {
@@ -217,7 +228,7 @@ final class RunData {
     return new PageData.Impact(
         impact.served(),
         impact.lost(),
-        Micros.of(impact.outageNanos()),
+        MicrosecondConverter.of(impact.outageNanos()),
         time(impact.detect()),
         time(impact.recover()),
         impact.executedTwice().orElse(0L),
@@ -226,7 +237,7 @@ final class RunData {
   }
 
   private static PageData.Time time(TimeTo time) {
-    return new PageData.Time(time.kind().word(), Micros.of(time.nanos()));
+    return new PageData.Time(time.kind().word(), MicrosecondConverter.of(time.nanos()));
   }
 
   private PageData.Fault fault(FaultSpan fault, List<PageData.Impact> impact) {
@@ -235,8 +246,8 @@ final class RunData {
         run.names().in(fault.label()),
         nodes.of(fault.nodes()),
         Sides.of(account, fault).stream().map(nodes::of).toList(),
-        Micros.of(fault.from()),
-        Micros.of(end(fault)),
+        MicrosecondConverter.of(fault.from()),
+        MicrosecondConverter.of(end(fault)),
         exits(fault),
         FaultEvents.of(recording, fault),
         story.picture().faults().contains(fault),
@@ -255,7 +266,7 @@ final class RunData {
     long unknown = fault.to() > recorded ? fault.to() : fault.from();
     return fault.nodes().stream()
         .map(node -> stops.stream().filter(stop -> stop.node().equals(node)).findFirst())
-        .map(stop -> Micros.of(stop.map(Recording.Stop::time).orElse(unknown)))
+        .map(stop -> MicrosecondConverter.of(stop.map(Recording.Stop::time).orElse(unknown)))
         .toList();
   }
 
@@ -289,7 +300,7 @@ final class RunData {
     return new PageData.Level(
         curve.name(),
         curve.changes().stream()
-            .map(change -> List.of(Micros.of(change.time()), change.value()))
+            .map(change -> List.of(MicrosecondConverter.of(change.time()), change.value()))
             .toList());
   }
 

@@ -40,7 +40,7 @@ final class StepTables {
     this.names = names;
   }
 
-  Packed steps(Selection selection) {
+  Packed steps(PageEventSelector selection) {
     ColumnWriter columns =
         new ColumnWriter(
             Kind.DELTA, Kind.DELTA, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN);
@@ -48,7 +48,7 @@ final class StepTables {
       if (selection.keeps(step)) {
         columns.row(
             step.event(),
-            Micros.of(step.time()),
+            MicrosecondConverter.of(step.time()),
             nodes.of(step.node()),
             KINDS.indexOf(step.kind()),
             names.indexOf(step.type()),
@@ -67,7 +67,7 @@ final class StepTables {
     for (Lost message : recording.lost()) {
       columns.row(
           senders.getOrDefault(message.message(), message.event()),
-          Micros.of(message.time()),
+          MicrosecondConverter.of(message.time()),
           nodes.of(message.from()),
           nodes.of(message.to()),
           names.indexOf(message.type()),
@@ -103,12 +103,13 @@ final class StepTables {
     long invoked = 0;
     for (Operation operation : history) {
       // Operations still queued at the end come last, but a delta column must not decrease.
-      invoked = Math.max(invoked, Micros.of(operation.invoked()));
+      invoked = Math.max(invoked, MicrosecondConverter.of(operation.invoked()));
       columns.row(
           nodes.of(operation.client()),
           invoked,
-          Micros.of(operation.completed()) - Micros.of(operation.invoked()),
-          invoked - Micros.of(operation.intended()),
+          MicrosecondConverter.of(operation.completed())
+              - MicrosecondConverter.of(operation.invoked()),
+          invoked - MicrosecondConverter.of(operation.intended()),
           state(ledger.entryOf(operation).type()),
           names.indexOf(operation.operation().getClass().getSimpleName()),
           recording.beginning(operation.id()),

@@ -44,14 +44,14 @@ final class ExceptionStory {
         builder.fact(fact, Priority.SUBJECT);
       }
     }
-    Participants participants = new Participants(account, events);
+    StoryNodeOrder participants = new StoryNodeOrder(account, events);
     long from = events.isEmpty() ? 0 : recording.timeOf(events.first());
     RelevantFaults relevant =
         new RelevantFaults(account, participants.nodes(), from, from, violation.time());
     relevant.describe(builder);
     return new Story(
         Story.Opening.EXCEPTION,
-        Headline.of(violation.message()),
+        ViolationHeadline.of(violation.message()),
         isDeterminismViolation() ? REASON_FOR_DETERMINISM : REASON,
         violation.stack().orElse(""),
         builder.steps(),

@@ -46,9 +46,10 @@ final class FactConflictStory {
     List<Reported> about = subject.facts(knownFacts());
     gatherEvents(about);
     Set<Long> senders = about.stream().map(Reported::event).collect(Collectors.toSet());
-    Optional<UnsyncedReply> unsynced = UnsyncedReply.first(account, senders, violation.time());
+    Optional<ReplyBeforeLostWrite> unsynced =
+        ReplyBeforeLostWrite.first(account, senders, violation.time());
     unsynced.ifPresent(reply -> events.add(reply.arrival().event()));
-    Participants participants = new Participants(account, events);
+    StoryNodeOrder participants = new StoryNodeOrder(account, events);
     long from = events.isEmpty() ? violation.time() : recording.timeOf(events.first());
     long since = about.isEmpty() ? from : about.getFirst().time();
     RelevantFaults relevant =
@@ -56,13 +57,13 @@ final class FactConflictStory {
     List<Story.Step> steps = steps(about, unsynced, relevant);
     return new Story(
         Story.Opening.FACTS,
-        Headline.of(violation.message()),
+        ViolationHeadline.of(violation.message()),
         account.rule(violation.check()).map(Invariant::reason).orElse(""),
         "",
         steps,
         Picture.of(
                 events,
-                new Participants(account, events).lanes(relevant.faults()),
+                new StoryNodeOrder(account, events).lanes(relevant.faults()),
                 relevant.faults())
             .with(subject.name(), FactLabels.of(subject, about)));
   }
@@ -104,7 +105,7 @@ final class FactConflictStory {
   }
 
   private List<Story.Step> steps(
-      List<Reported> about, Optional<UnsyncedReply> unsynced, RelevantFaults relevant) {
+      List<Reported> about, Optional<ReplyBeforeLostWrite> unsynced, RelevantFaults relevant) {
     StoryBuilder builder = new StoryBuilder();
     about.forEach(
         fact -> builder.fact(fact, subject.value(fact).orElse(""), priority(fact, about)));
@@ -125,7 +126,7 @@ final class FactConflictStory {
     relevant.describe(
         builder, fault -> causes.contains(fault) ? Priority.CAUSE : priority(fault, about));
     if (relevant.faults().stream().noneMatch(fault -> fault.kind().equals("duplicate"))) {
-      MessageFaults.duplicateDeliveries(recording, step -> chain.contains(step.event()))
+      MessageFaultDescriber.duplicateDeliveries(recording, step -> chain.contains(step.event()))
           .forEach(again ->
               builder.add(again.time(), again.event(), List.of(), again.text(), Priority.SUBJECT));
     }

@@ -11,7 +11,7 @@ public final class FaultEvents {
 
   /** Returns the event in which a fault began; 0 if it was skipped or is not in the recording. */
   public static long of(Recording recording, FaultSpan fault) {
-    for (Step step : TimeSearch.since(fault.from(), recording.steps(), Step::time)) {
+    for (Step step : TimeBinarySearch.since(fault.from(), recording.steps(), Step::time)) {
       if (step.time() > fault.from()) {
         return 0;
       }

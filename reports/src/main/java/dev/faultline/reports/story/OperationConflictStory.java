@@ -76,14 +76,14 @@ final class OperationConflictStory {
 
   Story story() {
     SortedSet<String> values = new TreeSet<>();
-    included.forEach(operation -> values.addAll(ClientValues.of(operation)));
+    included.forEach(operation -> values.addAll(ClientValueFinder.of(operation)));
     SentMessages sentMessages = new SentMessages(recording, from, to);
     List<OperationTrace> traces = traces(sentMessages);
     List<Reported> leaders = leaders();
     SortedSet<Long> events = new TreeSet<>();
     traces.forEach(trace -> trace.steps().forEach(step -> events.add(step.event())));
     leaders.forEach(fact -> events.add(fact.event()));
-    Participants participants = new Participants(account, events);
+    StoryNodeOrder participants = new StoryNodeOrder(account, events);
     events.stream()
         .flatMap(event -> sentMessages.of(event).stream())
         .filter(sending -> sentMessages.loss(sending).isPresent())
@@ -93,7 +93,7 @@ final class OperationConflictStory {
     RelevantFaults relevant = new RelevantFaults(account, participants.nodes(), from, 0, to);
     return new Story(
         Story.Opening.OPERATIONS,
-        Headline.of(violation.headline()),
+        ViolationHeadline.of(violation.headline()),
         REASON,
         "",
         steps(new OperationSentences(account, sentMessages, traces, values), leaders, relevant),
@@ -113,10 +113,10 @@ final class OperationConflictStory {
     List<OperationTrace> traces = new ArrayList<>();
     for (Operation operation : included) {
       OperationTrace trace = new OperationTrace(recording, sentMessages, operation, until);
-      SortedSet<String> written = ClientValues.in(operation.operation());
+      SortedSet<String> written = ClientValueFinder.in(operation.operation());
       if (!written.isEmpty()) {
         trace.addDeliveries(
-            step -> !Collections.disjoint(written, ClientValues.in(step.content())), until);
+            step -> !Collections.disjoint(written, ClientValueFinder.in(step.content())), until);
       }
       traces.add(trace);
     }
@@ -156,7 +156,8 @@ final class OperationConflictStory {
     Optional<Object> result = Account.result(reader);
     Optional<Object> found = result.flatMap(seen -> model.needs(reader.operation(), seen));
     if (found.isEmpty()) {
-      return !Collections.disjoint(ClientValues.in(result), ClientValues.in(writer.operation()));
+      return !Collections.disjoint(
+          ClientValueFinder.in(result), ClientValueFinder.in(writer.operation()));
     }
     return switch (model.effect(writer.operation(), Account.result(writer))) {
       case Model.Effect.Nothing<Object> nothing -> false;
@@ -167,7 +168,7 @@ final class OperationConflictStory {
               && ((varies.mayLeave().test(found.get())
                       && varies.from().apply(found.get()).isPresent())
                   || !Collections.disjoint(
-                      ClientValues.in(result), ClientValues.in(writer.operation())));
+                      ClientValueFinder.in(result), ClientValueFinder.in(writer.operation())));
     };
   }
 

@@ -228,7 +228,7 @@ final class OperationSentences {
   }
 
   private boolean wasRetransmitted(Step message) {
-    return TimeSearch.since(message.time(), account.recording().waits(), Wait::to).stream()
+    return TimeBinarySearch.since(message.time(), account.recording().waits(), Wait::to).stream()
         .takeWhile(wait -> wait.to() == message.time())
         .anyMatch(wait -> wait.event() == message.event() && wait.why().equals(Tape.RETRANSMITTED));
   }
@@ -268,7 +268,7 @@ final class OperationSentences {
   }
 
   private SortedSet<String> carried(Step message) {
-    SortedSet<String> carried = ClientValues.in(message.content());
+    SortedSet<String> carried = ClientValueFinder.in(message.content());
     carried.retainAll(values);
     return carried;
   }

@@ -70,7 +70,7 @@ final class OperationTrace {
    * stands in for the final event of an operation that timed out, which has none.
    */
   private long lastUpTo(long until) {
-    return TimeSearch.since(operation.completed(), recording.steps(), Step::time).stream()
+    return TimeBinarySearch.since(operation.completed(), recording.steps(), Step::time).stream()
         .findFirst()
         .map(step -> Math.min(until, step.event() - 1))
         .orElse(until);

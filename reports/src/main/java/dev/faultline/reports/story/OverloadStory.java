@@ -90,7 +90,7 @@ final class OverloadStory {
   private Story story(String reason) {
     return new Story(
         Story.Opening.LOAD,
-        Headline.rounded(violation.message()),
+        ViolationHeadline.rounded(violation.message()),
         reason,
         "",
         builder.steps(),

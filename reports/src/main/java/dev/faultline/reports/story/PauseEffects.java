@@ -30,7 +30,7 @@ final class PauseEffects {
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?<![\\w-])(", ")(?![\\w-])")));
     List<Reported> naming =
-        TimeSearch.since(pause.from(), recording.facts(), Reported::time).stream()
+        TimeBinarySearch.since(pause.from(), recording.facts(), Reported::time).stream()
             .takeWhile(fact -> fact.time() < pause.to())
             .filter(fact -> !(fact.fact() instanceof Level) && !pause.nodes().contains(fact.node()))
             .filter(fact -> name.matcher(fact.fact().inWords()).find())

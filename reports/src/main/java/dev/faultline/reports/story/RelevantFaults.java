@@ -4,7 +4,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.Recording.Wait;
-import dev.faultline.reports.story.MessageFaults.AffectedMessage;
+import dev.faultline.reports.story.MessageFaultDescriber.AffectedMessage;
 import dev.faultline.reports.story.Sentence.Priority;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry.Lost;
@@ -134,7 +134,7 @@ final class RelevantFaults {
   }
 
   private boolean hasLost(FaultSpan fault, Set<String> reasons) {
-    return TimeSearch.since(begin(fault), recording.lost(), Lost::time).stream()
+    return TimeBinarySearch.since(begin(fault), recording.lost(), Lost::time).stream()
         .takeWhile(message -> message.time() <= end(fault))
         .anyMatch(message -> reasons.contains(message.why()) && isBetween(message));
   }
@@ -150,7 +150,7 @@ final class RelevantFaults {
             wait.why().equals(Tape.RETRANSMITTED)
                 && wait.from() >= fault.from()
                 && wait.from() <= end(fault);
-    return TimeSearch.since(begin(fault), recording.waits(), Wait::to).stream()
+    return TimeBinarySearch.since(begin(fault), recording.waits(), Wait::to).stream()
             .filter(meanwhile)
             .flatMap(wait -> recording.step(wait.event()).stream())
             .anyMatch(step ->
@@ -165,7 +165,7 @@ final class RelevantFaults {
 
   private boolean hasHeld(FaultSpan fault) {
     return Stream.concat(
-            TimeSearch.since(begin(fault), recording.waits(), Wait::to).stream(),
+            TimeBinarySearch.since(begin(fault), recording.waits(), Wait::to).stream(),
             recording.unhandled().stream())
         .anyMatch(wait ->
             wait.why().equals(Tape.CLOGGED)
@@ -183,7 +183,7 @@ final class RelevantFaults {
   }
 
   private List<AffectedMessage> affected(FaultSpan fault) {
-    return new MessageFaults(recording, nodes, begin(fault), to).of(fault);
+    return new MessageFaultDescriber(recording, nodes, begin(fault), to).of(fault);
   }
 
   /** Adds the faults to the story, all with the same priority. */

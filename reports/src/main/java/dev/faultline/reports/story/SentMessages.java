@@ -28,7 +28,7 @@ final class SentMessages {
         byEvent.computeIfAbsent(sending.event(), event -> new ArrayList<>()).add(sending);
       }
     }
-    TimeSearch.since(from, recording.lost(), Lost::time).stream()
+    TimeBinarySearch.since(from, recording.lost(), Lost::time).stream()
         .takeWhile(message -> message.time() <= to)
         .forEach(message -> lost.put(message.message(), message));
   }

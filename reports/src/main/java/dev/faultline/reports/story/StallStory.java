@@ -162,13 +162,13 @@ final class StallStory {
     events.removeIf(event -> recording.step(event).isEmpty());
     return new Story(
         Story.Opening.OUTAGE,
-        Headline.of(violation.message()),
+        ViolationHeadline.of(violation.message()),
         slowest.isPresent() ? LATENCY_REASON : STALL_REASON,
         "",
         builder.steps(),
         Picture.of(
                 events,
-                new Participants(account, events).lanes(relevant.faults()),
+                new StoryNodeOrder(account, events).lanes(relevant.faults()),
                 relevant.faults())
             .with(
                 slowest.map(operation -> new Bar(operation, true)).stream().toList(),

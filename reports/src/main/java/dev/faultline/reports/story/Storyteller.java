@@ -31,6 +31,6 @@ public final class Storyteller {
     }
     return StallStory.appliesTo(account, broken)
         ? new StallStory(account, broken).story()
-        : new MessageOnlyStory(account, broken).story();
+        : new ErrorTextOnlyStory(account, broken).story();
   }
 }

@@ -37,7 +37,7 @@ public final class Campaign {
 
   private final FailureGrouper groups = new FailureGrouper();
   private final RunSampler sample = new RunSampler();
-  private final SeedTally tally;
+  private final SeedOutcomeCounter tally;
   private long clientBusy;
   private long events;
   private long simulatedNanos;
@@ -59,7 +59,7 @@ public final class Campaign {
     this.runner = runner;
     this.watcher = watcher;
     this.crew = crew;
-    this.tally = new SeedTally(facts);
+    this.tally = new SeedOutcomeCounter(facts);
   }
 
   /**

@@ -124,6 +124,6 @@ public final class CancellableTasks {
   private static <T> Optional<T> result(Shift.End<T> end) {
     return end instanceof Shift.End.Skipped<T>
         ? Optional.empty()
-        : Optional.of(WatchedCall.result(end));
+        : Optional.of(WatchdogTaskRunner.result(end));
   }
 }

@@ -15,7 +15,7 @@ import java.util.function.Function;
  */
 public final class Crew implements AutoCloseable {
   private final ThreadPoolExecutor threads;
-  private final ThreadProbe probe;
+  private final ThreadInspector probe;
   private volatile boolean dismissed;
 
   /**
@@ -24,7 +24,7 @@ public final class Crew implements AutoCloseable {
    * @param jobs the number of threads; at least 1
    */
   public Crew(int jobs) {
-    this(jobs, ThreadProbe.OF_JVM);
+    this(jobs, ThreadInspector.OF_JVM);
   }
 
   /**
@@ -32,7 +32,7 @@ public final class Crew implements AutoCloseable {
    *
    * @param probe reads the CPU time and the state of the worker threads, to detect hangs
    */
-  Crew(int jobs, ThreadProbe probe) {
+  Crew(int jobs, ThreadInspector probe) {
     this.probe = probe;
     this.threads =
         new ThreadPoolExecutor(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Shift<T> {
   private final Function<Vigil, T> work;
-  private final ThreadProbe probe;
+  private final ThreadInspector probe;
   private @Nullable Future<Optional<T>> future;
   private volatile Watchdog.@Nullable ActiveRun latest;
 
@@ -38,7 +38,7 @@ public final class Shift<T> {
     record Stuck<T>(Hang hang) implements End<T> {}
   }
 
-  Shift(Function<Vigil, T> work, ThreadProbe probe) {
+  Shift(Function<Vigil, T> work, ThreadInspector probe) {
     this.work = work;
     this.probe = probe;
   }

@@ -25,7 +25,7 @@ final class Watchdog {
    */
   private static final long GRACE_POLLS = 20;
 
-  private final ThreadProbe probe;
+  private final ThreadInspector probe;
   private final Duration timeout;
   private final long gracePolls;
   private @Nullable ActiveRun seen;
@@ -53,7 +53,7 @@ final class Watchdog {
   /**
    * @param timeout how long a thread may work or wait at an event
    */
-  Watchdog(ThreadProbe probe, Duration timeout) {
+  Watchdog(ThreadInspector probe, Duration timeout) {
     this.probe = probe;
     this.timeout = timeout;
     this.gracePolls = Math.clamp(timeout.dividedBy(POLL_INTERVAL) / 4, 1, GRACE_POLLS);

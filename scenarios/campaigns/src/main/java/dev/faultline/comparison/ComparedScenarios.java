@@ -1,6 +1,6 @@
 package dev.faultline.comparison;
 
-import dev.faultline.scenario.ProtocolChange;
+import dev.faultline.scenario.ProtocolOverrideAdapter;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -97,7 +97,8 @@ public final class ComparedScenarios {
     List<String> own = List.of(BETWEEN_SETTINGS.split(variant.strip()));
     List<String> added = new ArrayList<>(own);
     try {
-      ProtocolChange change = ProtocolChange.of(file, settings, original, own, protocols);
+      ProtocolOverrideAdapter change =
+          ProtocolOverrideAdapter.of(file, settings, original, own, protocols);
       added.addAll(0, change.overrides());
       if (!change.dropped().isEmpty()) {
         warnings.add(

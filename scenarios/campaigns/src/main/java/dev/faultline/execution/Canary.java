@@ -13,10 +13,10 @@ import java.util.List;
  * fingerprints of the two JVMs differ.
  */
 public final class Canary implements AutoCloseable {
-  private final SecondJvm second;
+  private final DeterminismCheckJvm second;
   private final int runs;
 
-  private Canary(SecondJvm second, int runs) {
+  private Canary(DeterminismCheckJvm second, int runs) {
     this.second = second;
     this.runs = runs;
   }
@@ -32,7 +32,7 @@ public final class Canary implements AutoCloseable {
   public static Canary start(List<String> program, List<String> files) throws IOException {
     List<String> arguments = new ArrayList<>(program);
     arguments.addAll(files.reversed());
-    return new Canary(SecondJvm.start(arguments), files.size());
+    return new Canary(DeterminismCheckJvm.start(arguments), files.size());
   }
 
   /**

@@ -165,7 +165,7 @@ public final class Execution {
   }
 
   /**
-   * @deprecated Use {@link Repetition#of}.
+   * @deprecated Use {@link RecordingRerunResult#of}.
    */
   @Deprecated
   public CompletedRun recordAgain(RunResult known, Recording recording, Progress progress) {

@@ -11,7 +11,7 @@ import dev.faultline.scenario.budget.ArrivalsOutlook;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultOutlook;
 import dev.faultline.scenario.budget.NetworkOutlook;
-import dev.faultline.scenario.budget.RestartOutlook;
+import dev.faultline.scenario.budget.RestartTimingPrecheck;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class ScenarioWarnings {
     List<String> restarts =
         scenario.isStored()
             ? List.of()
-            : RestartOutlook.warnings(run.settings(), budgets.apply(run.settings().nodes()));
+            : RestartTimingPrecheck.warnings(run.settings(), budgets.apply(run.settings().nodes()));
     return Stream.of(
             settings.stream(),
             restarts.stream(),

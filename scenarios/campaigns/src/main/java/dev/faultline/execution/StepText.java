@@ -1,6 +1,6 @@
 package dev.faultline.execution;
 
-import dev.faultline.trace.Signals;
+import dev.faultline.trace.KernelSignalNames;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class StepText {
               + contents(handled.type(), handled.content())
               + from(handled.peer());
       case TIMER ->
-          Signals.include(handled.type())
+          KernelSignalNames.include(handled.type())
               ? handled.node() + " handles '" + handled.type() + "'"
               : "timer '" + handled.type() + "' of " + handled.node() + " fires";
       case SYNC -> "a sync of " + handled.node() + " is complete";

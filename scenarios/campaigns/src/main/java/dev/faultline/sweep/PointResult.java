@@ -1,8 +1,8 @@
 package dev.faultline.sweep;
 
 import dev.faultline.check.WorstSpan;
-import dev.faultline.reports.JudgedFigure;
 import dev.faultline.reports.SeedSpread;
+import dev.faultline.reports.WorstSloGateMeasurement;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -81,7 +81,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
    * Returns the worst value over all seeds that a gate with {@code window} or {@code during}
    * measured. That value decides whether this grid point passes the gate.
    */
-  public Optional<JudgedFigure> worst(String gate) {
+  public Optional<WorstSloGateMeasurement> worst(String gate) {
     return judged(gate)
         .max(
             Comparator.comparingDouble(figure ->
@@ -101,7 +101,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
         .map(figure -> new SeedSpread(all.getMin(), figure.span().value(), all.getMax()));
   }
 
-  private Stream<JudgedFigure> judged(String gate) {
+  private Stream<WorstSloGateMeasurement> judged(String gate) {
     return runs.stream().flatMap(run -> run.judgedBy(gate).stream());
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.sweep;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
-import dev.faultline.reports.JudgedFigure;
+import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.ServerLoad;
 import java.util.List;
@@ -45,7 +45,7 @@ public record RunSummary(
     long messages,
     Optional<Servers> servers,
     Harm harm,
-    List<JudgedFigure> judged) {
+    List<WorstSloGateMeasurement> judged) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -195,14 +195,14 @@ public record RunSummary(
         result.messages(),
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of),
         Harm.of(result.impacts(), result.readings().symptoms()),
-        JudgedFigure.of(result));
+        WorstSloGateMeasurement.of(result));
   }
 
   /**
    * Returns the value that a gate with {@code window} or {@code during} measured in this run, given
-   * the gate's {@linkplain JudgedFigure#key key}.
+   * the gate's {@linkplain WorstSloGateMeasurement#key key}.
    */
-  public Optional<JudgedFigure> judgedBy(String gate) {
+  public Optional<WorstSloGateMeasurement> judgedBy(String gate) {
     return judged.stream().filter(figure -> figure.key().equals(gate)).findFirst();
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.sweep;
 
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.SweepView;
-import dev.faultline.reports.Thresholds;
 import dev.faultline.scenario.Expectation;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -43,7 +43,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
   public List<SweepView.Gate> gates() {
     Map<String, SweepView.Gate> gates = new LinkedHashMap<>();
     for (Point point : sweep.points()) {
-      Thresholds.scoped(point.scenario().thresholds())
+      ChartThresholds.scoped(point.scenario().thresholds())
           .forEach(gate -> gates.putIfAbsent(gate.key(), gate));
     }
     return List.copyOf(gates.values());

@@ -4,7 +4,7 @@ import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.Shift;
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -161,6 +161,6 @@ public final class SweepRunner {
 
   /** Rethrows the first error of a run, such as out of memory. Call it after reporting results. */
   public void rethrow() {
-    errors.forEach(WatchedCall::result);
+    errors.forEach(WatchdogTaskRunner::result);
   }
 }

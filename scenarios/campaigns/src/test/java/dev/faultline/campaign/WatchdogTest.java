@@ -23,7 +23,7 @@ class WatchdogTest {
       new Watchdog.ActiveRun(new Thread(() -> {}), scenario, Optional.empty());
 
   /** A thread that gets so much of a processor between two looks. */
-  private static final class Script implements ThreadProbe {
+  private static final class Script implements ThreadInspector {
     private final Duration share;
     private final boolean waiting;
     private long worked;
@@ -46,7 +46,7 @@ class WatchdogTest {
   }
 
   /** The number of the look that finds it; empty when so many do not. */
-  private Optional<Long> found(ThreadProbe probe, long looks, Hang.Cause cause) {
+  private Optional<Long> found(ThreadInspector probe, long looks, Hang.Cause cause) {
     Watchdog watchdog = new Watchdog(probe, PATIENCE);
     for (long poll = 1; poll <= looks; poll++) {
       Optional<Hang> hang = watchdog.check(glance);

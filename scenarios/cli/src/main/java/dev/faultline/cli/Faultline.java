@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.campaign.HangException;
 import dev.faultline.cli.command.find.BisectCommand;
 import dev.faultline.cli.command.find.BisectStepCommand;
-import dev.faultline.cli.command.find.CanaryCommand;
+import dev.faultline.cli.command.find.CampaignRerunCommand;
 import dev.faultline.cli.command.find.FuzzCommand;
 import dev.faultline.cli.command.find.ScoreCommand;
 import dev.faultline.cli.command.find.ShrinkCommand;
@@ -21,7 +21,7 @@ import dev.faultline.cli.command.run.CompareCommand;
 import dev.faultline.cli.command.run.ReplayCommand;
 import dev.faultline.cli.command.run.RunCommand;
 import dev.faultline.cli.command.run.SweepCommand;
-import dev.faultline.cli.command.run.TwinCommand;
+import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.FailureText;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -95,8 +95,8 @@ public final class Faultline {
             new NewCommand(environment),
             new SchemaCommand(environment),
             new CompletionCommand(environment),
-            new TwinCommand(environment),
-            new CanaryCommand(environment),
+            new VerificationRerunCommand(environment),
+            new CampaignRerunCommand(environment),
             new BisectStepCommand(environment));
     commands.forEach(root::addSubcommand);
     root.setCaseInsensitiveEnumValuesAllowed(true);

@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.command.run.TwinCommand;
+import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShutdownHandler;
 import org.apiguardian.api.API;
@@ -14,7 +14,7 @@ public final class Main {
   public static void main(String[] arguments) {
     ShutdownHandler interruption = new ShutdownHandler();
     // The first JVM compares the second JVM's output with its own, character by character.
-    boolean verbatim = arguments.length > 0 && arguments[0].equals(TwinCommand.NAME);
+    boolean verbatim = arguments.length > 0 && arguments[0].equals(VerificationRerunCommand.NAME);
     CliEnvironment environment =
         CliEnvironment.ofProcess(Version.current().toString(), interruption, verbatim);
     // Anything that the system under test prints is debug output, so it goes to stderr.

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.Shell.Answer;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.WholeFolder;
-import dev.faultline.cli.support.Interruption;
+import dev.faultline.cli.support.InterruptHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,8 +72,8 @@ class CampaignReportsTest extends Fuzzing {
     Path xml = shell.write("fuzz.xml", "<testsuites/>");
     Path throwing = shell.scenario(THROWING, CALM);
     List<String> reports = new ArrayList<>();
-    Interruption watching =
-        new Interruption() {
+    InterruptHandler watching =
+        new InterruptHandler() {
           @Override
           public void listen() {}
 
@@ -109,8 +109,8 @@ class CampaignReportsTest extends Fuzzing {
 
   @Test
   void whatCouldNotBeWrittenIsRunAgainAfterTheSeedsThatItWasLearntFrom() {
-    Interruption inTheWay =
-        new Interruption() {
+    InterruptHandler inTheWay =
+        new InterruptHandler() {
           private boolean begun;
 
           @Override

@@ -7,7 +7,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.THROWING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.Interruption;
+import dev.faultline.cli.support.InterruptHandler;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -73,7 +73,7 @@ class FuzzCommandTest extends Fuzzing {
 
   @Test
   void whoeverInterruptsSeesWhatWasFound() {
-    Interruption soon = new Impatience(100);
+    InterruptHandler soon = new Impatience(100);
 
     Answer passing = fuzz(shell.with(soon), shell.scenario(SOUND, CALM), "--seeds", "100000");
     Answer failing = fuzz(shell.with(soon), shell.scenario(THROWING, CALM), "--seeds", "9");

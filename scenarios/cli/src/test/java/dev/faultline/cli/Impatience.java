@@ -1,10 +1,10 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.Interruption;
+import dev.faultline.cli.support.InterruptHandler;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Somebody who presses Ctrl-C when a command that listens has looked for that so many times. */
-final class Impatience implements Interruption {
+final class Impatience implements InterruptHandler {
   private final AtomicLong left;
   private volatile boolean listening;
 

@@ -1,7 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.Interruption;
+import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.testkit.ProbeProtocol;
 import java.io.ByteArrayInputStream;
@@ -31,7 +31,7 @@ final class Shell {
   private final Version version;
   private final Ink ink;
   private final Map<String, String> environment;
-  private final Interruption interruption;
+  private final InterruptHandler interruption;
   private final String typed;
 
   /** What a command left behind. */
@@ -43,7 +43,7 @@ final class Shell {
       Version version,
       Ink ink,
       Map<String, String> environment,
-      Interruption interruption,
+      InterruptHandler interruption,
       String typed) {
     this.folder = folder;
     this.place = place;
@@ -92,12 +92,12 @@ final class Shell {
   }
 
   /** The same shell with somebody at its keyboard. */
-  Shell with(Interruption other) {
+  Shell with(InterruptHandler other) {
     return new Shell(folder, place, version, ink, environment, other, typed);
   }
 
   /** Nobody ever presses Ctrl-C. */
-  private record Patience() implements Interruption {
+  private record Patience() implements InterruptHandler {
     @Override
     public void listen() {}
 

@@ -25,8 +25,8 @@ class TwinOutputTest {
             operations: [{ at: 500ms, client: c1, put: { key: "k\\x9b", value: "v\\e" } }]
             """);
 
-    try (SecondJvm twin =
-        SecondJvm.start(List.of("twin", scenario.toString(), Verification.STEPS))) {
+    try (DeterminismCheckJvm twin =
+        DeterminismCheckJvm.start(List.of("twin", scenario.toString(), Verification.STEPS))) {
       assertThat(new String(twin.output().readAllBytes(), UTF_8)).contains("k\u009b", "v\u001b");
     }
   }

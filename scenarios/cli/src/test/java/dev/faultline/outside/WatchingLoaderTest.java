@@ -141,16 +141,16 @@ class WatchingLoaderTest {
     Guest.compile(large, Map.of("org/lib/Library.java", source));
     byte[] classFile = Files.readAllBytes(large.resolve("org/lib/Library.class"));
 
-    assertThat(Rewriter.rewritten(classFile)).isSameAs(classFile);
+    assertThat(ClassInstrumenter.rewritten(classFile)).isSameAs(classFile);
   }
 
   /** The JVM has the last word on what it can load. */
   @Test
   void whatIsNewerThanWeKnowIsLoadedAsItIs() throws IOException {
     byte[] classFile = Files.readAllBytes(folder.resolve("some classes/org/lib/Library.class"));
-    assertThat(Rewriter.rewritten(classFile)).isNotEqualTo(classFile);
+    assertThat(ClassInstrumenter.rewritten(classFile)).isNotEqualTo(classFile);
     classFile[7] = 127; // the version of a Java to come
 
-    assertThat(Rewriter.rewritten(classFile)).isSameAs(classFile);
+    assertThat(ClassInstrumenter.rewritten(classFile)).isSameAs(classFile);
   }
 }

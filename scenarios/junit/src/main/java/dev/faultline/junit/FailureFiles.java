@@ -1,7 +1,7 @@
 package dev.faultline.junit;
 
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.HangReplay;
+import dev.faultline.campaign.HungRunRecorder;
 import dev.faultline.cli.Main;
 import dev.faultline.cli.Version;
 import dev.faultline.cli.fuzz.CampaignFolder;
@@ -94,7 +94,7 @@ final class FailureFiles {
     RunFolder folder = new RunFolder(out, scenario.name(), scenario.seed());
     folder.writeUnended(
         new ScenarioWriter(protocols).print(scenario, Optional.empty()),
-        HangReplay.record(hang, protocols)
+        HungRunRecorder.record(hang, protocols)
             .map(recorded ->
                 PageRuns.of(recorded, Version.current().toString(), run(folder.path()))));
     writeArgumentFile();

@@ -44,28 +44,28 @@ public final class FaultlineArbitraries {
   private static final int LONGEST_TIMEOUT_MILLIS = 2_000;
   private static final int MAX_RATE = 200;
 
-  private final TestSubject subject;
+  private final ScenarioUnderTest subject;
   private final Scenario base;
 
-  private FaultlineArbitraries(TestSubject subject) {
+  private FaultlineArbitraries(ScenarioUnderTest subject) {
     this.subject = subject;
     this.base = subject.base().apply(List.of());
   }
 
   /** Generates scenarios for a protocol with its defaults, three servers and at most 5 s. */
   public static FaultlineArbitraries of(Protocol<?> protocol) {
-    return new FaultlineArbitraries(TestSubject.of(protocol));
+    return new FaultlineArbitraries(ScenarioUnderTest.of(protocol));
   }
 
   /** Generates variations of a scenario. The protocol need not be registered as a service. */
   public static FaultlineArbitraries of(Protocol<?> protocol, Path scenario) {
-    return new FaultlineArbitraries(TestSubject.of(protocol, scenario));
+    return new FaultlineArbitraries(ScenarioUnderTest.of(protocol, scenario));
   }
 
   /** Generates variations of a scenario whose protocol is on the class path. */
   public static FaultlineArbitraries of(Path scenario) {
     ClassLoader classes = FaultlineArbitraries.class.getClassLoader();
-    return new FaultlineArbitraries(TestSubject.of(classes, scenario));
+    return new FaultlineArbitraries(ScenarioUnderTest.of(classes, scenario));
   }
 
   /**

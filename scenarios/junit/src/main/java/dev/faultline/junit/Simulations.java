@@ -36,7 +36,7 @@ import org.opentest4j.AssertionFailedError;
 public final class Simulations {
   private static final long FIRST_SEED = 1;
 
-  private final TestSubject subject;
+  private final ScenarioUnderTest subject;
   private final List<String> overrides = new ArrayList<>();
   private int seeds = 100;
   private long firstSeed = FIRST_SEED;
@@ -45,7 +45,7 @@ public final class Simulations {
   private boolean swarm;
   private String folder = "";
 
-  private Simulations(TestSubject subject) {
+  private Simulations(ScenarioUnderTest subject) {
     this.subject = subject;
   }
 
@@ -54,12 +54,12 @@ public final class Simulations {
    * protocol tolerates.
    */
   public static Simulations of(Protocol<?> protocol) {
-    return new Simulations(TestSubject.of(protocol)).swarm(true);
+    return new Simulations(ScenarioUnderTest.of(protocol)).swarm(true);
   }
 
   /** Simulates a protocol in a scenario. The protocol need not be registered as a service. */
   public static Simulations of(Protocol<?> protocol, Path scenario) {
-    return new Simulations(TestSubject.of(protocol, scenario));
+    return new Simulations(ScenarioUnderTest.of(protocol, scenario));
   }
 
   /** Simulates a scenario whose protocol is on the class path. */
@@ -68,7 +68,7 @@ public final class Simulations {
   }
 
   static Simulations of(Path scenario, ClassLoader classes) {
-    return new Simulations(TestSubject.of(classes, scenario));
+    return new Simulations(ScenarioUnderTest.of(classes, scenario));
   }
 
   /**

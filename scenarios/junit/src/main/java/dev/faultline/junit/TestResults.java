@@ -3,10 +3,10 @@ package dev.faultline.junit;
 import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgramExit;
-import dev.faultline.campaign.SeedTally;
+import dev.faultline.campaign.SeedOutcomeCounter;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.Shift;
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
@@ -46,7 +46,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private volatile Thread thread = Thread.currentThread();
 
   private final List<Long> failed = new ArrayList<>();
-  private final SeedTally tally = new SeedTally(List.of());
+  private final SeedOutcomeCounter tally = new SeedOutcomeCounter(List.of());
   private List<String> doubtsOfFirst = List.of();
   private boolean expectsPass = true;
   private boolean finished;
@@ -149,7 +149,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
    * thread pool, because the stream of results may not be read to its end.
    */
   private Shift.End<SeedRun> end(Scenario scenario) {
-    return WatchedCall.end(timeout, vigil -> run(scenario, vigil));
+    return WatchdogTaskRunner.end(timeout, vigil -> run(scenario, vigil));
   }
 
   /**

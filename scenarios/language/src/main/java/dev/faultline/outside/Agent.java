@@ -78,7 +78,7 @@ public final class Agent implements ClassFileTransformer {
     if (!canSeeFaultline(loader) || className == null || isOurs(className)) {
       return null;
     }
-    byte[] rewritten = Rewriter.rewritten(classFile);
+    byte[] rewritten = ClassInstrumenter.rewritten(classFile);
     if (rewritten == classFile) {
       return null;
     }

@@ -13,28 +13,31 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 import java.util.stream.BaseStream;
 
-/** The hooks that classes call once {@link Rewriter} has instrumented them; not for other use. */
+/**
+ * The hooks that classes call once {@link ClassInstrumenter} has instrumented them; not for other
+ * use.
+ */
 public final class Outside {
   private Outside() {}
 
   /** Called before a method that reads the real clock. */
   public static void clock(String call) {
-    RunThread.reportCall(Nondeterminism.CLOCK, call);
+    RunThread.reportCall(NondeterminismSource.CLOCK, call);
   }
 
   /** Called before a method that uses unseeded randomness. */
   public static void chance(String call) {
-    RunThread.reportCall(Nondeterminism.RANDOMNESS, call);
+    RunThread.reportCall(NondeterminismSource.RANDOMNESS, call);
   }
 
   /** Called before a method that starts a thread, or submits work to one. */
   public static void thread(String call) {
-    RunThread.reportCall(Nondeterminism.THREAD, call);
+    RunThread.reportCall(NondeterminismSource.THREAD, call);
   }
 
   /** Called before a method that sleeps. */
   public static void sleep(String call) {
-    RunThread.reportCall(Nondeterminism.SLEEP, call);
+    RunThread.reportCall(NondeterminismSource.SLEEP, call);
   }
 
   /** Called before a method that uses another thread if its receiver is a JDK thread or pool. */
@@ -68,12 +71,12 @@ public final class Outside {
 
   /** Returns a clock that reports each read as nondeterminism. */
   public static Clock watched(Clock real) {
-    return new WatchedClock(real);
+    return new InstrumentedClock(real);
   }
 
   /** Returns a clock that reports each read as nondeterminism. */
   public static InstantSource watched(InstantSource real) {
-    return new WatchedClock(Clock.systemUTC());
+    return new InstrumentedClock(Clock.systemUTC());
   }
 
   /** Returns a {@code SecureRandom} that reports each use as nondeterminism. */

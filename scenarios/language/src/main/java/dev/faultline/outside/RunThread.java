@@ -70,7 +70,7 @@ public final class RunThread implements OwnThread {
    * @param call the JDK method that is called
    * @throws IllegalStateException when the call is forbidden
    */
-  static void reportCall(Nondeterminism source, String call) {
+  static void reportCall(NondeterminismSource source, String call) {
     RunThread run = CURRENT.get();
     Witness handler = run == null ? null : run.handler();
     if (run != null && handler != null) {
@@ -106,13 +106,13 @@ public final class RunThread implements OwnThread {
         maker.filter(type -> type.getClassLoader() instanceof WatchingLoader).isPresent();
     Witness handler = handler();
     if (handler == null ? isSystem : stack.isJdkInternalThread() || (isSystem && !isRewritten)) {
-      report(Nondeterminism.THREAD, stack, "new Thread()", handler);
+      report(NondeterminismSource.THREAD, stack, "new Thread()", handler);
     }
   }
 
   private void report(
-      Nondeterminism source, CallStack stack, String call, @Nullable Witness handler) {
-    if (stack.isHarmless() || Allowlist.covers(program, stack.method())) {
+      NondeterminismSource source, CallStack stack, String call, @Nullable Witness handler) {
+    if (stack.isHarmless() || NondeterminismAllowlist.covers(program, stack.method())) {
       return;
     }
     IllegalStateException refusal = new IllegalStateException(source.remedy());
@@ -129,14 +129,14 @@ public final class RunThread implements OwnThread {
    * Returns the advice for a nondeterministic call. For clocks and randomness it also suggests the
    * allowlist, because they are often used only for statistics.
    */
-  private static String remedy(Nondeterminism source, CallStack stack) {
+  private static String remedy(NondeterminismSource source, CallStack stack) {
     return source.isForbidden()
         ? source.remedy()
         : source.remedy()
             + "; if nothing comes of it, vouch for "
             + stack.method()
             + " in "
-            + Allowlist.FILE;
+            + NondeterminismAllowlist.FILE;
   }
 
   @Override

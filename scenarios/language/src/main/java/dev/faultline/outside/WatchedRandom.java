@@ -28,7 +28,7 @@ public class WatchedRandom extends Random {
   @Override
   protected int next(int bits) {
     if (!isSeeded) {
-      RunThread.reportCall(Nondeterminism.RANDOMNESS, "Random.next()");
+      RunThread.reportCall(NondeterminismSource.RANDOMNESS, "Random.next()");
     }
     return super.next(bits);
   }

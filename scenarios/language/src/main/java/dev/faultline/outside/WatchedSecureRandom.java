@@ -43,13 +43,13 @@ public class WatchedSecureRandom extends SecureRandom {
 
     @Override
     protected void engineNextBytes(byte[] bytes) {
-      RunThread.reportCall(Nondeterminism.RANDOMNESS, "SecureRandom.nextBytes()");
+      RunThread.reportCall(NondeterminismSource.RANDOMNESS, "SecureRandom.nextBytes()");
       real.nextBytes(bytes);
     }
 
     @Override
     protected byte[] engineGenerateSeed(int count) {
-      RunThread.reportCall(Nondeterminism.RANDOMNESS, "SecureRandom.generateSeed()");
+      RunThread.reportCall(NondeterminismSource.RANDOMNESS, "SecureRandom.generateSeed()");
       return real.generateSeed(count);
     }
   }

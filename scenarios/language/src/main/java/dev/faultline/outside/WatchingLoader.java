@@ -47,7 +47,7 @@ public final class WatchingLoader extends URLClassLoader {
   private Class<?> define(String name, String file, URLConnection connection) throws IOException {
     byte[] code;
     try (InputStream bytes = connection.getInputStream()) {
-      code = Rewriter.rewritten(bytes.readAllBytes());
+      code = ClassInstrumenter.rewritten(bytes.readAllBytes());
     }
     // The signers of a jar entry are available only after it has been read.
     URL origin =

@@ -29,15 +29,15 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
 
   @Override
   public Validation read(Value value) {
-    Keys keys = Keys.of(value, GateScope.beside(List.of(AT_LEAST, OF)), this);
-    return GateScope.read(
+    Keys keys = Keys.of(value, SloGateScopeKeys.beside(List.of(AT_LEAST, OF)), this);
+    return SloGateScopeKeys.read(
         keys, new AvailabilityThreshold(keys.require(AT_LEAST, Forms.SHARE), keys.read(OF, kind)));
   }
 
   @Override
   public Tree write(Validation value) {
     AvailabilityThreshold gate = (AvailabilityThreshold) ScopedThreshold.unscoped(value);
-    return GateScope.write(
+    return SloGateScopeKeys.write(
         Stream.concat(
             Stream.of(Tree.entry(AT_LEAST, Forms.SHARE.write(gate.atLeast()))),
             gate.of().stream().map(name -> Tree.entry(OF, Tree.text(name)))),
@@ -52,6 +52,6 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
         OF,
         schemas.described(
             "Only operations of this kind count, such as critical.", Forms.TEXT.schema(schemas)));
-    return schemas.closedObject(GateScope.describe(properties, schemas), List.of(AT_LEAST));
+    return schemas.closedObject(SloGateScopeKeys.describe(properties, schemas), List.of(AT_LEAST));
   }
 }

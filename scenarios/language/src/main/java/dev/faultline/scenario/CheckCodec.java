@@ -28,7 +28,7 @@ final class CheckCodec implements Form<Check> {
   CheckCodec(Judged judged, List<Service> services) {
     this.judged = judged;
     this.limits =
-        Limits.forms(
+        ThresholdCheckRegistry.forms(
             services.stream()
                 .flatMap(service -> service.kinds().stream())
                 .map(Service.Kind::name)

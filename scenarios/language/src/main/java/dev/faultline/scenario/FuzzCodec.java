@@ -45,7 +45,7 @@ final class FuzzCodec {
         .with("clients", integers(1, WorkloadCodec.MAX_CLIENTS))
         .with("rate", possible(Rate.class, Forms.RATE))
         .with("keys", integers(1, WorkloadCodec.MAX_KEYS))
-        .with("mix", possible(SortedMap.class, new MixCodec(services)))
+        .with("mix", possible(SortedMap.class, new OperationMixCodec(services)))
         .with("timeout", possible(Duration.class, Forms.LENGTH))
         .with("faults", new FaultKindsCodec())
         .orElse("keep", List.of());

@@ -41,7 +41,7 @@ public final class Glossary {
   public static SequencedMap<String, String> checks() {
     SequencedMap<String, String> checks = new LinkedHashMap<>();
     checks.put(Judged.LINEARIZABLE, "One copy of the service explains what all clients saw.");
-    checks.putAll(Limits.forms().abouts());
+    checks.putAll(ThresholdCheckRegistry.forms().abouts());
     return checks;
   }
 
@@ -104,7 +104,7 @@ public final class Glossary {
    * that changing any one setting enables.
    */
   public static <C extends Record> List<String> rules(Protocol<C> protocol) {
-    List<NodeId> servers = new TiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
+    List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
     C usual = protocol.defaults();
     SequencedSet<String> rules = new LinkedHashSet<>(rules(protocol, usual, servers));
     RecordShape shape = RecordShape.of(usual.getClass());
@@ -141,7 +141,7 @@ public final class Glossary {
   private static <C extends Record> List<String> rulesIfPossible(
       Protocol<C> protocol, Record config, List<NodeId> servers) {
     try {
-      return rules(protocol, Preparation.config(protocol, config), servers);
+      return rules(protocol, PreparedRunBuilder.config(protocol, config), servers);
     } catch (IllegalArgumentException refused) {
       return List.of();
     }

@@ -26,7 +26,7 @@ final class LatencyCodec implements Form<Validation> {
 
   @Override
   public Validation read(Value value) {
-    Keys keys = Keys.of(value, GateScope.beside(QUANTILES), this);
+    Keys keys = Keys.of(value, SloGateScopeKeys.beside(QUANTILES), this);
     List<Quantile> given =
         Arrays.stream(Quantile.values()).filter(each -> keys.get(each.key()).isPresent()).toList();
     if (given.size() != 1) {
@@ -37,7 +37,7 @@ final class LatencyCodec implements Form<Validation> {
               + (given.isEmpty() ? "none" : given.size() + "; write a check for each"));
     }
     Quantile quantile = given.getFirst();
-    return GateScope.read(
+    return SloGateScopeKeys.read(
         keys,
         new LatencyThreshold(quantile, keys.require(quantile.key(), ThresholdCodecs.DURATION)));
   }
@@ -45,7 +45,7 @@ final class LatencyCodec implements Form<Validation> {
   @Override
   public Tree write(Validation value) {
     LatencyThreshold gate = (LatencyThreshold) ScopedThreshold.unscoped(value);
-    return GateScope.write(
+    return SloGateScopeKeys.write(
         Stream.of(
             Tree.entry(gate.quantile().key(), ThresholdCodecs.DURATION.write(gate.threshold()))),
         value);
@@ -58,7 +58,8 @@ final class LatencyCodec implements Form<Validation> {
       properties.set(
           key, schemas.described("Such as \"< 800ms\".", ThresholdCodecs.DURATION.schema(schemas)));
     }
-    ObjectNode schema = schemas.closedObject(GateScope.describe(properties, schemas), List.of());
+    ObjectNode schema =
+        schemas.closedObject(SloGateScopeKeys.describe(properties, schemas), List.of());
     var one = schema.putArray("oneOf");
     QUANTILES.forEach(key -> one.addObject().putArray("required").add(key));
     return schema;

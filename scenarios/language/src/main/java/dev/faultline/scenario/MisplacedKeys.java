@@ -53,7 +53,7 @@ final class MisplacedKeys {
   /** Throws an {@link InputException} at the first misplaced key. */
   static void refuse(Value root, Protocols protocols, Forms forms) {
     Optional<Record> config =
-        ProtocolChange.protocol(root.tree(), protocols)
+        ProtocolOverrideAdapter.protocol(root.tree(), protocols)
             .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()));
     new MisplacedKeys(config, forms).check("", root.tree());
   }

@@ -190,7 +190,7 @@ public final class Protocols {
    * @throws IllegalArgumentException when the system is invalid
    */
   public Deployment<?> deploy(SystemSection system) {
-    return Preparation.deploy(guarded(system.protocol()), system);
+    return PreparedRunBuilder.deploy(guarded(system.protocol()), system);
   }
 
   /**
@@ -202,8 +202,8 @@ public final class Protocols {
    */
   public void check(SystemSection system) {
     Protocol<?> protocol = guarded(system.protocol());
-    Preparation.checkedVersion(protocol, system);
-    Preparation.checkedUpgrade(protocol, system);
+    PreparedRunBuilder.checkedVersion(protocol, system);
+    PreparedRunBuilder.checkedUpgrade(protocol, system);
   }
 
   /** Returns the services that scenarios can name. */

@@ -257,7 +257,7 @@ public record Scenario(
    * @param protocols must contain this scenario's protocol
    */
   public PreparedRun prepare(Protocols protocols) {
-    return Preparation.of(this, protocols);
+    return PreparedRunBuilder.of(this, protocols);
   }
 
   /**
@@ -265,7 +265,7 @@ public record Scenario(
    * would reject it.
    */
   public boolean isMisfit(Protocols protocols) {
-    return Preparation.refusal(this, protocols).isPresent();
+    return PreparedRunBuilder.refusal(this, protocols).isPresent();
   }
 
   /** Returns the checks that are thresholds on metrics. */

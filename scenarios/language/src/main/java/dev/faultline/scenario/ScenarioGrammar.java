@@ -98,7 +98,7 @@ final class ScenarioGrammar {
       Optional<Duration> end,
       Function<Roster, Domains> domains) {
     Protocol<?> protocol = protocols.guarded(system.protocol());
-    Deployment<?> deployment = Preparation.deploy(protocol, system);
+    Deployment<?> deployment = PreparedRunBuilder.deploy(protocol, system);
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
     Roster roster =
         new Roster(system.servers(), Roster.numbered("c", clients), deployment.groups());

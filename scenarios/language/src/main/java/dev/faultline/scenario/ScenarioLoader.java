@@ -96,7 +96,7 @@ public final class ScenarioLoader {
   /** Applies an override, which may use either name of a renamed key. */
   static Tree override(String override, Tree tree, Protocols protocols) {
     Optional<Protocol<?>> protocol =
-        ProtocolChange.protocol(tree, protocols).map(protocols::guarded);
+        ProtocolOverrideAdapter.protocol(tree, protocols).map(protocols::guarded);
     return Overrides.apply(override, tree, path -> alias(path, protocol));
   }
 
@@ -126,14 +126,14 @@ public final class ScenarioLoader {
     Tree tree = original;
     Optional<String> replaced = Optional.empty();
     for (String override : overrides) {
-      Optional<String> before = ProtocolChange.protocol(tree, protocols);
+      Optional<String> before = ProtocolOverrideAdapter.protocol(tree, protocols);
       tree = override(override, tree, protocols);
-      if (!before.equals(ProtocolChange.protocol(tree, protocols))) {
+      if (!before.equals(ProtocolOverrideAdapter.protocol(tree, protocols))) {
         replaced = before;
       }
     }
     if (replaced.isPresent()) {
-      ProtocolChange.rejectLeftoverSettings(replaced.get(), tree, protocols);
+      ProtocolOverrideAdapter.rejectLeftoverSettings(replaced.get(), tree, protocols);
     }
     return tree;
   }

@@ -89,7 +89,7 @@ final class ScenarioReader {
         });
     rejectRemovingLastVoter(read, keys, language.faults());
     rejectLateStarts(read, keys);
-    GateValidator.refuse(
+    SloGateValidator.refuse(
         read,
         keys.get("checks").map(list -> list.items(language.checks())).orElse(List.of()),
         protocols.service(read));
@@ -129,7 +129,7 @@ final class ScenarioReader {
     if (scenario.isStored()) {
       return;
     }
-    Preparation.refusal(scenario, protocols)
+    PreparedRunBuilder.refusal(scenario, protocols)
         .ifPresent(misfit -> {
           throw root.refusal(
               "system.config."

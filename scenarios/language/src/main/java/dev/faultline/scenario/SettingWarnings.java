@@ -30,10 +30,14 @@ public final class SettingWarnings {
 
   private static <C extends Record> List<String> of(
       Protocol<C> protocol, SystemSection system, List<String> stated, RunSettings run) {
-    C config = Preparation.config(protocol, system.config());
+    C config = PreparedRunBuilder.config(protocol, system.config());
     List<InactiveSetting> afterUpgrade =
         protocol.inactiveSettings(
-            system.upgrade().map(other -> Preparation.config(protocol, other)).orElse(config), run);
+            system
+                .upgrade()
+                .map(other -> PreparedRunBuilder.config(protocol, other))
+                .orElse(config),
+            run);
     Stream<String> inactive =
         protocol.inactiveSettings(config, run).stream()
             .filter(setting ->

@@ -56,7 +56,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
   }
 
   private <C extends Record> SystemSection read(Protocol<C> protocol, Keys keys) {
-    TiersCodec tiers = new TiersCodec(protocol.tiers());
+    ServerTiersCodec tiers = new ServerTiersCodec(protocol.tiers());
     List<NodeId> members = keys.read("nodes", tiers).orElseGet(tiers::usual);
     int spares = keys.read("spares", Forms.count(0, MAX_SPARES)).orElse(0);
     Tier first = protocol.tiers().getFirst();
@@ -64,7 +64,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     C defaults = NetworkDefaults.defaults(protocol, roundTrip);
     RecordForm<C> form = config(defaults, members);
     Optional<Tree> written = keys.get("config").map(Value::tree);
-    StatedSettings settings = new StatedSettings(form.renamed());
+    ExplicitSettingsFinder settings = new ExplicitSettingsFinder(form.renamed());
     C config =
         protocol.adaptDefaults(
             keys.read("config", form).orElse(defaults),
@@ -90,7 +90,8 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     RenamedKeys renamed = RenamedKeys.of(system.config().getClass());
     Value config = keys.get("config").map(renamed::normalize).orElse(keys.mapping());
     Deployment<?> deployment =
-        config.checked(() -> Preparation.checkedVersion(protocol, system), renamed::inMessage);
+        config.checked(
+            () -> PreparedRunBuilder.checkedVersion(protocol, system), renamed::inMessage);
     if (deployment.administrator().isEmpty() && !system.spares().isEmpty()) {
       throw keys.get("spares")
           .orElseThrow()
@@ -100,7 +101,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
         .map(renamed::normalize)
         .ifPresent(upgrade ->
             upgrade.checked(
-                () -> Preparation.checkedUpgrade(protocol, system), renamed::inMessage));
+                () -> PreparedRunBuilder.checkedUpgrade(protocol, system), renamed::inMessage));
   }
 
   @Override
@@ -108,7 +109,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     Protocol<?> protocol = protocols.guarded(value.protocol());
     List<Entry> entries = new ArrayList<>();
     entries.add(Tree.entry("protocol", Tree.text(value.protocol())));
-    entries.add(Tree.entry("nodes", new TiersCodec(protocol.tiers()).write(value.nodes())));
+    entries.add(Tree.entry("nodes", new ServerTiersCodec(protocol.tiers()).write(value.nodes())));
     entries.add(Tree.entry("spares", Tree.number(value.spares().size())));
     entries.add(Tree.entry("config", config(protocol, value)));
     value
@@ -123,7 +124,8 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
   }
 
   private <C extends Record> Tree config(Protocol<C> protocol, SystemSection system) {
-    return config(protocol, system.nodes()).write(Preparation.config(protocol, system.config()));
+    return config(protocol, system.nodes())
+        .write(PreparedRunBuilder.config(protocol, system.config()));
   }
 
   /** Returns the codec of a protocol's configuration. */
@@ -191,7 +193,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     given.set("protocol", schemas.words(List.of(protocol.name())));
     ObjectNode then = schemas.object();
     ObjectNode config = config(protocol, Roster.numbered("n", 1)).schema(schemas);
-    then.set("nodes", new TiersCodec(protocol.tiers()).schema(schemas));
+    then.set("nodes", new ServerTiersCodec(protocol.tiers()).schema(schemas));
     then.set("config", config);
     then.set("upgrade", config.deepCopy());
     then.set("flaw", flaws(protocol).schema(schemas));

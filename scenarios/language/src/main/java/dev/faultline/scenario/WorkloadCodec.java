@@ -51,7 +51,7 @@ final class WorkloadCodec implements Form<WorkloadSettings> {
     // The service is read first, because it determines the keys of the mix.
     Service service =
         value.get("service").map(names()::read).map(this::named).orElseGet(services::getFirst);
-    return record(new MixCodec(List.of(service)))
+    return record(new OperationMixCodec(List.of(service)))
         .orElse("service", service.name())
         .orElse("mix", service.defaultMix(semantics))
         .as(section -> section.settings(multiplexes, service), this::section)
@@ -60,12 +60,15 @@ final class WorkloadCodec implements Form<WorkloadSettings> {
 
   @Override
   public Tree write(WorkloadSettings value) {
-    return record(new MixCodec(List.of(named(value.service())))).write(section(value));
+    return record(new OperationMixCodec(List.of(named(value.service())))).write(section(value));
   }
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return record(new MixCodec(services)).leftOut("service").leftOut("mix").schema(schemas);
+    return record(new OperationMixCodec(services))
+        .leftOut("service")
+        .leftOut("mix")
+        .schema(schemas);
   }
 
   private WorkloadSection section(WorkloadSettings settings) {
@@ -83,7 +86,7 @@ final class WorkloadCodec implements Form<WorkloadSettings> {
         .orElseThrow();
   }
 
-  private RecordForm<WorkloadSection> record(MixCodec mix) {
+  private RecordForm<WorkloadSection> record(OperationMixCodec mix) {
     return forms
         .record(WorkloadSection.class)
         .with("service", names())

@@ -168,7 +168,8 @@ class RenamedKeysTest {
     String text = system("saga", key + ": 7, timeout: 2s");
     Path file = Files.writeString(folder.resolve("saga.yaml"), text);
     List<String> variant = List.of("system.protocol=saga-by-events");
-    assertThat(ProtocolChange.of(file, List.of(), read(text), variant, PROTOCOLS).dropped())
+    assertThat(
+            ProtocolOverrideAdapter.of(file, List.of(), read(text), variant, PROTOCOLS).dropped())
         .containsExactly("system.config.timeout");
     assertThatThrownBy(() -> read(text, "system.protocol=raft"))
         .hasMessageContaining("cannot run the scenario's own initialBalance");

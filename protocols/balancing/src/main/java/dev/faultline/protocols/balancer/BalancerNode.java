@@ -20,9 +20,9 @@ public final class BalancerNode
     implements Node<BalancerMessage>, ConnectionListener<BalancerMessage> {
   private final Context<BalancerMessage> context;
   private final BalancerRules rules;
-  private final Dispatcher dispatcher;
-  private final Caller caller;
-  private final CancellableCalls<Caller.Exchange> open;
+  private final AttemptDispatcher dispatcher;
+  private final RetryingCaller caller;
+  private final CancellableCalls<RetryingCaller.Exchange> open;
   private final HealthEndpoint endpoint;
   private final DuplicateFilter duplicates = new DuplicateFilter();
   private int requests;
@@ -32,8 +32,8 @@ public final class BalancerNode
     this.rules = route.rules();
     this.endpoint = route.endpoint(context.embed(Health::new));
     CallSettings calls = route.config().balancerCalls();
-    this.dispatcher = new Dispatcher(context, route, calls);
-    this.caller = new Caller(context, dispatcher, calls);
+    this.dispatcher = new AttemptDispatcher(context, route, calls);
+    this.caller = new RetryingCaller(context, dispatcher, calls);
     this.open = new CancellableCalls<>(route.config());
   }
 
@@ -67,7 +67,7 @@ public final class BalancerNode
     if (endpoint.isStopping()) {
       context.send(client, call.reply(Answer.REFUSED));
     } else {
-      Caller.Exchange exchange =
+      RetryingCaller.Exchange exchange =
           caller.exchange(
               call.demand(),
               call.nextHop(),
@@ -79,7 +79,7 @@ public final class BalancerNode
     }
   }
 
-  private void cancel(Caller.Exchange exchange) {
+  private void cancel(RetryingCaller.Exchange exchange) {
     exchange.cancel();
     endpoint.loadChanged(--requests);
   }

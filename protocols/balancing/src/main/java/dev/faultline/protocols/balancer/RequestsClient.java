@@ -24,8 +24,8 @@ public final class RequestsClient
 
   private final Context<BalancerMessage> context;
   private final NodeId self;
-  private final Dispatcher dispatcher;
-  private final Caller caller;
+  private final AttemptDispatcher dispatcher;
+  private final RetryingCaller caller;
   private final Sizes sizes;
   private long requests;
 
@@ -34,8 +34,8 @@ public final class RequestsClient
     this.self = context.self();
     this.sizes = route.config().bytes().orElse(Sizes.NONE);
     CallSettings calls = route.config().clientCalls();
-    this.dispatcher = new Dispatcher(context, route, calls);
-    this.caller = new Caller(context, dispatcher, calls);
+    this.dispatcher = new AttemptDispatcher(context, route, calls);
+    this.caller = new RetryingCaller(context, dispatcher, calls);
   }
 
   @Override

@@ -22,7 +22,7 @@ final class Upstream implements Host {
    * The open attempts, indexed by the low bits of their sequence numbers. The table doubles on a
    * collision.
    */
-  private @Nullable Attempt[] open = new Attempt[4];
+  private @Nullable RequestAttempt[] open = new RequestAttempt[4];
 
   private long sequence;
   private int active;
@@ -35,8 +35,10 @@ final class Upstream implements Host {
     this.stats = new RequestStats(context, id);
   }
 
-  Attempt begin(long now, long timeoutNanos, Consumer<Answer> done, @Nullable Attempt earlier) {
-    Attempt attempt = new Attempt(this, ++sequence, now, now + timeoutNanos, done, earlier);
+  RequestAttempt begin(
+      long now, long timeoutNanos, Consumer<Answer> done, @Nullable RequestAttempt earlier) {
+    RequestAttempt attempt =
+        new RequestAttempt(this, ++sequence, now, now + timeoutNanos, done, earlier);
     if (open[slot(sequence)] != null) {
       grow();
     }
@@ -48,15 +50,15 @@ final class Upstream implements Host {
   }
 
   /** Returns the attempt with this sequence number, or null if it has ended. */
-  @Nullable Attempt find(long number) {
-    Attempt attempt = open[slot(number)];
+  @Nullable RequestAttempt find(long number) {
+    RequestAttempt attempt = open[slot(number)];
     return attempt != null && attempt.sequence == number ? attempt : null;
   }
 
   /** Returns the open attempts in the order in which they were sent. */
-  List<Attempt> openAttempts() {
-    List<Attempt> attempts = new ArrayList<>();
-    for (Attempt attempt : open) {
+  List<RequestAttempt> openAttempts() {
+    List<RequestAttempt> attempts = new ArrayList<>();
+    for (RequestAttempt attempt : open) {
       if (attempt != null) {
         attempts.add(attempt);
       }
@@ -65,7 +67,7 @@ final class Upstream implements Host {
     return attempts;
   }
 
-  void end(Attempt attempt, Status status, long latencyNanos, long now) {
+  void end(RequestAttempt attempt, Status status, long latencyNanos, long now) {
     open[slot(attempt.sequence)] = null;
     if (rules.releases(status)) {
       active--;
@@ -80,9 +82,9 @@ final class Upstream implements Host {
   }
 
   private void grow() {
-    @Nullable Attempt[] before = open;
-    open = new Attempt[2 * before.length];
-    for (Attempt attempt : before) {
+    @Nullable RequestAttempt[] before = open;
+    open = new RequestAttempt[2 * before.length];
+    for (RequestAttempt attempt : before) {
       if (attempt != null) {
         open[slot(attempt.sequence)] = attempt;
       }

@@ -52,8 +52,8 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
   private final Context<ConsensusMessage> context;
   private final Groups groups;
   private final Synod synod;
-  private final GroupLeader leader;
-  private final List<GroupChannel> channels;
+  private final AcceptorGroupLeader leader;
+  private final List<AcceptorGroupChannel> channels;
 
   /** For each request that this member has yet to answer, the group leader that sent it. */
   private final Map<ToAcceptor, NodeId> voteRequesters = new HashMap<>();
@@ -65,10 +65,10 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     List<NodeId> servers = groups.servers();
     Roles roles = new Roles(servers, groups.quorums(), servers);
     synod = new Synod(context, roles, config.pace(), rules, new GroupTransport());
-    leader = new GroupLeader(context, groups.of(context.self()));
+    leader = new AcceptorGroupLeader(context, groups.of(context.self()));
     channels =
         groups.groups().stream()
-            .map(group -> new GroupChannel(context, group, config.groupPatience()))
+            .map(group -> new AcceptorGroupChannel(context, group, config.groupPatience()))
             .toList();
   }
 
@@ -127,7 +127,7 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     synod.receive(context.self(), decided);
   }
 
-  private GroupChannel channelTo(NodeId server) {
+  private AcceptorGroupChannel channelTo(NodeId server) {
     return channels.get(groups.of(server).number() - 1);
   }
 
@@ -143,7 +143,9 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
       channels.forEach(channel -> channel.send(new AskGroup(request, Optional.empty())));
     }
 
-    /** Does nothing: each {@link GroupChannel} has already failed over to another member. */
+    /**
+     * Does nothing: each {@link AcceptorGroupChannel} has already failed over to another member.
+     */
     @Override
     public void silent(String key) {}
 

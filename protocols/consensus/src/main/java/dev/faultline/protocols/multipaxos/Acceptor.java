@@ -82,10 +82,10 @@ final class Acceptor {
    * stops at the first slot where another value was chosen, since a later leader has then
    * superseded the sender.
    */
-  Batch acceptable(Batch proposed) {
+  SlotBatch acceptable(SlotBatch proposed) {
     SlotLog slots = storage.slots();
     long slot = Math.max(proposed.firstSlot(), slots.first());
-    Batch kept = proposed.between(slot, Long.MAX_VALUE);
+    SlotBatch kept = proposed.between(slot, Long.MAX_VALUE);
     for (Command value : kept.values()) {
       if (slot <= slots.chosen() && !slots.chosenAt(slot).equals(value)) {
         return kept.between(kept.firstSlot(), slot);
@@ -101,7 +101,7 @@ final class Acceptor {
    * @param batch must be entirely {@linkplain #acceptable acceptable}
    * @param durable sends the response, or counts the leader's own acceptance
    */
-  void accept(Ballot ballot, Batch batch, Runnable durable) {
+  void accept(Ballot ballot, SlotBatch batch, Runnable durable) {
     adopt(ballot);
     long first = batch.firstSlot();
     for (int i = 0; i < batch.size(); i++) {

@@ -182,7 +182,8 @@ final class Leader {
       context.report(new Proposed(next, ballot, value));
       next++;
     }
-    acceptor.accept(ballot, new Batch(first, values), () -> countOwn(ballot, first, values.size()));
+    acceptor.accept(
+        ballot, new SlotBatch(first, values), () -> countOwn(ballot, first, values.size()));
     replication.sendNew();
   }
 

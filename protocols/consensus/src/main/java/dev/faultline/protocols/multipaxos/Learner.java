@@ -19,7 +19,7 @@ final class Learner {
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
   private final Storage storage;
-  private final Execution execution;
+  private final ChosenValueApplier execution;
   private final int slotsPerMessage;
   private final Duration retryTimeout;
   private final SnapshotTransfer transfer;
@@ -35,7 +35,7 @@ final class Learner {
       Context<MultiPaxosMessage> context,
       MultiPaxosRules rules,
       Storage storage,
-      Execution execution,
+      ChosenValueApplier execution,
       MultiPaxosConfig config) {
     this.context = context;
     this.rules = rules;

@@ -7,6 +7,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameFollower;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.FoundDamage;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Recovered;
+import dev.faultline.protocols.multipaxos.MultiPaxosLeaderReads.Read;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Accept;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Accepted;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Answer;
@@ -33,7 +34,6 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.SessionRequest;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.SnapshotPart;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.StandNow;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.WhichDisk;
-import dev.faultline.protocols.multipaxos.Reads.Read;
 import dev.faultline.protocols.replicated.Answers;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Command.OpenSession;
@@ -55,9 +55,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Multi-Paxos server: proposer, acceptor and learner in one. This class tracks the role and
  * dispatches messages; {@link Election}, {@link PhaseOne}, {@link Leader}, {@link Replication},
- * {@link Acceptor}, {@link Learner}, {@link Execution}, {@link Reads}, {@link FollowerReads},
- * {@link Answers}, {@link QuorumCheck} and {@link Reconfiguration} do the work, all under the same
- * {@link MultiPaxosRules}.
+ * {@link Acceptor}, {@link Learner}, {@link ChosenValueApplier}, {@link MultiPaxosLeaderReads},
+ * {@link FollowerReads}, {@link Answers}, {@link QuorumCheck} and {@link Reconfiguration} do the
+ * work, all under the same {@link MultiPaxosRules}.
  */
 public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Context<MultiPaxosMessage> context;
@@ -65,7 +65,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Storage storage;
   private final Configurations configurations;
   private final ServerState state;
-  private final Execution execution;
+  private final ChosenValueApplier execution;
   private final Acceptor acceptor;
   private final Learner learner;
   private final PhaseOne phaseOne;
@@ -73,7 +73,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Leader leader;
   private final Openings openings;
   private final Answers<MultiPaxosMessage> answers;
-  private final Reads reads;
+  private final MultiPaxosLeaderReads reads;
   private final FollowerReads<Ballot, ClientRequest> followerReads;
   private final QuorumCheck quorumCheck;
   private final LeadershipTransfer handover;
@@ -129,7 +129,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             () -> state.hint(context.random()),
             Acknowledged::new);
     execution =
-        new Execution(
+        new ChosenValueApplier(
             context, storage, configurations, machine, state, answers, config.snapshotEvery());
     acceptor = new Acceptor(context, rules, storage, config.entriesPerAppend());
     learner = new Learner(context, rules, storage, execution, config);
@@ -152,14 +152,15 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             learner,
             replication,
             this::serve);
-    reads = new Reads(context, storage, state, leader, replication, answers);
+    reads = new MultiPaxosLeaderReads(context, storage, state, leader, replication, answers);
     followerReads =
         new FollowerReads<>(
             context,
             config.followerReads(),
             config.heartbeat(),
             config.electionTimeout(),
-            new FollowerReadHost(context, rules, storage, state, configurations, answers));
+            new MultiPaxosFollowerReadAdapter(
+                context, rules, storage, state, configurations, answers));
     quorumCheck =
         new QuorumCheck(
             context,
@@ -293,7 +294,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
     election.recordLeaderContact();
     long chosen = storage.slots().chosen();
-    Batch batch = acceptor.acceptable(new Batch(accept.firstSlot(), accept.values()));
+    SlotBatch batch = acceptor.acceptable(new SlotBatch(accept.firstSlot(), accept.values()));
     acceptor.accept(accept.ballot(), batch, () -> accepted(from, accept, batch, chosen));
     learner.onLeaderCommit(from, accept.ballot(), accept.chosen());
   }
@@ -303,7 +304,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
    *
    * @param chosen the last chosen slot before the write; later progress may not be durable yet
    */
-  private void accepted(NodeId from, Accept accept, Batch batch, long chosen) {
+  private void accepted(NodeId from, Accept accept, SlotBatch batch, long chosen) {
     context.send(
         from,
         new Accepted(

@@ -1,7 +1,8 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.raft.Cluster.IndexedConfiguration;
+import dev.faultline.protocols.raft.ClusterMembership.IndexedConfiguration;
+import dev.faultline.protocols.raft.RaftLeaderReads.Read;
 import dev.faultline.protocols.raft.RaftMessage.AskDisk;
 import dev.faultline.protocols.raft.RaftMessage.AskElsewhere;
 import dev.faultline.protocols.raft.RaftMessage.AskMembers;
@@ -12,7 +13,6 @@ import dev.faultline.protocols.raft.RaftMessage.MembersAre;
 import dev.faultline.protocols.raft.RaftMessage.OrderDone;
 import dev.faultline.protocols.raft.RaftMessage.OrderRefused;
 import dev.faultline.protocols.raft.RaftMessage.TransferLead;
-import dev.faultline.protocols.raft.Reads.Read;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** Handles admin requests on a server: membership queries and changes, and leadership transfer. */
 final class AdminHandler {
   private final Context<RaftMessage> context;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final Storage storage;
   private final ServerState state;
   private final MembershipChange change;
   private final LeadershipTransfer transfer;
-  private final Reads reads;
+  private final RaftLeaderReads reads;
 
   /** The highest request number seen; delayed requests with lower numbers are ignored. */
   private long newest;
@@ -39,12 +39,12 @@ final class AdminHandler {
 
   AdminHandler(
       Context<RaftMessage> context,
-      Cluster cluster,
+      ClusterMembership cluster,
       Storage storage,
       ServerState state,
       MembershipChange change,
       LeadershipTransfer transfer,
-      Reads reads) {
+      RaftLeaderReads reads) {
     this.context = context;
     this.cluster = cluster;
     this.storage = storage;

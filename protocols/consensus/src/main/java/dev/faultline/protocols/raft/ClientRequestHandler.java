@@ -1,8 +1,8 @@
 package dev.faultline.protocols.raft;
 
+import dev.faultline.protocols.raft.RaftLeaderReads.Read;
 import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
 import dev.faultline.protocols.raft.RaftMessage.SessionRequest;
-import dev.faultline.protocols.raft.Reads.Read;
 import dev.faultline.protocols.replicated.Answers;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Command.OpenSession;
@@ -21,7 +21,7 @@ final class ClientRequestHandler {
   private final Openings openings;
   private final RaftLog log;
   private final ServerState state;
-  private final Reads reads;
+  private final RaftLeaderReads reads;
   private final FollowerReads<Long, ClientRequest> followerReads;
   private final BooleanSupplier transferInProgress;
   private final Consumer<Command> propose;
@@ -35,7 +35,7 @@ final class ClientRequestHandler {
       Openings openings,
       RaftLog log,
       ServerState state,
-      Reads reads,
+      RaftLeaderReads reads,
       FollowerReads<Long, ClientRequest> followerReads,
       BooleanSupplier transferInProgress,
       Consumer<Command> propose) {

@@ -22,7 +22,7 @@ final class CommitApplier {
   private final Context<RaftMessage> context;
   private final RaftRules rules;
   private final int snapshotEvery;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final Storage storage;
   private final RaftLog log;
   private final ServerState state;
@@ -37,7 +37,7 @@ final class CommitApplier {
       Context<RaftMessage> context,
       RaftRules rules,
       int snapshotEvery,
-      Cluster cluster,
+      ClusterMembership cluster,
       Storage storage,
       ServerState state,
       Sessions machine,

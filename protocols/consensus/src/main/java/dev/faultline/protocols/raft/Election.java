@@ -25,7 +25,7 @@ import java.util.function.LongFunction;
  */
 final class Election {
   private final Context<RaftMessage> context;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final RaftRules rules;
   private final DurationRange timeout;
   private final boolean asksFirst;
@@ -42,7 +42,7 @@ final class Election {
    */
   Election(
       Context<RaftMessage> context,
-      Cluster cluster,
+      ClusterMembership cluster,
       RaftRules rules,
       RaftConfig config,
       Storage storage,
@@ -199,7 +199,7 @@ final class Election {
 
   /** Sends the committed configuration to a candidate that is not a member of it. */
   void notifyIfRemoved(NodeId candidate) {
-    Cluster.IndexedConfiguration members = cluster.at(state.commitIndex());
+    ClusterMembership.IndexedConfiguration members = cluster.at(state.commitIndex());
     boolean isKnown = !members.configuration().voters().isEmpty();
     if (isKnown && members.configuration().member(candidate).isEmpty()) {
       long term = state.term();

@@ -6,12 +6,12 @@ import dev.faultline.protocols.raft.Goal.Learning;
 import dev.faultline.protocols.raft.Goal.VotersOnly;
 import dev.faultline.protocols.raft.Goal.Voting;
 import dev.faultline.protocols.raft.RaftFact.CaughtUp;
+import dev.faultline.protocols.raft.RaftLeaderReads.Read;
 import dev.faultline.protocols.raft.RaftMessage.ChangeMembers;
 import dev.faultline.protocols.raft.RaftMessage.MembersChanged;
 import dev.faultline.protocols.raft.RaftMessage.OrderDone;
 import dev.faultline.protocols.raft.RaftMessage.OrderRefused;
 import dev.faultline.protocols.raft.RaftMessage.ToOperator;
-import dev.faultline.protocols.raft.Reads.Read;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipChange {
   private final Context<RaftMessage> context;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final RaftRules rules;
   private final RaftLog log;
   private final ServerState state;
   private final Replication replication;
-  private final Reads reads;
+  private final RaftLeaderReads reads;
   private final LeadershipTransfer transfer;
   private final long maxRoundNanos;
   private final Consumer<Configuration> propose;
   private final Runnable stepDown;
-  private final Map<Member, CatchUp> catchUps = new HashMap<>();
+  private final Map<Member, LearnerCatchUpTracker> catchUps = new HashMap<>();
   private @Nullable Pending pending;
 
   /**
@@ -63,13 +63,13 @@ final class MembershipChange {
    */
   MembershipChange(
       Context<RaftMessage> context,
-      Cluster cluster,
+      ClusterMembership cluster,
       RaftRules rules,
       RaftConfig config,
       RaftLog log,
       ServerState state,
       Replication replication,
-      Reads reads,
+      RaftLeaderReads reads,
       LeadershipTransfer transfer,
       Consumer<Configuration> propose,
       Runnable stepDown) {
@@ -183,7 +183,7 @@ final class MembershipChange {
     List<Member> learners = members.stream().filter(present.learners()::contains).toList();
     Optional<Member> tooSlow =
         learners.stream()
-            .filter(learner -> catchUpState(learner) == CatchUp.State.TOO_SLOW)
+            .filter(learner -> catchUpState(learner) == LearnerCatchUpTracker.State.TOO_SLOW)
             .findFirst();
     if (tooSlow.isPresent()) {
       refuse(wanted, tooSlow.get().server() + " does not keep up with the log");
@@ -196,7 +196,7 @@ final class MembershipChange {
   }
 
   private boolean mayLetVote(Member learner) {
-    return rules.mayLetVote(catchUpState(learner) == CatchUp.State.CAUGHT_UP);
+    return rules.mayLetVote(catchUpState(learner) == LearnerCatchUpTracker.State.CAUGHT_UP);
   }
 
   private Configuration towards(List<Member> voters, Configuration present) {
@@ -214,10 +214,11 @@ final class MembershipChange {
     return present.withLearners(members);
   }
 
-  private CatchUp.State catchUpState(Member learner) {
-    CatchUp catchUp =
+  private LearnerCatchUpTracker.State catchUpState(Member learner) {
+    LearnerCatchUpTracker catchUp =
         catchUps.computeIfAbsent(
-            learner, key -> new CatchUp(maxRoundNanos, log.lastIndex(), context.nanoTime()));
+            learner,
+            key -> new LearnerCatchUpTracker(maxRoundNanos, log.lastIndex(), context.nanoTime()));
     return catchUp.reached(
         replication.matchIndex(learner.server()), log.lastIndex(), context.nanoTime());
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * on every response, so they do not allocate.
  */
 final class ProgressTracker {
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final RaftRules rules;
   private final int pipeline;
   private final Map<NodeId, Progress> byName = new HashMap<>();
@@ -32,7 +32,7 @@ final class ProgressTracker {
   /**
    * @param pipeline the most batches in flight to each follower, at least 1
    */
-  ProgressTracker(Cluster cluster, RaftRules rules, int pipeline) {
+  ProgressTracker(ClusterMembership cluster, RaftRules rules, int pipeline) {
     this.cluster = cluster;
     this.rules = rules;
     this.pipeline = pipeline;

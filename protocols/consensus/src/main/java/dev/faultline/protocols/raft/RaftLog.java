@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 final class RaftLog {
   private final WriteAheadLog<WalRecord> wal;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final RaftRules rules;
   private final Consumer<Fact> report;
 
@@ -31,7 +31,11 @@ final class RaftLog {
   /**
    * @param cluster learns of the configurations in the log
    */
-  RaftLog(WriteAheadLog<WalRecord> wal, Cluster cluster, RaftRules rules, Consumer<Fact> report) {
+  RaftLog(
+      WriteAheadLog<WalRecord> wal,
+      ClusterMembership cluster,
+      RaftRules rules,
+      Consumer<Fact> report) {
     this.wal = wal;
     this.cluster = cluster;
     this.rules = rules;
@@ -160,7 +164,8 @@ final class RaftLog {
     snapshotTerm = term;
     cluster.replaceBy(
         snapshot.lastIndex(),
-        new Cluster.IndexedConfiguration(snapshot.configurationIndex(), snapshot.configuration()));
+        new ClusterMembership.IndexedConfiguration(
+            snapshot.configurationIndex(), snapshot.configuration()));
   }
 
   /** Reserves capacity for at most this many entries that are about to be replayed. */

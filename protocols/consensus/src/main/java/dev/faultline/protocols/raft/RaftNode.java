@@ -9,6 +9,7 @@ import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.FoundBlankDisk;
 import dev.faultline.protocols.raft.RaftFact.FoundDamage;
 import dev.faultline.protocols.raft.RaftFact.Recovered;
+import dev.faultline.protocols.raft.RaftLeaderReads.Read;
 import dev.faultline.protocols.raft.RaftMessage.AppendAccepted;
 import dev.faultline.protocols.raft.RaftMessage.AppendEntries;
 import dev.faultline.protocols.raft.RaftMessage.AppendRejected;
@@ -29,7 +30,6 @@ import dev.faultline.protocols.raft.RaftMessage.Superseded;
 import dev.faultline.protocols.raft.RaftMessage.TimeoutNow;
 import dev.faultline.protocols.raft.RaftMessage.ToOperator;
 import dev.faultline.protocols.raft.RaftMessage.Vote;
-import dev.faultline.protocols.raft.Reads.Read;
 import dev.faultline.protocols.replicated.Answers;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Configuration;
@@ -47,13 +47,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Raft server: figure 2 of the paper. This class tracks the role and dispatches messages; {@link
  * Election}, {@link Replication}, {@link LogReceiver}, {@link SnapshotReceiver}, {@link
- * CommitApplier}, {@link Reads}, {@link FollowerReads} and {@link ClientRequestHandler} do the
- * work, all under the same {@link RaftRules}.
+ * CommitApplier}, {@link RaftLeaderReads}, {@link FollowerReads} and {@link ClientRequestHandler}
+ * do the work, all under the same {@link RaftRules}.
  */
 public final class RaftNode implements LogServer<RaftMessage> {
   private final Context<RaftMessage> context;
   private final RaftRules rules;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final Storage storage;
   private final ServerState state;
   private final Election election;
@@ -61,7 +61,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
   private final SnapshotReceiver snapshots;
   private final Replication replication;
   private final QuorumCheck quorumCheck;
-  private final Reads reads;
+  private final RaftLeaderReads reads;
   private final FollowerReads<Long, ClientRequest> followerReads;
   private final ClientRequestHandler requests;
   private final CommitApplier commits;
@@ -96,7 +96,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     this.context = context;
     this.rules = rules;
     this.program = program;
-    cluster = new Cluster(context.self(), rules, context::report);
+    cluster = new ClusterMembership(context.self(), rules, context::report);
     storage = new Storage(context.disk(), cluster, rules, context::report);
     state = new ServerState(storage, cluster);
     RaftLog log = storage.log();
@@ -116,14 +116,14 @@ public final class RaftNode implements LogServer<RaftMessage> {
     Answers<RaftMessage> answers =
         new Answers<>(
             context, machine, openings, RaftWire::message, state::hint, Acknowledged::new);
-    reads = new Reads(context, rules, log, state, replication, answers);
+    reads = new RaftLeaderReads(context, rules, log, state, replication, answers);
     followerReads =
         new FollowerReads<>(
             context,
             config.followerReads(),
             config.heartbeat(),
             config.electionTimeout(),
-            new FollowerReadHost(context, cluster, rules, state, answers));
+            new RaftFollowerReadAdapter(context, cluster, rules, state, answers));
     requests =
         new ClientRequestHandler(
             answers,
@@ -243,7 +243,8 @@ public final class RaftNode implements LogServer<RaftMessage> {
       case RequestVote request -> election.answer(from, request);
       case Vote vote -> election.receive(from, vote);
       case Superseded news ->
-          cluster.recordReported(new Cluster.IndexedConfiguration(news.index(), news.members()));
+          cluster.recordReported(
+              new ClusterMembership.IndexedConfiguration(news.index(), news.members()));
       case TimeoutNow order -> election.campaignNow(order.term());
       case AppendEntries request -> receiveEntries(from, request);
       case AppendAccepted answer -> {

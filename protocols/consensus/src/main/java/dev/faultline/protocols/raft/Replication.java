@@ -60,7 +60,7 @@ final class Replication implements LeaderReads.Leadership {
 
   Replication(
       Context<RaftMessage> context,
-      Cluster cluster,
+      ClusterMembership cluster,
       RaftRules rules,
       RaftConfig config,
       Storage storage,

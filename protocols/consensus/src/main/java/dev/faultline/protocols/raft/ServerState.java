@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /** The server state of figure 2 that all components share: role, term, vote and commit index. */
 final class ServerState {
   private final Storage storage;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private Role role = Role.FOLLOWER;
   private @Nullable NodeId leader;
   private long commitIndex;
 
-  ServerState(Storage storage, Cluster cluster) {
+  ServerState(Storage storage, ClusterMembership cluster) {
     this.storage = storage;
     this.cluster = cluster;
   }

@@ -25,7 +25,7 @@ public final class Storage {
   private final RaftRules rules;
   private final WriteAheadLog<WalRecord> wal;
   private final RaftLog log;
-  private final Cluster cluster;
+  private final ClusterMembership cluster;
   private final Disk disk;
   private final Cell<Identity> identityCell;
   private Identity identity = new Identity(Member.FORMATTED, Configuration.NONE);
@@ -36,7 +36,7 @@ public final class Storage {
   /**
    * @param cluster learns of the configurations that the disk holds
    */
-  Storage(Disk disk, Cluster cluster, RaftRules rules, Consumer<Fact> report) {
+  Storage(Disk disk, ClusterMembership cluster, RaftRules rules, Consumer<Fact> report) {
     this.disk = disk;
     this.cluster = cluster;
     this.rules = rules;
@@ -76,7 +76,7 @@ public final class Storage {
 
   /** Replaces the entries up to an index with a snapshot of the given state. */
   Snapshot compact(long index, List<Item> items) {
-    Cluster.IndexedConfiguration placed = cluster.at(index);
+    ClusterMembership.IndexedConfiguration placed = cluster.at(index);
     Snapshot newer =
         new Snapshot(index, log.termAt(index), placed.configuration(), placed.index(), items);
     startFrom(newer, log.compact(index));

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class RaftLogTest {
-  private final Cluster cluster = new Cluster(NodeId.of("n1"), new RaftRules(), fact -> {});
+  private final ClusterMembership cluster =
+      new ClusterMembership(NodeId.of("n1"), new RaftRules(), fact -> {});
   private final RaftLog log =
       new RaftLog(new WriteAheadLog<>(new FakeDisk()), cluster, new RaftRules(), fact -> {});
 

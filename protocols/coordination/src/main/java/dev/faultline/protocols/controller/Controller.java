@@ -36,7 +36,8 @@ final class Controller implements Node<ControllerMessage>, Contender.Listener {
     this.context = context;
     this.fleet = fleet;
     connection = ensemble.connect(context.embed(OfService::new));
-    contender = new Contender(context, connection, ensemble.rules(), FleetPaths.ELECTION, this);
+    contender =
+        new Contender(context, connection, ensemble.rules(), FleetDataTreePaths.ELECTION, this);
     retryTimeout = ensemble.config().clientRetry();
     retry = context.timer("order again", () -> requireNonNull(term).sendCommands());
   }

@@ -83,7 +83,8 @@ public final class ControllerProtocol extends DeclaredProtocol<EnsembleConfig>
                     (fleet.size() - 1) / 2,
                     context -> new Worker(context, fence, compactEvery))
                 .client(context -> new FleetClient(context, ensemble))
-                .invariants(() -> List.of(new DeposedRefused(), new FleetConverges(fleet)))
+                .invariants(() ->
+                    List.of(new EpochFencingInvariant(), new FleetConvergenceInvariant(fleet)))
                 .invariants(() -> List.of(CoordinationInvariants.ofContenders(NAME)))
                 .mustSee("obeyed", ControllerFact.Obeyed.class)
                 .goal(() ->

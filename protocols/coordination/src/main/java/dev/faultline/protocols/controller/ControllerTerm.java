@@ -38,8 +38,8 @@ final class ControllerTerm {
   private @Nullable Found desired;
 
   /**
-   * The latest version of the desired release that was written to {@link FleetPaths#APPLIED}, or is
-   * being written.
+   * The latest version of the desired release that was written to {@link
+   * FleetDataTreePaths#APPLIED}, or is being written.
    */
   private long published = -1;
 
@@ -76,7 +76,7 @@ final class ControllerTerm {
   void watchDesiredRelease() {
     if (!ended) {
       connection.watch(
-          Watch.entry(FleetPaths.DESIRED),
+          Watch.entry(FleetDataTreePaths.DESIRED),
           response -> {
             if (!ended && response instanceof Found found) {
               desired = found;
@@ -121,7 +121,8 @@ final class ControllerTerm {
       ahead = acknowledged.values().stream().filter(version -> version > published).count();
       publishing = true;
       connection.call(
-          new Request.Put(FleetPaths.APPLIED, Long.toString(published), Optional.of(entry.path())),
+          new Request.Put(
+              FleetDataTreePaths.APPLIED, Long.toString(published), Optional.of(entry.path())),
           response -> {
             publishing = false;
             publishAppliedVersion();

@@ -28,7 +28,7 @@ final class FleetClient extends ErrandClient<ControllerMessage, Deploy, Deployed
   @Override
   protected void run(Deploy deploy, Errand<Deployed> errand) {
     connection.call(
-        new Request.Put(FleetPaths.DESIRED, deploy.release(), Optional.empty()),
+        new Request.Put(FleetDataTreePaths.DESIRED, deploy.release(), Optional.empty()),
         response -> {
           if (errand.isAwaited()) {
             errand.whenGivenUp(errand::end);
@@ -42,7 +42,7 @@ final class FleetClient extends ErrandClient<ControllerMessage, Deploy, Deployed
   private void await(long version, Errand<Deployed> errand) {
     if (errand.isAwaited()) {
       connection.watch(
-          Watch.entry(FleetPaths.APPLIED),
+          Watch.entry(FleetDataTreePaths.APPLIED),
           done -> {
             if (errand.isAwaited()
                 && done instanceof Found found

@@ -31,7 +31,7 @@ import java.util.function.BiFunction;
  */
 public final class CoordinationServer implements Node<CoordinationMessage> {
   private final Context<CoordinationMessage> context;
-  private final TreeMachine machine;
+  private final DataTreeStateMachine machine;
   private final SessionExpiry expiry;
   private final LogServer<LogMessage> log;
 
@@ -50,7 +50,7 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
       int entries,
       CoordinationRules rules) {
     this.context = context;
-    machine = new TreeMachine(entries, rules, new ChangeNotifier());
+    machine = new DataTreeStateMachine(entries, rules, new ChangeNotifier());
     expiry = new SessionExpiry(context, lease, this::expire);
     log = logServer.apply(new TimedMachine(), new LeaderCallbacks());
   }
@@ -81,7 +81,7 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
    * Reports state changes as facts and sends watch notifications, on the leader only. A leader is
    * always the first to execute a command.
    */
-  private final class ChangeNotifier implements TreeMutator.Listener {
+  private final class ChangeNotifier implements DataTreeMutator.Listener {
     @Override
     public void changed(Step step) {
       if (claim != 0) {

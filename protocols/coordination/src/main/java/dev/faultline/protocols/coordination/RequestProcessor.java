@@ -1,5 +1,6 @@
 package dev.faultline.protocols.coordination;
 
+import dev.faultline.protocols.coordination.DataTree.Entry;
 import dev.faultline.protocols.coordination.Request.Create;
 import dev.faultline.protocols.coordination.Request.Delete;
 import dev.faultline.protocols.coordination.Request.FindAhead;
@@ -15,22 +16,22 @@ import dev.faultline.protocols.coordination.Response.Removed;
 import dev.faultline.protocols.coordination.Response.Standing;
 import dev.faultline.protocols.coordination.Response.Written;
 import dev.faultline.protocols.coordination.SessionTable.State;
-import dev.faultline.protocols.coordination.Tree.Entry;
 import java.util.Optional;
 
 /** Validates and executes the requests of sessions, and builds the responses. */
 final class RequestProcessor {
-  private final Tree tree;
-  private final TreeMutator mutator;
+  private final DataTree tree;
+  private final DataTreeMutator mutator;
 
-  RequestProcessor(Tree tree, TreeMutator mutator) {
+  RequestProcessor(DataTree tree, DataTreeMutator mutator) {
     this.tree = tree;
     this.mutator = mutator;
   }
 
   Response serve(State session, Request request) {
     return switch (request) {
-      case Create create -> create(create, create.ephemeral() ? session.number() : Tree.NO_OWNER);
+      case Create create ->
+          create(create, create.ephemeral() ? session.number() : DataTree.NO_OWNER);
       case Update update -> update(update);
       case Put put -> put(put);
       case Delete delete -> delete(delete);
@@ -56,11 +57,11 @@ final class RequestProcessor {
   private boolean ensureDirectory(EntryPath path) {
     Entry entry = tree.get(path);
     if (entry != null) {
-      return entry.owner() == Tree.NO_OWNER;
+      return entry.owner() == DataTree.NO_OWNER;
     }
     boolean possible = ensureDirectory(path.parent());
     if (possible) {
-      mutator.create(path, "", Tree.NO_OWNER);
+      mutator.create(path, "", DataTree.NO_OWNER);
     }
     return possible;
   }
@@ -84,7 +85,7 @@ final class RequestProcessor {
     if (tree.get(put.path()) != null) {
       return update(new Update(put.path(), put.data(), Optional.empty()));
     }
-    Response made = create(new Create(put.path(), put.data(), false, false), Tree.NO_OWNER);
+    Response made = create(new Create(put.path(), put.data(), false, false), DataTree.NO_OWNER);
     return made instanceof Made ? new Written(0) : made;
   }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, Endpoints> {
   private final Context<DiscoveryMessage> context;
   private final Connection connection;
-  private final Resolver resolver;
+  private final CachingEndpointResolver resolver;
   private final boolean caches;
   private final Duration callTimeout;
   private final Timer callTimer;
@@ -44,7 +44,7 @@ final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, En
     super(context);
     this.context = context;
     connection = ensemble.connect(context.embed(OfService::new));
-    resolver = new Resolver(context, connection, ensemble.rules(), config);
+    resolver = new CachingEndpointResolver(context, connection, ensemble.rules(), config);
     caches = config.caches();
     callTimeout = config.callTimeout();
     callTimer = context.timer("call", () -> endCall(new Outcome.Unknown<>()));

@@ -37,10 +37,10 @@ record DiscoveryDeployment(
                     DiscoveryProtocol.INSTANCES.name(),
                     instances,
                     instances.size() - 1,
-                    context -> new Instance(context, ensemble, config.checkEvery()))
+                    context -> new ServiceInstance(context, ensemble, config.checkEvery()))
                 .client(context -> new DiscoveryClient(context, ensemble, config))
                 .clocks(new ClockAssumption.Rates(config.clockError()))
-                .invariants(() -> List.of(new EndpointsExpire(config.ttl())))
+                .invariants(() -> List.of(new EndpointTtlInvariant(config.ttl())))
                 .mustSee("resolved", DiscoveryFact.Resolved.class)
                 .maySee("check-failed", DiscoveryFact.CheckFailed.class)
                 .timeouts(config.caches() ? List.of(ttl, call) : List.of(call));

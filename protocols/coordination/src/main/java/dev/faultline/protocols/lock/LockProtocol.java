@@ -6,17 +6,17 @@ import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
 import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
 import dev.faultline.protocols.coordination.system.EnsembleSpec;
-import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.exclusion.ExclusionFact;
-import dev.faultline.protocols.exclusion.FailedMeansNoWrite;
 import dev.faultline.protocols.exclusion.Holder;
 import dev.faultline.protocols.exclusion.LocksService;
+import dev.faultline.protocols.exclusion.MonotonicFencingTokenInvariant;
 import dev.faultline.protocols.exclusion.MutualExclusion;
+import dev.faultline.protocols.exclusion.NoWriteOnFailureInvariant;
 import dev.faultline.protocols.exclusion.Resource;
 import dev.faultline.protocols.exclusion.ResourceMessage;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
-import dev.faultline.protocols.exclusion.TokensGrow;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -94,7 +94,7 @@ public final class LockProtocol extends DeclaredProtocol<EnsembleConfig>
                 .client(context ->
                     new Holder<>(
                         context.embed(OfResource::new),
-                        new QueueLocker(context, ensemble),
+                        new QueueLockAcquirer(context, ensemble),
                         resources,
                         config.clientRetry()))
                 .invariants(LockProtocol::invariants)
@@ -108,9 +108,9 @@ public final class LockProtocol extends DeclaredProtocol<EnsembleConfig>
     return List.of(
         new MutualExclusion(NAME),
         CoordinationInvariants.ofContenders(NAME),
-        new TokensGrow(NAME),
-        new FailedMeansNoWrite(NAME),
-        new DurableFirst(NAME, List.of(ValueIs.class, ValueWritten.class)));
+        new MonotonicFencingTokenInvariant(NAME),
+        new NoWriteOnFailureInvariant(NAME),
+        new SyncBeforeAckInvariant(NAME, List.of(ValueIs.class, ValueWritten.class)));
   }
 
   private record Cluster(DeploymentSpec<LockMessage> spec)

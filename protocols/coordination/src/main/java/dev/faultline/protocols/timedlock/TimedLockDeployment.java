@@ -89,7 +89,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
             .client(context ->
                 new Holder<>(
                     context.embed(OfResource::new),
-                    new MajorityLocker(context, config, this::serversOf),
+                    new MajorityLockAcquirer(context, config, this::serversOf),
                     resources,
                     retry))
             .leaders(List.of())
@@ -156,8 +156,8 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    double share = run.replayed() ? 0 : LongWorkShare.of(run, config.validity());
-    if (share < LongWorkShare.WARNING_THRESHOLD) {
+    double share = run.replayed() ? 0 : LeaseOverrunEstimator.of(run, config.validity());
+    if (share < LeaseOverrunEstimator.WARNING_THRESHOLD) {
       return List.of();
     }
     String work =

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.protocols.durable.DurableFirst;
-import dev.faultline.protocols.exclusion.FailedMeansNoWrite;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.exclusion.MutualExclusion;
+import dev.faultline.protocols.exclusion.NoWriteOnFailureInvariant;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Taken;
@@ -23,9 +23,9 @@ final class TimedLockInvariants {
   static List<Invariant> of(String system, List<NodeId> servers, int needed, Duration lease) {
     return List.of(
         new MutualExclusion(system),
-        new LeasesKept(system, servers, needed, lease),
-        new FailedMeansNoWrite(system),
-        new DurableFirst(
+        new LeaseSafetyInvariant(system, servers, needed, lease),
+        new NoWriteOnFailureInvariant(system),
+        new SyncBeforeAckInvariant(
             system,
             List.of(ValueIs.class, ValueWritten.class, Taken.class),
             (node, emitted) -> !(emitted.content() instanceof Taken answer) || answer.granted()));

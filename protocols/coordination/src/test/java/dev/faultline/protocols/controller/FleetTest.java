@@ -68,22 +68,22 @@ class FleetTest {
   void eachWorkerGoesByTheEpochsThatItHasSeen() {
     Obeyed later = new Obeyed(7, "v2");
     Obeyed earlier = new Obeyed(4, "v1");
-    new InvariantHarness(new DeposedRefused())
+    new InvariantHarness(new EpochFencingInvariant())
         .sees("w1", later, later)
         .sees("w2", earlier)
         .findsNothing();
-    new InvariantHarness(new DeposedRefused())
+    new InvariantHarness(new EpochFencingInvariant())
         .sees("w1", later, earlier)
         .finds("w1 obeyed the controller of epoch 4 after that of epoch 7", later, earlier);
   }
 
   @Test
   void allRunWhatIsWantedAtRest() {
-    EntryChanged wanted = new EntryChanged(9, FleetPaths.DESIRED, "v2");
+    EntryChanged wanted = new EntryChanged(9, FleetDataTreePaths.DESIRED, "v2");
     Supplier<InvariantHarness> court =
         () ->
-            new InvariantHarness(new FleetConverges(List.of(context.self())))
-                .sees("n1", wanted, new EntryChanged(10, FleetPaths.APPLIED, "1"));
+            new InvariantHarness(new FleetConvergenceInvariant(List.of(context.self())))
+                .sees("n1", wanted, new EntryChanged(10, FleetDataTreePaths.APPLIED, "1"));
     court.get().sees("w1", new Obeyed(7, "v2")).atRest().findsNothing();
     court
         .get()

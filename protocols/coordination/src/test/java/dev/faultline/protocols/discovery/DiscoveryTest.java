@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 class DiscoveryTest {
   private static final Resolved SERVED = new Resolved(List.of(NodeId.of("i1")));
   private static final EntryCreated JOINED =
-      new EntryCreated(2, Instance.REGISTRY.child("n2"), "i1", 1);
+      new EntryCreated(2, ServiceInstance.REGISTRY.child("n2"), "i1", 1);
   private static final EntryDeleted LEFT = new EntryDeleted(5, JOINED.path(), "i1", 1);
 
   /** The court sees a fact each microsecond. */
   private static InvariantHarness court() {
-    return new InvariantHarness(new EndpointsExpire(Duration.ofNanos(1_000)));
+    return new InvariantHarness(new EndpointTtlInvariant(Duration.ofNanos(1_000)));
   }
 
   @Test
@@ -36,7 +36,8 @@ class DiscoveryTest {
   @Test
   void anInstanceThatCameBackIsNotGoneWithItsOldSession() {
     court()
-        .sees("n1", JOINED, new EntryCreated(4, Instance.REGISTRY.child("n4"), "i1", 3), LEFT)
+        .sees(
+            "n1", JOINED, new EntryCreated(4, ServiceInstance.REGISTRY.child("n4"), "i1", 3), LEFT)
         .sees("c1", SERVED, SERVED)
         .findsNothing();
   }

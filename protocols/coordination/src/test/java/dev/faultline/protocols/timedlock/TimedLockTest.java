@@ -36,7 +36,7 @@ class TimedLockTest {
   private final Holder<TimedLockMessage> holder =
       new Holder<>(
           context.embed("resource", OfResource::new),
-          new MajorityLocker(context, CONFIG, lock -> SERVERS),
+          new MajorityLockAcquirer(context, CONFIG, lock -> SERVERS),
           List.of(RESOURCE),
           CONFIG.clientRetry());
 

@@ -36,7 +36,7 @@ public sealed interface Quorum extends Varied {
 
   @Override
   default List<Quorum> variants(List<NodeId> servers) {
-    return Variants.of(servers);
+    return QuorumConfigGenerator.of(servers);
   }
 
   /** Majority quorums: any set of more than half of the members. */
@@ -45,7 +45,7 @@ public sealed interface Quorum extends Varied {
     @Override
     public QuorumSystem over(List<NodeId> members) {
       int most = members.size() / 2 + 1;
-      return new CountSystem(new Members(members), most, most);
+      return new ThresholdQuorumSystem(new Members(members), most, most);
     }
   }
 
@@ -54,7 +54,7 @@ public sealed interface Quorum extends Varied {
   record Unanimous() implements Quorum {
     @Override
     public QuorumSystem over(List<NodeId> members) {
-      return new CountSystem(new Members(members), members.size(), members.size());
+      return new ThresholdQuorumSystem(new Members(members), members.size(), members.size());
     }
   }
 
@@ -82,8 +82,8 @@ public sealed interface Quorum extends Varied {
     @Override
     public QuorumSystem over(List<NodeId> members) {
       Members known = new Members(members);
-      Shapes.requireCovered("weights", weights.keySet(), known);
-      return new WeightedSystem(known, weights);
+      QuorumConfigValidator.requireCovered("weights", weights.keySet(), known);
+      return new WeightedQuorumSystem(known, weights);
     }
   }
 
@@ -116,7 +116,7 @@ public sealed interface Quorum extends Varied {
                 (long) rows * columns,
                 members.size()));
       }
-      return new GridSystem(new Members(members), rows, columns);
+      return new GridQuorumSystem(new Members(members), rows, columns);
     }
   }
 
@@ -139,8 +139,8 @@ public sealed interface Quorum extends Varied {
     public QuorumSystem over(List<NodeId> members) {
       Members known = new Members(members);
       List<NodeId> grouped = groups.stream().flatMap(List::stream).toList();
-      Shapes.requireCovered("groups", grouped, known);
-      return new GroupSystem(known, groups);
+      QuorumConfigValidator.requireCovered("groups", grouped, known);
+      return new HierarchicalQuorumSystem(known, groups);
     }
   }
 
@@ -181,7 +181,7 @@ public sealed interface Quorum extends Varied {
                 prepare,
                 accept));
       }
-      return new CountSystem(new Members(members), prepare, accept);
+      return new ThresholdQuorumSystem(new Members(members), prepare, accept);
     }
   }
 }

@@ -16,7 +16,8 @@ final class ReplicatedServer implements Node<CounterMessage> {
   ReplicatedServer(Context<CounterMessage> context, InnerLog innerLog) {
     this.context = context;
     this.log =
-        innerLog.server(context.embed(OfLog::new), new CounterMachine(context), LeaderProgram.NONE);
+        innerLog.server(
+            context.embed(OfLog::new), new CounterStateMachine(context), LeaderProgram.NONE);
   }
 
   @Override

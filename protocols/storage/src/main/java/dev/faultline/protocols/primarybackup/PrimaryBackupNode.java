@@ -10,7 +10,7 @@ public final class PrimaryBackupNode extends DurableNode<PrimaryBackupMessage> {
     super(
         context,
         setup.layout().monitors().contains(context.self())
-            ? new Monitor(context, setup)
+            ? new FailoverMonitor(context, setup)
             : new Replica(context, setup),
         FoundDamage::new);
   }

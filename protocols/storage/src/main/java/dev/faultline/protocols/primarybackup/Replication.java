@@ -28,10 +28,10 @@ final class Replication {
   // Every backup responds to every batch, so handling a response must not scan all backups. The
   // fields below are therefore cached between responses; null means that one must be recomputed.
 
-  private @Nullable Confirmations responsive;
+  private @Nullable BackupAckCounter responsive;
 
   /** Counts the backups that have reached {@link #awaited}. */
-  private @Nullable Confirmations replicated;
+  private @Nullable BackupAckCounter replicated;
 
   private @Nullable Progress awaited;
 
@@ -162,9 +162,9 @@ final class Replication {
     return replicated.areSufficient();
   }
 
-  private Confirmations confirmations(Predicate<Backup> confirmed) {
+  private BackupAckCounter confirmations(Predicate<Backup> confirmed) {
     // An asynchronous primary waits for no backup.
-    return new Confirmations(
+    return new BackupAckCounter(
         node, lease, node.config().hasLeases() ? List.of() : backups.values(), confirmed);
   }
 

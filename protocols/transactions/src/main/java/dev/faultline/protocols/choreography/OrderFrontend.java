@@ -4,10 +4,10 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
+import dev.faultline.protocols.business.OrderTimeoutReporting;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Progress;
 import dev.faultline.protocols.business.Step;
-import dev.faultline.protocols.business.Timeouts;
 import dev.faultline.protocols.choreography.Change.ClientRequest;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Submit;
@@ -157,7 +157,7 @@ final class OrderFrontend {
    * the pivot or came after the timeout.
    */
   private OrdersResult failure(OrderState state, String step) {
-    return state.late().isPresent() && Timeouts.areReported(context)
+    return state.late().isPresent() && OrderTimeoutReporting.areReported(context)
         ? new OrdersResult.TimedOut(step)
         : new OrdersResult.Refused(step);
   }

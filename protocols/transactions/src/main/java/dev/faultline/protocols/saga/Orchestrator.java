@@ -7,11 +7,11 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
+import dev.faultline.protocols.business.OrderTimeoutReporting;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Progress;
 import dev.faultline.protocols.business.Step;
-import dev.faultline.protocols.business.Timeouts;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
@@ -250,7 +250,7 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   private void recordTimeout(Saga saga, String step) {
-    if (Timeouts.areReported(context) && !saga.isTimedOut(step)) {
+    if (OrderTimeoutReporting.areReported(context) && !saga.isTimedOut(step)) {
       log.timeOut(saga, step);
     }
   }
@@ -263,7 +263,7 @@ final class Orchestrator implements Role<SagaMessage> {
     Runnable ask =
         () ->
             context.send(serverOf(pivot), new Refuse(saga.id(), log.oldest(), saga.order(), pivot));
-    if (Timeouts.areReported(context)) {
+    if (OrderTimeoutReporting.areReported(context)) {
       recordTimeout(saga, pivot);
       log.wal().whenDurable(ask);
     } else {

@@ -7,10 +7,10 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.OrderGauges;
+import dev.faultline.protocols.business.OrderTimeoutReporting;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
-import dev.faultline.protocols.business.Timeouts;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
@@ -236,7 +236,7 @@ final class Coordinator implements Role<TccMessage> {
   }
 
   private OrdersResult timedOut(String step) {
-    return Timeouts.areReported(context)
+    return OrderTimeoutReporting.areReported(context)
         ? new OrdersResult.TimedOut(step)
         : new OrdersResult.Refused(step);
   }

@@ -43,7 +43,7 @@ final class Coordinator {
   private final Context<ThreePhaseMessage> context;
   private final Shards shards;
   private final ThreePhaseRules rules;
-  private final SecondPhase secondPhase;
+  private final PreCommitPhase secondPhase;
 
   private final Reminders voteTimeouts;
 
@@ -83,7 +83,7 @@ final class Coordinator {
     }
   }
 
-  Coordinator(Server server, Shards shards) {
+  Coordinator(ThreePhaseServerContext server, Shards shards) {
     this.context = server.context();
     this.shards = shards;
     this.rules = server.rules();

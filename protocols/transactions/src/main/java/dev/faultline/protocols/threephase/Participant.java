@@ -36,19 +36,19 @@ final class Participant {
   private final ServerLog log;
   private final FailureDetector detector;
   private final Turns<Request> lockQueue;
-  private final Termination termination;
+  private final TerminationProtocol termination;
   private final LevelsTold gauges;
 
   /** A prepare request that needs locks. */
   private record Request(NodeId coordinator, Prepare prepare) {}
 
-  Participant(Server server) {
+  Participant(ThreePhaseServerContext server) {
     this.context = server.context();
     this.rules = server.rules();
     this.log = server.log();
     this.detector = server.detector();
     this.lockQueue = new Turns<>(server.config().locks(), this::execute, this::conflict);
-    this.termination = new Termination(server, this::finish);
+    this.termination = new TerminationProtocol(server, this::finish);
     this.gauges = new LevelsTold(context);
   }
 

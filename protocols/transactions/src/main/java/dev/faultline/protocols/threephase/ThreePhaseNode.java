@@ -23,7 +23,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   private final List<NodeId> servers;
   private final ServerLog log;
   private final FailureDetector detector;
-  private final SecondPhase secondPhase;
+  private final PreCommitPhase secondPhase;
   private final Coordinator coordinator;
   private final Participant participant;
 
@@ -46,8 +46,9 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
             config.heartbeats(),
             other -> context.send(other, new Heartbeat()),
             this::onSuspected);
-    this.secondPhase = new SecondPhase(context, config.patience(), rules);
-    Server server = new Server(context, config, rules, log, detector, secondPhase);
+    this.secondPhase = new PreCommitPhase(context, config.patience(), rules);
+    ThreePhaseServerContext server =
+        new ThreePhaseServerContext(context, config, rules, log, detector, secondPhase);
     this.coordinator = new Coordinator(server, shards);
     this.participant = new Participant(server);
   }

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** The sequential model of a bank. Its state holds the accounts that have been used. */
-final class BankModel implements Model<Contents<Long>, BankOperation, BankResult> {
+final class BankModel implements Model<ImmutableKeyValueState<Long>, BankOperation, BankResult> {
   private static final String ALL = "all accounts";
 
   @Override
-  public Contents<Long> initial() {
-    return Contents.none();
+  public ImmutableKeyValueState<Long> initial() {
+    return ImmutableKeyValueState.none();
   }
 
   @Override
-  public Optional<Contents<Long>> step(
-      Contents<Long> state, BankOperation operation, BankResult result) {
+  public Optional<ImmutableKeyValueState<Long>> step(
+      ImmutableKeyValueState<Long> state, BankOperation operation, BankResult result) {
     BankResult right =
         switch (operation) {
           case Transfer transfer -> new Transferred(hasEnough(state, transfer));
@@ -30,23 +30,25 @@ final class BankModel implements Model<Contents<Long>, BankOperation, BankResult
   }
 
   @Override
-  public Contents<Long> stepUnseen(Contents<Long> state, BankOperation operation) {
+  public ImmutableKeyValueState<Long> stepUnseen(
+      ImmutableKeyValueState<Long> state, BankOperation operation) {
     return operation instanceof Transfer transfer && hasEnough(state, transfer)
         ? after(state, transfer)
         : state;
   }
 
-  private static Contents<Long> after(Contents<Long> state, Transfer transfer) {
-    Contents<Long> paid =
+  private static ImmutableKeyValueState<Long> after(
+      ImmutableKeyValueState<Long> state, Transfer transfer) {
+    ImmutableKeyValueState<Long> paid =
         state.with(transfer.from(), balance(state, transfer.from()) - transfer.amount());
     return paid.with(transfer.to(), balance(paid, transfer.to()) + transfer.amount());
   }
 
-  private static boolean hasEnough(Contents<Long> state, Transfer transfer) {
+  private static boolean hasEnough(ImmutableKeyValueState<Long> state, Transfer transfer) {
     return balance(state, transfer.from()) >= transfer.amount();
   }
 
-  private static long balance(Contents<Long> state, String account) {
+  private static long balance(ImmutableKeyValueState<Long> state, String account) {
     return state.get(account).orElse(BankOperation.OPENING);
   }
 
@@ -56,7 +58,8 @@ final class BankModel implements Model<Contents<Long>, BankOperation, BankResult
   }
 
   @Override
-  public Effect<Contents<Long>> effect(BankOperation operation, Optional<BankResult> result) {
+  public Effect<ImmutableKeyValueState<Long>> effect(
+      BankOperation operation, Optional<BankResult> result) {
     boolean moves = operation instanceof Transfer;
     boolean refused = result.equals(Optional.of(new Transferred(false)));
     return moves && !refused
@@ -65,7 +68,7 @@ final class BankModel implements Model<Contents<Long>, BankOperation, BankResult
   }
 
   @Override
-  public long words(Contents<Long> state) {
+  public long words(ImmutableKeyValueState<Long> state) {
     return TxnModel.WORDS_PER_KEY * (1L + state.size());
   }
 

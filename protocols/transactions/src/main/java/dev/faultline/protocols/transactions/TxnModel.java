@@ -13,20 +13,20 @@ import java.util.function.Predicate;
  * The sequential model of a transactional store. Any two transactions can share a key, so all keys
  * form one state, and a history that is linearizable for it is strictly serializable.
  */
-final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
+final class TxnModel implements Model<ImmutableKeyValueState<String>, TxnOperation, Found> {
   /** The estimated memory, in words, for one key and its value. */
   static final long WORDS_PER_KEY = 2;
 
   private static final String ALL = "all keys";
 
   @Override
-  public Contents<String> initial() {
-    return Contents.none();
+  public ImmutableKeyValueState<String> initial() {
+    return ImmutableKeyValueState.none();
   }
 
   @Override
-  public Optional<Contents<String>> step(
-      Contents<String> state, TxnOperation operation, Found found) {
+  public Optional<ImmutableKeyValueState<String>> step(
+      ImmutableKeyValueState<String> state, TxnOperation operation, Found found) {
     List<String> read =
         switch (operation) {
           case Read(List<String> keys) -> keys;
@@ -38,7 +38,7 @@ final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
   }
 
   private static boolean matches(
-      Contents<String> state, List<String> keys, List<Optional<String>> values) {
+      ImmutableKeyValueState<String> state, List<String> keys, List<Optional<String>> values) {
     boolean matches = keys.size() == values.size();
     for (int i = 0; i < keys.size() && matches; i++) {
       matches = state.get(keys.get(i)).equals(values.get(i));
@@ -47,11 +47,12 @@ final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
   }
 
   @Override
-  public Contents<String> stepUnseen(Contents<String> state, TxnOperation operation) {
+  public ImmutableKeyValueState<String> stepUnseen(
+      ImmutableKeyValueState<String> state, TxnOperation operation) {
     return switch (operation) {
       case Read read -> state;
       case Update(List<String> read, List<String> write, String value) -> {
-        Contents<String> after = state;
+        ImmutableKeyValueState<String> after = state;
         for (String key : write) {
           after = after.with(key, value);
         }
@@ -66,7 +67,8 @@ final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
   }
 
   @Override
-  public Effect<Contents<String>> effect(TxnOperation operation, Optional<Found> found) {
+  public Effect<ImmutableKeyValueState<String>> effect(
+      TxnOperation operation, Optional<Found> found) {
     return operation instanceof Update(List<String> read, List<String> write, String value)
         ? new Effect.Varies<>(
             state -> write.stream().allMatch(key -> state.get(key).equals(Optional.of(value))),
@@ -88,7 +90,7 @@ final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
   }
 
   @Override
-  public long words(Contents<String> state) {
+  public long words(ImmutableKeyValueState<String> state) {
     return WORDS_PER_KEY * (1L + state.size());
   }
 

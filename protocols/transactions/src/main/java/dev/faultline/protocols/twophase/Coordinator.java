@@ -11,8 +11,8 @@ import dev.faultline.protocols.transactions.commitment.Reminders;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.protocols.twophase.Decisions.Change;
-import dev.faultline.protocols.twophase.Decisions.Change.Committed;
+import dev.faultline.protocols.twophase.CoordinatorDurableState.Change;
+import dev.faultline.protocols.twophase.CoordinatorDurableState.Change.Committed;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Acknowledgement;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.AskElsewhere;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Busy;
@@ -45,7 +45,7 @@ final class Coordinator {
   private final Context<TwoPhaseMessage> context;
   private final Shards shards;
   private final TwoPhaseRules rules;
-  private final Decisions decisions;
+  private final CoordinatorDurableState decisions;
   private final StableLog<Change> log;
 
   private final Reminders voteTimeouts;
@@ -99,7 +99,7 @@ final class Coordinator {
       Shards shards,
       TwoPhaseConfig config,
       TwoPhaseRules rules,
-      Decisions decisions,
+      CoordinatorDurableState decisions,
       StableLog<Change> log) {
     this.context = context;
     this.shards = shards;

@@ -6,13 +6,13 @@ import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Coordinates;
 import dev.faultline.protocols.transactions.commitment.Shards;
-import dev.faultline.protocols.twophase.Decisions.Change;
+import dev.faultline.protocols.twophase.CoordinatorDurableState.Change;
 import dev.faultline.values.NodeId;
 
 /** A single coordinator, which logs its decisions on its own disk. */
 final class LocalCoordinator implements Role<TwoPhaseMessage> {
   private final Context<TwoPhaseMessage> context;
-  private final Decisions decisions = new Decisions();
+  private final CoordinatorDurableState decisions = new CoordinatorDurableState();
   private final DurableState<Change> wal;
   private final Coordinator coordinator;
   private boolean ready;

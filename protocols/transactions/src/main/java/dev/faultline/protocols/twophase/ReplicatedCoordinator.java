@@ -7,8 +7,8 @@ import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.protocols.replicated.LogServer;
 import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.protocols.transactions.commitment.Shards;
-import dev.faultline.protocols.twophase.Decisions.Change;
-import dev.faultline.protocols.twophase.ReplicatedDecisions.Decree;
+import dev.faultline.protocols.twophase.CoordinatorDurableState.Change;
+import dev.faultline.protocols.twophase.ReplicatedDecisionLog.Decree;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.AskElsewhere;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inner;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
@@ -34,7 +34,7 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   private final LogServer<M> server;
 
   /** The state after the log entries that this server has applied. */
-  private final Decisions decisions = new Decisions();
+  private final CoordinatorDurableState decisions = new CoordinatorDurableState();
 
   /** The random token of this leader's proposal to coordinate; 0 while it does not lead. */
   private long claim;
@@ -42,7 +42,7 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   private @Nullable Term term;
 
   /** A period in which this server coordinates. */
-  private record Term(Coordinator coordinator, ReplicatedDecisions decrees) {}
+  private record Term(Coordinator coordinator, ReplicatedDecisionLog decrees) {}
 
   ReplicatedCoordinator(
       Context<TwoPhaseMessage> context,
@@ -140,9 +140,9 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
    * earlier coordinators add later have no effect.
    */
   private void beginTerm() {
-    Decisions known = new Decisions();
+    CoordinatorDurableState known = new CoordinatorDurableState();
     decisions.changes().forEach(known::apply);
-    ReplicatedDecisions decrees = new ReplicatedDecisions(server, known);
+    ReplicatedDecisionLog decrees = new ReplicatedDecisionLog(server, known);
     Coordinator coordinator = new Coordinator(context, shards, config, rules, known, decrees);
     term = new Term(coordinator, decrees);
     coordinator.begin();

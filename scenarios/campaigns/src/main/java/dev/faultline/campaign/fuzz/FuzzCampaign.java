@@ -8,10 +8,10 @@ import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.SampledRun;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.search.ExceptSeeds;
+import dev.faultline.campaign.search.SeedBypassStrategy;
 import dev.faultline.campaign.search.Strategy;
-import dev.faultline.campaign.swarm.AsWritten;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Expectation;
@@ -59,7 +59,7 @@ public final class FuzzCampaign {
     corpus.run(plan.corpus(), plan.settings());
     CampaignResult search = search(began);
     List<FuzzFailure> failures = shrink(search);
-    Optional<Nondeterminism> nondeterminism =
+    Optional<NondeterministicSeed> nondeterminism =
         search.endedNormally() ? runCanary(search.sample()) : Optional.empty();
     CampaignVerdict verdict = verdict(search, corpus, nondeterminism);
     boolean worked =
@@ -90,10 +90,10 @@ public final class FuzzCampaign {
     boolean within = !plan.beyondBudget() && isWithinBudget(swarm);
     warnOfKeptSections(swarm);
     LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
-    return new ExceptSeeds(
+    return new SeedBypassStrategy(
         plan.strategy()
             .over(scenarios, changed -> !within || Tolerance.permits(changed, protocols)),
-        seed -> AsWritten.includes(scenario, seed),
+        seed -> UnmodifiedSeedSelector.includes(scenario, seed),
         scenarios);
   }
 
@@ -118,8 +118,9 @@ public final class FuzzCampaign {
 
   /** Gives the warnings of a single run if some seeds run the scenario, or all keep parts of it. */
   private void warnOfKeptSections(Swarm swarm) {
-    if (AsWritten.applies(scenario)) {
-      warnAsRun(swarm.scenario(scenario, AsWritten.next(plan.settings().seeds().first())));
+    if (UnmodifiedSeedSelector.applies(scenario)) {
+      warnAsRun(
+          swarm.scenario(scenario, UnmodifiedSeedSelector.next(plan.settings().seeds().first())));
     } else if (scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent()) {
       warnAsRun(scenario);
     }
@@ -134,22 +135,23 @@ public final class FuzzCampaign {
   }
 
   private List<FuzzFailure> shrink(CampaignResult search) {
-    Optional<GroupShrinker> shrinker =
+    Optional<FailureGroupShrinker> shrinker =
         plan.shrinking()
             .filter(limits -> search.endedNormally())
-            .map(limits -> new GroupShrinker(listener, protocols, limits, plan.settings()));
+            .map(limits -> new FailureGroupShrinker(listener, protocols, limits, plan.settings()));
     List<FuzzFailure> failures =
         shrinker.isPresent()
             ? shrinker.get().shrink(search.groups())
             : search.groups().stream()
                 .map(group -> new FuzzFailure(group, Optional.empty()))
                 .toList();
-    listener.failuresReady(search, failures, shrinker.map(GroupShrinker::hangs).orElse(List.of()));
+    listener.failuresReady(
+        search, failures, shrinker.map(FailureGroupShrinker::hangs).orElse(List.of()));
     return failures;
   }
 
-  private Optional<Nondeterminism> runCanary(List<SampledRun> sample) {
-    Optional<DeterminismCanary> canary = plan.canary();
+  private Optional<NondeterministicSeed> runCanary(List<SampledRun> sample) {
+    Optional<CampaignDeterminismChecker> canary = plan.canary();
     if (canary.isEmpty()) {
       return Optional.empty();
     }
@@ -158,7 +160,7 @@ public final class FuzzCampaign {
       return Optional.empty();
     }
     try (ProgressMonitor.Task task = listener.startTask("comparing")) {
-      Optional<Nondeterminism> found = canary.get().check(sample, task);
+      Optional<NondeterministicSeed> found = canary.get().check(sample, task);
       if (found.isPresent()) {
         listener.nondeterminism(found.get());
       }
@@ -176,9 +178,11 @@ public final class FuzzCampaign {
   }
 
   private CampaignVerdict verdict(
-      CampaignResult search, RegressionCorpusRun corpus, Optional<Nondeterminism> nondeterminism) {
+      CampaignResult search,
+      RegressionCorpusRun corpus,
+      Optional<NondeterministicSeed> nondeterminism) {
     List<String> doubts = new ArrayList<>();
-    nondeterminism.map(Nondeterminism::message).ifPresent(doubts::add);
+    nondeterminism.map(NondeterministicSeed::message).ifPresent(doubts::add);
     doubts.addAll(corpus.doubts());
     if (canaryFailed) {
       doubts.add("the runs could not be compared with a second JVM");
@@ -191,7 +195,7 @@ public final class FuzzCampaign {
   }
 
   private boolean meetsExpectation(
-      CampaignResult search, List<Regression> regressions, CampaignVerdict verdict) {
+      CampaignResult search, List<RegressionFailure> regressions, CampaignVerdict verdict) {
     return switch (scenario.expect()) {
       case Expectation.Pass pass -> verdict.verdict() == Verdict.PASS;
       case Expectation.Undecided undecided -> verdict.verdict() == Verdict.UNDECIDED;

@@ -45,7 +45,7 @@ public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
    * @throws IOException if the finding cannot be stored; the determinism check then counts as
    *     failed
    */
-  default void nondeterminism(Nondeterminism found) throws IOException {}
+  default void nondeterminism(NondeterministicSeed found) throws IOException {}
 
   /** Is called when the determinism canary could not compare the runs. */
   default void canaryFailed(IOException cause) {}

@@ -33,7 +33,7 @@ public record FuzzPlan(
     Share maxUndecided,
     List<Path> corpus,
     Optional<Shrinking> shrinking,
-    Optional<DeterminismCanary> canary) {
+    Optional<CampaignDeterminismChecker> canary) {
   /**
    * The default share of a campaign's seeds that may be undecided in a pass; see {@link
    * #maxUndecided}.

@@ -17,8 +17,8 @@ import java.util.Optional;
 public record FuzzResult(
     CampaignResult search,
     List<FuzzFailure> failures,
-    List<Regression> regressions,
-    Optional<Nondeterminism> nondeterminism,
+    List<RegressionFailure> regressions,
+    Optional<NondeterministicSeed> nondeterminism,
     CampaignVerdict verdict,
     boolean asExpected) {
   public FuzzResult {

@@ -19,7 +19,7 @@ import java.util.Optional;
 final class RegressionCorpusRun {
   private final FuzzListener listener;
   private final SeedRunner runner;
-  private final List<Regression> regressions = new ArrayList<>();
+  private final List<RegressionFailure> regressions = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private int fixed;
   private int skipped;
@@ -70,7 +70,8 @@ final class RegressionCorpusRun {
   private void recordOutcome(Path file, Shift.End<SeedRun> end) {
     switch (end) {
       case Shift.End.Done<SeedRun>(SeedRun run) -> recordOutcome(file, run);
-      case Shift.End.Stuck<SeedRun>(Hang hang) -> regressions.add(new Regression.Hung(file, hang));
+      case Shift.End.Stuck<SeedRun>(Hang hang) ->
+          regressions.add(new RegressionFailure.Hung(file, hang));
       case Shift.End.Threw<SeedRun>(Throwable thrown) -> recordOutcome(file, thrown);
       case Shift.End.Skipped<SeedRun> skip -> skipped++;
     }
@@ -87,7 +88,7 @@ final class RegressionCorpusRun {
   private void recordOutcome(Path file, SeedRun run) {
     Optional<Violation> violation = run.violation();
     if (violation.isPresent()) {
-      regressions.add(new Regression.Violated(file, violation.get()));
+      regressions.add(new RegressionFailure.Violated(file, violation.get()));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
       listener.note("graveyard: " + file + " is undecided: " + undecidedReason(run));
     } else {
@@ -104,7 +105,7 @@ final class RegressionCorpusRun {
   }
 
   /** Returns the scenarios that still fail. */
-  List<Regression> regressions() {
+  List<RegressionFailure> regressions() {
     return regressions;
   }
 

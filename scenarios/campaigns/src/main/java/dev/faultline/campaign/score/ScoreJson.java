@@ -56,7 +56,7 @@ public final class ScoreJson {
     root.put("baseSeed", Long.toString(plan.baseSeed()));
     root.put("campaigns", plan.campaigns());
     root.put("seedsPerCampaign", plan.seeds());
-    first.ifPresent(found -> DefaultJson.write(found, root.putObject("defaultCampaign")));
+    first.ifPresent(found -> DefaultFuzzScoreJson.write(found, root.putObject("defaultCampaign")));
     ScoreJson json = new ScoreJson(score);
     json.flaws(root.putArray("flaws"));
     json.overall(root.putArray("overall"));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class ScoreTable {
   private final Score score;
   private final ScorePlan plan;
-  private final Markdown text = new Markdown();
+  private final MarkdownBuilder text = new MarkdownBuilder();
 
   private ScoreTable(Score score) {
     this.score = score;
@@ -41,7 +41,7 @@ public final class ScoreTable {
    */
   public static String of(
       DefaultScore first, Score score, String version, String command, String machine) {
-    return of(DefaultTable.of(first), score, version, command, machine);
+    return of(DefaultFuzzScoreTable.of(first), score, version, command, machine);
   }
 
   private static String of(

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 /**
  * Coverage-guided search. It keeps a corpus of scenarios that reached new coverage, and mutates
  * them. A coverage point is a pair of consecutive fact kinds together with how often it occurred;
- * see {@link FactPaths}. Scenarios with the rarest points are mutated most often, as in AFLFast
- * (Böhme, Pham and Roychoudhury, CCS 2016). Half of the seeds draw a new scenario instead.
+ * see {@link FactPathCoverage}. Scenarios with the rarest points are mutated most often, as in
+ * AFLFast (Böhme, Pham and Roychoudhury, CCS 2016). Half of the seeds draw a new scenario instead.
  */
 final class CoverageStrategy implements Strategy {
   /**
@@ -37,8 +37,8 @@ final class CoverageStrategy implements Strategy {
   private final Predicate<Scenario> permitted;
   private final List<CorpusEntry> corpus = new ArrayList<>();
 
-  /** For each coverage point of {@link FactPaths}, the number of runs that reached it. */
-  private final int[] reached = new int[FactPaths.COMBINATIONS];
+  /** For each coverage point of {@link FactPathCoverage}, the number of runs that reached it. */
+  private final int[] reached = new int[FactPathCoverage.COMBINATIONS];
 
   private record CorpusEntry(Scenario scenario, BitSet combinations) {}
 
@@ -58,10 +58,10 @@ final class CoverageStrategy implements Strategy {
     KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, seed));
     Scenario drawn = swarm.apply(seed);
     if (corpus.isEmpty() || random.nextBoolean()) {
-      return new Trial(drawn, new FactPaths());
+      return new Trial(drawn, new FactPathCoverage());
     }
-    Scenario changed = Mutation.of(parent(random), drawn, random);
-    return new Trial(permitted.test(changed) ? changed : drawn, new FactPaths());
+    Scenario changed = ScenarioMutator.of(parent(random), drawn, random);
+    return new Trial(permitted.test(changed) ? changed : drawn, new FactPathCoverage());
   }
 
   private Scenario parent(KeyedRandom random) {
@@ -83,7 +83,7 @@ final class CoverageStrategy implements Strategy {
 
   @Override
   public void learn(Trial trial, SeedRun run) {
-    BitSet combinations = ((FactPaths) trial.observer()).combinations();
+    BitSet combinations = ((FactPathCoverage) trial.observer()).combinations();
     boolean isNew = combinations.stream().anyMatch(combination -> reached[combination] == 0);
     combinations.stream().forEach(combination -> reached[combination]++);
     if (isNew && !run.failed()) {

@@ -85,7 +85,7 @@ final class CandidateRunner {
    * empty if the candidate is invalid, passes or fails differently, or if a limit of shrinking is
    * reached.
    */
-  Optional<Sample> attempt(Scenario candidate) {
+  Optional<ScenarioWithResult> attempt(Scenario candidate) {
     if (isExhausted()
         || passed.contains(candidate)
         || !isConsistent(candidate)
@@ -94,11 +94,11 @@ final class CandidateRunner {
     }
     runs++;
     progress.at(share());
-    Optional<Sample> failed =
+    Optional<ScenarioWithResult> failed =
         simulation(candidate, Options.DEFAULT)
             .map(Simulation::run)
             .filter(result -> failure.isMetBy(result, candidate.system().nodes().size()))
-            .map(result -> new Sample(candidate, result));
+            .map(result -> new ScenarioWithResult(candidate, result));
     if (failed.isPresent()) {
       passed.clear();
     } else {

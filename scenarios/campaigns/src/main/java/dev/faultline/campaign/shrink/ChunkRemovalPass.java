@@ -20,10 +20,10 @@ import java.util.function.Function;
  */
 record ChunkRemovalPass<T>(
     Function<Scenario, List<T>> items, BiFunction<Scenario, List<T>, Scenario> with, int maxChunks)
-    implements Pass {
+    implements ShrinkPass {
   @Override
-  public Sample shrink(Sample sample, CandidateRunner runner) {
-    Sample smallest = sample;
+  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+    ScenarioWithResult smallest = sample;
     int chunk = items.apply(sample.scenario()).size();
     int least = Math.max(1, chunk / maxChunks);
     while (chunk >= least) {
@@ -33,13 +33,14 @@ record ChunkRemovalPass<T>(
     return smallest;
   }
 
-  private Sample removeChunks(int chunk, Sample sample, CandidateRunner runner) {
-    Sample smallest = sample;
+  private ScenarioWithResult removeChunks(
+      int chunk, ScenarioWithResult sample, CandidateRunner runner) {
+    ScenarioWithResult smallest = sample;
     int from = 0;
     List<T> left = items.apply(smallest.scenario());
     while (from < left.size()) {
       Scenario candidate = with.apply(smallest.scenario(), without(left, from, chunk));
-      Optional<Sample> failed = runner.attempt(candidate);
+      Optional<ScenarioWithResult> failed = runner.attempt(candidate);
       if (failed.isPresent()) {
         smallest = failed.get();
         left = items.apply(smallest.scenario());

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * Tidies a shrunk scenario: restores the original {@code recovery} setting, sorts faults and
  * operations by time, and renumbers the fault ids.
  */
-final class CleanupPass implements Pass {
+final class CleanupPass implements ShrinkPass {
   private static final String SUFFIX = "-minimal";
 
   private final Scenario origin;
@@ -25,13 +25,13 @@ final class CleanupPass implements Pass {
   }
 
   @Override
-  public Sample shrink(Sample sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
     List<UnaryOperator<Scenario>> edits =
         List.of(
             scenario -> scenario.edited(draft -> draft.recovery = origin.recovery()),
             CleanupPass::inOrder,
             writer::withUsualIds);
-    Sample finished = new Sample(named(sample.scenario()), sample.result());
+    ScenarioWithResult finished = new ScenarioWithResult(named(sample.scenario()), sample.result());
     for (UnaryOperator<Scenario> edit : edits) {
       Scenario candidate = edit.apply(finished.scenario());
       finished = runner.attempt(candidate).orElse(finished);

@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
  * @param complete whether every delivered message was tested for being necessary before shrinking
  *     reached a limit
  */
-record FailureWithSteps(Sample sample, List<Step> steps, boolean complete) {
+record FailureWithSteps(ScenarioWithResult sample, List<Step> steps, boolean complete) {
   /**
    * The number of other seeds under which the scenario is tried. The next constant limits how many
    * of the failing ones have their steps counted.
@@ -18,8 +18,8 @@ record FailureWithSteps(Sample sample, List<Step> steps, boolean complete) {
 
   private static final int MAX_EXAMINED = 10;
 
-  static FailureWithSteps of(Sample sample, CandidateRunner runner) {
-    List<Step> steps = DeliveryPruner.needed(sample, runner).steps();
+  static FailureWithSteps of(ScenarioWithResult sample, CandidateRunner runner) {
+    List<Step> steps = MessageDeliveryPruner.needed(sample, runner).steps();
     return new FailureWithSteps(sample, steps, !runner.isExhausted());
   }
 

@@ -18,7 +18,7 @@ final class FaultLabels {
   private final Map<String, FaultAction> actions = new HashMap<>();
   private final Map<Long, FaultSpan> spans = new HashMap<>();
 
-  FaultLabels(Sample sample, List<Handled> events) {
+  FaultLabels(ScenarioWithResult sample, List<Handled> events) {
     ScenarioEdits.actions(sample.scenario()).forEach(action -> actions.put(action.id(), action));
     List<FaultSpan> left = new ArrayList<>(sample.result().faults());
     left.removeIf(span -> !span.skipped().isEmpty());
@@ -43,7 +43,7 @@ final class FaultLabels {
    */
   Optional<String> words(Handled event) {
     return Optional.ofNullable(spans.get(event.id()))
-        .filter(span -> !span.id().startsWith(DeliveryPruner.LOST))
+        .filter(span -> !span.id().startsWith(MessageDeliveryPruner.LOST))
         .map(this::words);
   }
 

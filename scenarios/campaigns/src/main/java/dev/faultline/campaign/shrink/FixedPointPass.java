@@ -3,22 +3,22 @@ package dev.faultline.campaign.shrink;
 import java.util.List;
 
 /** Repeats a sequence of shrinking passes until none of them changes the scenario. */
-record FixedPointPass(List<Pass> passes) implements Pass {
+record FixedPointPass(List<ShrinkPass> passes) implements ShrinkPass {
   FixedPointPass {
     passes = List.copyOf(passes);
   }
 
-  static FixedPointPass of(Pass... passes) {
+  static FixedPointPass of(ShrinkPass... passes) {
     return new FixedPointPass(List.of(passes));
   }
 
   @Override
-  public Sample shrink(Sample sample, CandidateRunner runner) {
-    Sample smallest = sample;
-    Sample before;
+  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+    ScenarioWithResult smallest = sample;
+    ScenarioWithResult before;
     do {
       before = smallest;
-      for (Pass pass : passes) {
+      for (ShrinkPass pass : passes) {
         smallest = pass.shrink(smallest, runner);
       }
     } while (!smallest.scenario().equals(before.scenario()) && !runner.isExhausted());

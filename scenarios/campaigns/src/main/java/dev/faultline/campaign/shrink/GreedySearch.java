@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 
 /**
  * A greedy shrinking pass: it repeatedly takes the first candidate scenario that is valid and still
- * fails, regardless of its {@link Cost}.
+ * fails, regardless of its {@link ScenarioCostFunction}.
  *
  * @param neighbours generates strictly smaller candidates, smallest first, so the search ends
  */
-record GreedySearch(Function<Scenario, Stream<Scenario>> neighbours) implements Pass {
+record GreedySearch(Function<Scenario, Stream<Scenario>> neighbours) implements ShrinkPass {
   @Override
-  public Sample shrink(Sample sample, CandidateRunner runner) {
-    Sample smallest = sample;
-    Optional<Sample> smaller = Optional.of(sample);
+  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+    ScenarioWithResult smallest = sample;
+    Optional<ScenarioWithResult> smaller = Optional.of(sample);
     while (smaller.isPresent()) {
       smallest = smaller.get();
       smaller =

@@ -43,21 +43,21 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
    * Shrinks the failing scenario to a short list of operations if possible, and otherwise to a
    * lighter generated workload.
    */
-  Sample reduce(Sample failing) {
+  ScenarioWithResult reduce(ScenarioWithResult failing) {
     return listed(failing)
         .orElseGet(() -> {
-          Sample light = reduceLoad(failing);
+          ScenarioWithResult light = reduceLoad(failing);
           return listed(light).orElse(light);
         });
   }
 
-  private Optional<Sample> listed(Sample counted) {
+  private Optional<ScenarioWithResult> listed(ScenarioWithResult counted) {
     if (counted.operations() > MAX_RECORDED) {
       return Optional.empty();
     }
     return runner
         .attempt(counted.scenario().keeping(Retention.FULL))
-        .flatMap(full -> ExplicitRun.start(full, failure, runner))
+        .flatMap(full -> ExplicitScenarioBuilder.start(full, failure, runner))
         .map(this::removeChunks)
         .filter(thin -> length(thin) <= MAX_LISTED);
   }
@@ -66,21 +66,21 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
    * Removes large chunks from a long list of operations, and repeats for as long as each round
    * removes at least a quarter of them.
    */
-  private Sample removeChunks(Sample listed) {
+  private ScenarioWithResult removeChunks(ScenarioWithResult listed) {
     if (length(listed) <= MAX_LISTED) {
       return listed;
     }
-    Sample thinner =
+    ScenarioWithResult thinner =
         new ChunkRemovalPass<>(Scenario::operations, ScenarioEdits::withOperations, CHUNKS)
             .shrink(listed, runner);
     return length(thinner) <= length(listed) * 3 / 4 ? removeChunks(thinner) : thinner;
   }
 
-  private static int length(Sample sample) {
+  private static int length(ScenarioWithResult sample) {
     return sample.scenario().operations().size();
   }
 
-  private Sample reduceLoad(Sample failing) {
+  private ScenarioWithResult reduceLoad(ScenarioWithResult failing) {
     Scenario scenario = failing.scenario();
     Scenario bare =
         ReduceLoadPass.endingAt(scenario, scenario.duration())
@@ -92,8 +92,8 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
               draft.checks = failure.among(scenario);
             });
     ScenarioWriter writer = new ScenarioWriter(runner.protocols());
-    Pass passes =
-        ReduceLoadPass.passes(new SettingsReset(writer.defaults(scenario)), runner.protocols());
+    ShrinkPass passes =
+        ReduceLoadPass.passes(new SettingsShrinker(writer.defaults(scenario)), runner.protocols());
     return runner
         .attempt(bare)
         .map(start -> withExplicitFaults(passes.shrink(start, runner), passes))
@@ -102,7 +102,7 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
   }
 
   /** Replaces random faults with explicit ones, unless that needs more faults. */
-  private Sample withExplicitFaults(Sample light, Pass passes) {
+  private ScenarioWithResult withExplicitFaults(ScenarioWithResult light, ShrinkPass passes) {
     return Optional.of(ScenarioEdits.withActions(light.scenario(), light.result().actions()))
         .filter(explicit -> !explicit.equals(light.scenario()))
         .flatMap(runner::attempt)

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Replaces a noisy network with explicit message faults. Each lost, duplicated or slow message gets
  * its own fault, and the network becomes reliable. Unnecessary faults are then removed.
  */
-final class MessageFaultsPass implements Pass {
+final class MessageFaultsPass implements ShrinkPass {
   /**
    * The thresholds to try, largest first, for turning a slow message into an explicit delay fault.
    * A message gets such a fault if its latency exceeds the base latency by more than the threshold.
@@ -30,22 +30,22 @@ final class MessageFaultsPass implements Pass {
   private static final long DEFAULT_LATENCY_NANOS = Duration.ofMillis(1).toNanos();
 
   private final Scenario defaults;
-  private final Pass fewer;
-  private final Cost cost;
+  private final ShrinkPass fewer;
+  private final ScenarioCostFunction cost;
 
   /**
    * Creates the pass that makes network noise explicit.
    *
    * @param fewer the pass that afterwards removes unnecessary faults
    */
-  MessageFaultsPass(Scenario defaults, Pass fewer, Cost cost) {
+  MessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCostFunction cost) {
     this.defaults = defaults;
     this.fewer = fewer;
     this.cost = cost;
   }
 
   @Override
-  public Sample shrink(Sample sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
     if (sample.scenario().network().equals(defaults.network())) {
       return sample;
     }
@@ -81,10 +81,11 @@ final class MessageFaultsPass implements Pass {
     }
     faults.addAll(ScenarioEdits.actions(scenario));
     Scenario reliable =
-        SettingsReset.withoutServiceTime(ScenarioEdits.withActions(scenario, faults));
+        SettingsShrinker.withoutServiceTime(ScenarioEdits.withActions(scenario, faults));
     return Optional.of(
         reliable.edited(draft ->
-            draft.network = EnvironmentDraw.steady(defaults.network(), Duration.ofNanos(latency))));
+            draft.network =
+                CandidateSettingsGenerator.steady(defaults.network(), Duration.ofNanos(latency))));
   }
 
   private static List<FaultAction> faults(RunTrace trace, long latency, long threshold) {

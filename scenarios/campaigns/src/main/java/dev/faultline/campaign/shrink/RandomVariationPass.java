@@ -1,6 +1,6 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.shrink.TriggerBinder.TriggerKind;
+import dev.faultline.campaign.shrink.RelativeFaultRewriter.TriggerKind;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.random.KeyedRandom;
@@ -20,12 +20,12 @@ import java.util.TreeMap;
  * default settings, earlier times, or faults triggered by facts. A variation that fails is
  * converted back to explicit faults and operations.
  */
-final class RandomVariationPass implements Pass {
+final class RandomVariationPass implements ShrinkPass {
   private static final long RANDOM_KEY = Hash.of("redraw");
 
   /**
    * The minimum number of random variations that are tried before the pass gives up. A scenario
-   * with a higher {@link Cost} gets more.
+   * with a higher {@link ScenarioCostFunction} gets more.
    */
   private static final long MIN_TRIALS = 1_500;
 
@@ -41,8 +41,8 @@ final class RandomVariationPass implements Pass {
   private static final List<TriggerKind> TRIGGER_KINDS = List.of(TriggerKind.values());
   private static final List<Double> TIME_SCALES = List.of(1.0, 1.0, 1.0, 0.5, 2.0, 5.0);
 
-  private final EnvironmentDraw environments;
-  private final Cost cost;
+  private final CandidateSettingsGenerator environments;
+  private final ScenarioCostFunction cost;
   private long trial;
 
   /**
@@ -50,28 +50,29 @@ final class RandomVariationPass implements Pass {
    *
    * @param trial the number of the first variation, which seeds the random draws
    */
-  RandomVariationPass(SettingsReset settings, Cost cost, long trial) {
-    this.environments = new EnvironmentDraw(settings);
+  RandomVariationPass(SettingsShrinker settings, ScenarioCostFunction cost, long trial) {
+    this.environments = new CandidateSettingsGenerator(settings);
     this.cost = cost;
     this.trial = trial;
   }
 
   @Override
-  public Sample shrink(Sample sample, CandidateRunner runner) {
+  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
     long points = cost.of(sample);
     long trials = Math.min(MAX_TRIALS, MIN_TRIALS + points / 2);
     return find(sample, trials, points, runner).orElse(sample);
   }
 
   /** Searches for the failure in variations of a scenario that no longer fails. */
-  Optional<Sample> again(Sample sample, CandidateRunner runner) {
+  Optional<ScenarioWithResult> again(ScenarioWithResult sample, CandidateRunner runner) {
     return find(sample, MAX_TRIALS, Long.MAX_VALUE, runner);
   }
 
-  private Optional<Sample> find(Sample sample, long trials, long points, CandidateRunner runner) {
-    TriggerBinder anchors = new TriggerBinder(RunTrace.of(sample, runner));
+  private Optional<ScenarioWithResult> find(
+      ScenarioWithResult sample, long trials, long points, CandidateRunner runner) {
+    RelativeFaultRewriter anchors = new RelativeFaultRewriter(RunTrace.of(sample, runner));
     for (long i = 0; i < trials && !runner.isExhausted(); i++) {
-      Optional<Sample> found =
+      Optional<ScenarioWithResult> found =
           runner
               .attempt(
                   candidate(
@@ -79,7 +80,7 @@ final class RandomVariationPass implements Pass {
                       anchors,
                       runner.needsRecovery(),
                       new KeyedRandom(Hash.combine(RANDOM_KEY, trial++))))
-              .flatMap(other -> ExplicitRun.makeExplicit(other, runner))
+              .flatMap(other -> ExplicitScenarioBuilder.makeExplicit(other, runner))
               .filter(other -> cost.of(other) < points);
       if (found.isPresent()) {
         return found;
@@ -89,7 +90,10 @@ final class RandomVariationPass implements Pass {
   }
 
   private Scenario candidate(
-      Sample sample, TriggerBinder anchors, boolean needsRecovery, KeyedRandom random) {
+      ScenarioWithResult sample,
+      RelativeFaultRewriter anchors,
+      boolean needsRecovery,
+      KeyedRandom random) {
     Scenario frame = smaller(environments.drawn(sample.scenario(), random), random);
     Timeline timeline = Timeline.draw(sample, random);
     List<FaultAction> actions =
@@ -113,7 +117,7 @@ final class RandomVariationPass implements Pass {
 
   /** Returns all items, a random share of them, or just a few. */
   private static <T> List<T> randomSubset(List<T> items, KeyedRandom random) {
-    double share = Draws.of(KEEP_PROBABILITIES, random);
+    double share = RandomPicks.of(KEEP_PROBABILITIES, random);
     if (share == 0) {
       List<T> left = new ArrayList<>(items);
       while (left.size() > SMALL_SUBSET) {
@@ -126,23 +130,25 @@ final class RandomVariationPass implements Pass {
 
   /** Removes servers half of the time, and renumbers the clients a third of the time. */
   private static Scenario smaller(Scenario scenario, KeyedRandom random) {
-    List<Integer> sizes = FewerServers.fewer(scenario.system().firstTier().size());
+    List<Integer> sizes = ServerCountShrinker.fewer(scenario.system().firstTier().size());
     boolean same = sizes.isEmpty() || random.nextBoolean();
     Scenario smaller =
-        same ? scenario : FewerServers.drawn(scenario, Draws.of(sizes, random), random);
-    return random.nextInt(3) == 0 ? SimplerOperations.renumberClients(smaller) : smaller;
+        same
+            ? scenario
+            : ServerCountShrinker.drawn(scenario, RandomPicks.of(sizes, random), random);
+    return random.nextInt(3) == 0 ? OperationSimplifier.renumberClients(smaller) : smaller;
   }
 
   private static FaultAction moved(
-      FaultAction action, Timeline timeline, TriggerBinder anchors, KeyedRandom random) {
+      FaultAction action, Timeline timeline, RelativeFaultRewriter anchors, KeyedRandom random) {
     FaultAction retargeted = random.nextInt(3) == 0 ? anchors.retargeted(action) : action;
-    TriggerKind kind = Draws.of(TRIGGER_KINDS, random);
+    TriggerKind kind = RandomPicks.of(TRIGGER_KINDS, random);
     FaultAction rebound =
         random.nextBoolean() ? anchors.rebound(retargeted, kind, timeline.begin()) : retargeted;
     FaultAction triggered =
         rebound.anchor() instanceof Anchor.At(Duration time)
             ? ScenarioEdits.at(rebound, timeline.moved(time))
-            : TriggerBinder.atSomeOccurrence(rebound, random);
+            : RelativeFaultRewriter.atSomeOccurrence(rebound, random);
     return ScenarioEdits.lasting(triggered, action.lasts().map(timeline::scaled));
   }
 
@@ -165,12 +171,12 @@ final class RandomVariationPass implements Pass {
       }
     }
 
-    static Timeline draw(Sample sample, KeyedRandom random) {
+    static Timeline draw(ScenarioWithResult sample, KeyedRandom random) {
       List<Long> times = ScenarioEdits.times(sample.scenario());
       long first = random.nextInt(4) == 0 ? Long.MAX_VALUE : random.nextLong(LATEST_BEGIN);
       long longestGap =
           random.nextBoolean() ? Long.MAX_VALUE : random.nextLong(SHORTEST_GAP, LONGEST_GAP);
-      double scale = Draws.of(TIME_SCALES, random);
+      double scale = RandomPicks.of(TIME_SCALES, random);
       return new Timeline(times, first, longestGap, scale);
     }
 

@@ -28,13 +28,13 @@ final class ReduceLoadPass {
    * Returns a pass that repeats all reductions of a scenario with a generated workload until none
    * helps. Those that shorten the run come first.
    */
-  static Pass passes(SettingsReset settings, Protocols protocols) {
+  static ShrinkPass passes(SettingsShrinker settings, Protocols protocols) {
     return FixedPointPass.of(
         new GreedySearch(ReduceLoadPass::shorter),
         new GreedySearch(ReduceLoadPass::fewerServers),
         new GreedySearch(ReduceLoadPass::simplerLoad),
         new ChunkRemovalPass<>(Scenario::faults, ReduceLoadPass::withFaults, Integer.MAX_VALUE),
-        new GreedySearch(scenario -> FewerServers.fewerInOtherTiers(scenario, protocols)),
+        new GreedySearch(scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols)),
         new GreedySearch(scenario ->
             settings.simpler(scenario).stream().filter(other -> other.workload().isPresent())));
   }
@@ -101,10 +101,10 @@ final class ReduceLoadPass {
   private static Stream<Scenario> fewerServers(Scenario scenario) {
     List<NodeId> servers = scenario.system().firstTier();
     WorkloadSettings load = scenario.workload().orElseThrow();
-    return FewerServers.counts(1, servers.size())
+    return ServerCountShrinker.counts(1, servers.size())
         .map(count ->
             with(
-                FewerServers.keeping(scenario, servers, count),
+                ServerCountShrinker.keeping(scenario, servers, count),
                 scaled(load, (double) count / servers.size())));
   }
 
@@ -113,7 +113,7 @@ final class ReduceLoadPass {
     return Stream.of(
             simplerArrivals(load, scenario.duration()),
             DIVISORS.stream().map(by -> scaled(load, 1.0 / by)),
-            FewerServers.counts(1, load.clients()).map(load::withClients))
+            ServerCountShrinker.counts(1, load.clients()).map(load::withClients))
         .flatMap(all -> all)
         .filter(other -> !other.equals(load))
         .map(other -> with(scenario, other));

@@ -25,8 +25,8 @@ import java.util.stream.LongStream;
  */
 public final class Shrinker {
   /**
-   * The {@link Cost} at or below which a scenario is small enough to skip the thorough search from
-   * scratch. Such a scenario has one or two relevant lines and a short run.
+   * The {@link ScenarioCostFunction} at or below which a scenario is small enough to skip the
+   * thorough search from scratch. Such a scenario has one or two relevant lines and a short run.
    */
   private static final long TARGET_COST = 400;
 
@@ -40,8 +40,8 @@ public final class Shrinker {
   private static final long SEEDS = 60;
 
   /**
-   * The {@link Cost} above which a shrunk scenario is treated as a poor local minimum, so that
-   * shrinking restarts with other random choices.
+   * The {@link ScenarioCostFunction} above which a shrunk scenario is treated as a poor local
+   * minimum, so that shrinking restarts with other random choices.
    */
   private static final long RESTART_COST = 900;
 
@@ -119,7 +119,8 @@ public final class Shrinker {
    */
   public Optional<Minimal> shrink(Scenario scenario, Progress progress) {
     boolean underLoad = LoadShrinker.appliesTo(scenario, protocols);
-    Sample sample = run(underLoad ? LoadShrinker.counting(scenario) : withHistory(scenario));
+    ScenarioWithResult sample =
+        run(underLoad ? LoadShrinker.counting(scenario) : withHistory(scenario));
     Optional<TargetFailure> failure = TargetFailure.of(sample.result());
     long trial = firstTrial(scenario);
     if (failure.isPresent()) {
@@ -131,7 +132,7 @@ public final class Shrinker {
         .flatMap(found -> {
           TargetFailure known = TargetFailure.of(found.check(), scenario.prepare(protocols));
           CandidateRunner runner = runner(known, scenario, progress);
-          Optional<Sample> failing =
+          Optional<ScenarioWithResult> failing =
               underLoad
                   ? underOtherSeeds(sample.scenario()).stream()
                       .flatMap(other -> runner.attempt(other).stream())
@@ -164,14 +165,15 @@ public final class Shrinker {
    * @return a result with no more steps than before
    */
   public Minimal further(Minimal cut, Progress progress) {
-    Sample sample = new Sample(cut.scenario(), cut.result());
+    ScenarioWithResult sample = new ScenarioWithResult(cut.scenario(), cut.result());
     TargetFailure failure = TargetFailure.of(cut.result()).orElseThrow();
     CandidateRunner runner = runner(failure, cut.scenario(), progress);
     return cut.followedBy(shrink(sample, failure, runner, TRIAL_OFFSET + cut.runs()));
   }
 
-  private Sample run(Scenario scenario) {
-    return new Sample(scenario, new SeedRunner(protocols).watchedBy(vigil).run(scenario).result());
+  private ScenarioWithResult run(Scenario scenario) {
+    return new ScenarioWithResult(
+        scenario, new SeedRunner(protocols).watchedBy(vigil).run(scenario).result());
   }
 
   private CandidateRunner runner(TargetFailure failure, Scenario scenario, Progress progress) {
@@ -181,24 +183,25 @@ public final class Shrinker {
 
   private RandomVariationPass redraw(Scenario scenario) {
     Scenario defaults = new ScenarioWriter(protocols).defaults(scenario);
-    return new RandomVariationPass(new SettingsReset(defaults), new Cost(defaults), 0);
+    return new RandomVariationPass(
+        new SettingsShrinker(defaults), new ScenarioCostFunction(defaults), 0);
   }
 
   private Minimal shrink(
-      Sample failing, TargetFailure failure, CandidateRunner runner, long trial) {
+      ScenarioWithResult failing, TargetFailure failure, CandidateRunner runner, long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
     CleanupPass finishing = new CleanupPass(failing.scenario(), writer);
-    Optional<Sample> first =
+    Optional<ScenarioWithResult> first =
         LoadShrinker.appliesTo(failing.scenario(), protocols)
             ? Optional.of(new LoadShrinker(failure, runner).reduce(failing))
-            : ExplicitRun.start(failing, failure, runner);
+            : ExplicitScenarioBuilder.start(failing, failure, runner);
     if (first.isPresent() && LoadShrinker.appliesTo(first.get().scenario(), protocols)) {
       return withGenerator(
           failing,
-          new Sample(finishing.named(first.get().scenario()), first.get().result()),
+          new ScenarioWithResult(finishing.named(first.get().scenario()), first.get().result()),
           runner);
     }
-    Sample smallest =
+    ScenarioWithResult smallest =
         first
             .map(start -> search(start, writer.defaults(start.scenario()), runner, trial))
             .orElse(failing);
@@ -221,14 +224,15 @@ public final class Shrinker {
    * Runs the shrinking passes, and returns the smallest result. While that is still large, it
    * starts over a few times, because other random choices may escape the local minimum.
    */
-  private static Sample search(
-      Sample start, Scenario defaults, CandidateRunner runner, long trial) {
-    Cost cost = new Cost(defaults);
-    Sample smallest = passes(defaults, runner.protocols(), cost, trial).shrink(start, runner);
+  private static ScenarioWithResult search(
+      ScenarioWithResult start, Scenario defaults, CandidateRunner runner, long trial) {
+    ScenarioCostFunction cost = new ScenarioCostFunction(defaults);
+    ScenarioWithResult smallest =
+        passes(defaults, runner.protocols(), cost, trial).shrink(start, runner);
     for (int i = 1;
         i < SEARCHES && cost.of(smallest) > RESTART_COST && !runner.isExhausted();
         i++) {
-      Sample other =
+      ScenarioWithResult other =
           passes(defaults, runner.protocols(), cost, trial + i * TRIAL_OFFSET)
               .shrink(start, runner);
       smallest = cost.of(other) < cost.of(smallest) ? other : smallest;
@@ -240,43 +244,45 @@ public final class Shrinker {
    * Builds the sequence of shrinking passes. A brief search from scratch comes early. The thorough
    * one comes last, because it is expensive while runs are long.
    */
-  private static Pass passes(Scenario defaults, Protocols protocols, Cost cost, long trial) {
-    SettingsReset settings = new SettingsReset(defaults);
-    Pass fewer = fewer(Integer.MAX_VALUE);
-    Pass plainer = new GreedyByCost(settings::simpler, cost);
-    Pass narrower =
-        new GreedySearch(scenario -> FewerServers.fewerInOtherTiers(scenario, protocols));
-    Pass rough =
+  private static ShrinkPass passes(
+      Scenario defaults, Protocols protocols, ScenarioCostFunction cost, long trial) {
+    SettingsShrinker settings = new SettingsShrinker(defaults);
+    ShrinkPass fewer = fewer(Integer.MAX_VALUE);
+    ShrinkPass plainer = new GreedyShrinkPass(settings::simpler, cost);
+    ShrinkPass narrower =
+        new GreedySearch(scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols));
+    ShrinkPass rough =
         FixedPointPass.of(
             fewer(COARSE_CHUNKS),
-            new GreedyByCost(SimplerTimes::shorter, cost),
+            new GreedyShrinkPass(TimeSimplifier::shorter, cost),
             plainer,
             new RandomVariationPass(settings, cost, trial));
-    Pass structure =
+    ShrinkPass structure =
         FixedPointPass.of(
             rough,
             fewer,
             new MessageFaultsPass(defaults, FixedPointPass.of(fewer, plainer), cost),
-            new GreedyByCost(WeakenFaults::neighbours, cost),
-            new GreedyByCost(FewerServers::withoutIdle, cost),
+            new GreedyShrinkPass(FaultWeakener::neighbours, cost),
+            new GreedyShrinkPass(ServerCountShrinker::withoutIdle, cost),
             narrower,
-            new GreedyByCost(scenario -> SimplerOperations.simpler(scenario, protocols), cost),
-            new GreedyByCost(SimplerTimes::shorterFaults, cost),
-            new GreedyByCost(SimplerTimes::sooner, cost),
-            new GreedyByCost(SimplerTimes::later, cost));
-    Pass thorough =
+            new GreedyShrinkPass(
+                scenario -> OperationSimplifier.simpler(scenario, protocols), cost),
+            new GreedyShrinkPass(TimeSimplifier::shorterFaults, cost),
+            new GreedyShrinkPass(TimeSimplifier::sooner, cost),
+            new GreedyShrinkPass(TimeSimplifier::later, cost));
+    ShrinkPass thorough =
         FixedPointPass.of(
             structure,
-            new GreedyByCost(SimplerTimes::rounder, cost),
-            new GreedyByCost(Shrinker::underOtherSeeds, cost),
-            FreshSearchPass.thorough(settings, cost, TARGET_COST, trial));
-    Pass brief = FreshSearchPass.brief(settings, cost, trial);
+            new GreedyShrinkPass(TimeSimplifier::rounder, cost),
+            new GreedyShrinkPass(Shrinker::underOtherSeeds, cost),
+            SearchFromScratchPass.thorough(settings, cost, TARGET_COST, trial));
+    ShrinkPass brief = SearchFromScratchPass.brief(settings, cost, trial);
     return (sample, runner) ->
         thorough.shrink(brief.shrink(narrower.shrink(sample, runner), runner), runner);
   }
 
   /** Returns a pass that removes unnecessary faults and operations. */
-  private static Pass fewer(int pieces) {
+  private static ShrinkPass fewer(int pieces) {
     return FixedPointPass.of(
         new ChunkRemovalPass<>(ScenarioEdits::actions, ScenarioEdits::withActions, pieces),
         new ChunkRemovalPass<>(Scenario::operations, ScenarioEdits::withOperations, pieces));
@@ -295,14 +301,18 @@ public final class Shrinker {
    *     instead reports why the search for unnecessary messages ended
    */
   private Minimal minimal(
-      Sample failing, Sample smallest, Minimal.End searched, CandidateRunner runner) {
+      ScenarioWithResult failing,
+      ScenarioWithResult smallest,
+      Minimal.End searched,
+      CandidateRunner runner) {
     FailureWithSteps traced = FailureWithSteps.of(smallest, runner);
     Minimal.End end = searched == Minimal.End.SMALLEST ? end(runner) : searched;
     FailureWithSteps best = traced.underBestSeed(runner);
-    List<String> witness = new WitnessBuilder(best.sample(), runner).words();
+    List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
     Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));
-    Sample finished = new Sample(marked, runner.run(marked, Options.DEFAULT));
+    ScenarioWithResult finished =
+        new ScenarioWithResult(marked, runner.run(marked, Options.DEFAULT));
     return new Minimal(
         Size.of(failing, protocols),
         Size.of(finished, protocols),
@@ -318,12 +328,13 @@ public final class Shrinker {
    * too many steps to list. A scenario that is too large for a scenario file is turned into a
    * recording.
    */
-  private Minimal withGenerator(Sample failing, Sample smallest, CandidateRunner runner) {
+  private Minimal withGenerator(
+      ScenarioWithResult failing, ScenarioWithResult smallest, CandidateRunner runner) {
     Found found =
         new Found(
             smallest.violation().check(),
             version,
-            List.of(WitnessBuilder.last(smallest.violation())));
+            List.of(FailureWitnessBuilder.last(smallest.violation())));
     Scenario marked = smallest.scenario().edited(draft -> draft.found = Optional.of(found));
     return new Minimal(
         Size.of(failing, protocols),

@@ -28,11 +28,11 @@ public record Size(
     this(faults, operations, servers, Collections.emptyNavigableMap(), shows);
   }
 
-  static Size of(Sample sample, Protocols protocols) {
+  static Size of(ScenarioWithResult sample, Protocols protocols) {
     RunResult result = sample.result();
     Scenario scenario = sample.scenario();
     SequencedMap<String, Integer> others = new LinkedHashMap<>();
-    FewerServers.otherTiers(scenario, protocols)
+    ServerCountShrinker.otherTiers(scenario, protocols)
         .forEach(tier -> others.put(tier.name(), tier.among(scenario.system().nodes()).size()));
     return new Size(
         result.actions().size(),

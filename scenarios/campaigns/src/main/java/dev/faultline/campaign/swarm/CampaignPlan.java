@@ -31,9 +31,9 @@ public final class CampaignPlan {
    */
   public static SequencedMap<String, String> of(
       Scenario base, Protocols protocols, long first, long count) {
-    PinnedSections pinned = PinnedSections.of(base);
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
     SequencedMap<String, String> plan = new LinkedHashMap<>();
-    if (AsWritten.applies(base)) {
+    if (UnmodifiedSeedSelector.applies(base)) {
       plan.put("as written", asWritten(first, count));
     }
     List<String> kept = sections(pinned, true);
@@ -46,28 +46,33 @@ public final class CampaignPlan {
   }
 
   private static String asWritten(long first, long count) {
-    long next = AsWritten.next(first);
+    long next = UnmodifiedSeedSelector.next(first);
     long left = count - (next - first);
     if (left <= 0) {
       return "none of these seeds; seed "
           + next
           + " would run the scenario's own faults and workload";
     }
-    long seeds = (left - 1) / AsWritten.ONE_IN + 1;
+    long seeds = (left - 1) / UnmodifiedSeedSelector.ONE_IN + 1;
     return (seeds == 1
             ? "seed " + next + " runs"
-            : seeds + " seeds, every " + AsWritten.ONE_IN + "th from " + next + ", run")
+            : seeds
+                + " seeds, every "
+                + UnmodifiedSeedSelector.ONE_IN
+                + "th from "
+                + next
+                + ", run")
         + " the scenario's own faults and workload";
   }
 
-  private static List<String> sections(PinnedSections pinned, boolean kept) {
+  private static List<String> sections(PinnedScenarioSections pinned, boolean kept) {
     return Arrays.stream(Kept.values())
         .filter(section -> section != Kept.CHECKS && pinned.includes(section) == kept)
         .map(section -> section.name().toLowerCase(Locale.ROOT))
         .toList();
   }
 
-  private static String describeDrawn(PinnedSections pinned, Protocols protocols) {
+  private static String describeDrawn(PinnedScenarioSections pinned, Protocols protocols) {
     Scenario base = pinned.base();
     boolean drawsFaults =
         base.fuzz().flatMap(FuzzSection::faults).map(kinds -> !kinds.isEmpty()).orElse(true);
@@ -86,7 +91,7 @@ public final class CampaignPlan {
       return "only the seed";
     }
     return String.join(", ", parts)
-        + (AsWritten.applies(base)
+        + (UnmodifiedSeedSelector.applies(base)
             ? " of the other seeds; fuzz.keep names what every seed keeps"
             : "");
   }
@@ -95,21 +100,21 @@ public final class CampaignPlan {
     return protocols
         .service(base)
         .filter(service -> base.fuzz().flatMap(FuzzSection::mix).isEmpty())
-        .map(service -> " (" + String.join(", ", WorkloadDraw.kinds(service, base)) + ")")
+        .map(service -> " (" + String.join(", ", WorkloadGenerator.kinds(service, base)) + ")")
         .orElse("");
   }
 
   private static String describeChecks(
-      PinnedSections pinned, Protocols protocols, long first, long count) {
+      PinnedScenarioSections pinned, Protocols protocols, long first, long count) {
     Scenario base = pinned.base();
     Swarm swarm = new Swarm(protocols);
     // The checks can depend on a drawn mode.
     List<List<String>> bySeed =
-        LongStream.range(0, Math.min(count, AsWritten.ONE_IN))
+        LongStream.range(0, Math.min(count, UnmodifiedSeedSelector.ONE_IN))
             .map(offset -> first + offset)
             .mapToObj(seed ->
-                AsWritten.includes(base, seed)
-                    ? AsWritten.of(base, seed, false)
+                UnmodifiedSeedSelector.includes(base, seed)
+                    ? UnmodifiedSeedSelector.of(base, seed, false)
                     : swarm.draw(base, seed))
             .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
             .toList();

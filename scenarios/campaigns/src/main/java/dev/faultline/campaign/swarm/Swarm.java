@@ -61,12 +61,14 @@ public final class Swarm {
   }
 
   /**
-   * What a campaign runs for a seed: the scenario {@linkplain AsWritten as it is written}, or one
-   * that is {@linkplain #draw drawn}.
+   * What a campaign runs for a seed: the scenario {@linkplain UnmodifiedSeedSelector as it is
+   * written}, or one that is {@linkplain #draw drawn}.
    */
   public Scenario scenario(Scenario base, long seed) {
     Scenario scenario =
-        AsWritten.includes(base, seed) ? AsWritten.of(base, seed, beyondBudget) : draw(base, seed);
+        UnmodifiedSeedSelector.includes(base, seed)
+            ? UnmodifiedSeedSelector.of(base, seed, beyondBudget)
+            : draw(base, seed);
     return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
         ? withoutCauses(scenario, expected)
         : scenario;
@@ -103,7 +105,7 @@ public final class Swarm {
    * @param base says what may be drawn, and what stays as it is
    */
   public Scenario draw(Scenario base, long seed) {
-    PinnedSections pinned = PinnedSections.of(base);
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
     Scenario drawn = draw(pinned, seed);
     // The drawn scenario must be valid as a file. The base's system and network always match.
     return drawn.isMisfit(protocols)
@@ -111,7 +113,8 @@ public final class Swarm {
         : drawn;
   }
 
-  private Scenario draw(PinnedSections pinned, long seed) {
-    return new ScenarioDraw(protocols, beyondBudget, pinned, Luck.of("swarm", seed)).scenario(seed);
+  private Scenario draw(PinnedScenarioSections pinned, long seed) {
+    return new ScenarioGenerator(protocols, beyondBudget, pinned, Luck.of("swarm", seed))
+        .scenario(seed);
   }
 }

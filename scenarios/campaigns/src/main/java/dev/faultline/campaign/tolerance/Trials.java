@@ -54,7 +54,7 @@ public final class Trials {
    */
   public List<Assumption> assumptions() {
     Scenario calm = calm();
-    return Assumptions.of(
+    return FaultBudgetAssumptions.of(
         Budgets.of(calm.prepare(protocols).deployment()), calm.system().nodes(), calm.duration());
   }
 

@@ -86,7 +86,10 @@ class FuzzCampaignTest {
   }
 
   private FuzzResult run(
-      Scenario scenario, long seeds, List<Path> corpus, Optional<DeterminismCanary> canary) {
+      Scenario scenario,
+      long seeds,
+      List<Path> corpus,
+      Optional<CampaignDeterminismChecker> canary) {
     Duration ample = Duration.ofMinutes(10);
     FuzzPlan.Shrinking shrinking =
         new FuzzPlan.Shrinking("9.9", new Effort(100, ample), new ShrinkBudget(ample, 1, 1));
@@ -136,7 +139,7 @@ class FuzzCampaignTest {
         run(CORRECT, 2, List.of(FLAWED, Path.of("../library/raft/calm.yaml")), Optional.empty());
 
     assertThat(result.failures()).isEmpty();
-    assertThat(result.regressions()).extracting(Regression::file).containsExactly(FLAWED);
+    assertThat(result.regressions()).extracting(RegressionFailure::file).containsExactly(FLAWED);
     assertThat(result.verdict().verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(result.asExpected()).isFalse();
     assertThat(log.notes).contains("graveyard: 1 of 2 no longer fail");
@@ -144,8 +147,8 @@ class FuzzCampaignTest {
 
   @Test
   void aCanaryThatCannotRunLeavesTheCampaignUndecided() {
-    DeterminismCanary canary =
-        new DeterminismCanary(PROTOCOLS, List.of("no-such-command"), List.of(), run -> "");
+    CampaignDeterminismChecker canary =
+        new CampaignDeterminismChecker(PROTOCOLS, List.of("no-such-command"), List.of(), run -> "");
 
     FuzzResult result = run(CORRECT, 2, List.of(), Optional.of(canary));
 

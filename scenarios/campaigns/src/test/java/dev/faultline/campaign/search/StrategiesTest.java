@@ -130,7 +130,7 @@ class StrategiesTest {
   @Property(tries = 60, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
   @Label("what a change makes is a valid scenario: it reads back equal")
   void changesAreScenarios(@ForAll long one, @ForAll long other, @ForAll long luck) {
-    Scenario changed = Mutation.of(draw(one), draw(other), new KeyedRandom(luck));
+    Scenario changed = ScenarioMutator.of(draw(one), draw(other), new KeyedRandom(luck));
     String text = new ScenarioWriter(PROTOCOLS).print(changed, Optional.empty());
     assertThat(LOADER.parse(text, "changed", List.of())).as(text).isEqualTo(changed);
   }
@@ -139,7 +139,7 @@ class StrategiesTest {
   @Label("a scenario that a strategy made runs the same way when it is read from its text")
   void replays(@ForAll long seed) {
     Scenario prioritised = Search.PCT.over(StrategiesTest::draw).next(seed).scenario();
-    Scenario changed = Mutation.of(prioritised, draw(seed + 1), new KeyedRandom(seed));
+    Scenario changed = ScenarioMutator.of(prioritised, draw(seed + 1), new KeyedRandom(seed));
     SeedRun run = RUNNER.run(changed);
     String text =
         new ScenarioWriter(PROTOCOLS)

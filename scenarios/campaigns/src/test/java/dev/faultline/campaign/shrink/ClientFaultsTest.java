@@ -71,7 +71,7 @@ class ClientFaultsTest {
             "system: { protocol: grouped }\nworkload: { clients: 2 }\nfaults: [{ at: 1s, "
                 + effect
                 + " }]");
-    return WeakenFaults.neighbours(scenario).stream()
+    return FaultWeakener.neighbours(scenario).stream()
         .map(weaker -> weaker.faults().getFirst().effect())
         .toList();
   }

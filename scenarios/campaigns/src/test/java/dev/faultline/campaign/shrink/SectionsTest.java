@@ -186,11 +186,11 @@ class SectionsTest {
                 "retry: { times: 8, pause: true }")
             .map(this::config)
             .toList();
-    assertThat(new SettingsReset(scenario("")).simpler(full))
+    assertThat(new SettingsShrinker(scenario("")).simpler(full))
         .map(each -> each.system().config())
         .containsAll(simpler);
     assertThat(simpler)
-        .map(each -> SettingsReset.differences(each, config("")))
+        .map(each -> SettingsShrinker.differences(each, config("")))
         .containsExactly(0L, 2L, 3L, 3L);
   }
 }

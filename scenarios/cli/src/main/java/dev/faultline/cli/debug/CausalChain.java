@@ -19,7 +19,7 @@ final class CausalChain {
 
   private final DebuggedRun debugged;
   private final EventPrinter printer;
-  private final Map<Long, Step> known = new HashMap<>();
+  private final Map<Long, DebuggerStep> known = new HashMap<>();
 
   CausalChain(DebuggedRun debugged, EventPrinter printer) {
     this.debugged = debugged;
@@ -93,14 +93,14 @@ final class CausalChain {
         .orElseThrow(() -> new CommandException("there is no event " + number + " so far"));
   }
 
-  private Step step(long number) {
+  private DebuggerStep step(long number) {
     if (!known.containsKey(number)) {
       // Most causes are among the cached steps; the others need another replay.
-      for (Step step : debugged.stepsUpTo(number)) {
+      for (DebuggerStep step : debugged.stepsUpTo(number)) {
         step.events().forEach(event -> known.put(event.id(), step));
       }
     }
-    return known.getOrDefault(number, new Step(new ArrayList<>()));
+    return known.getOrDefault(number, new DebuggerStep(new ArrayList<>()));
   }
 
   /** Returns the phrase that links an event to its cause. */

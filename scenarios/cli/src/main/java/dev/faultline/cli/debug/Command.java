@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * @param about what it does, in a few words
  * @param action executes it, given the arguments
  */
-record Command(String usage, String about, Consumer<Arguments> action) {
+record Command(String usage, String about, Consumer<CommandArguments> action) {
   String name() {
     return usage.split(" ", 2)[0];
   }

@@ -32,7 +32,7 @@ final class DebuggedRun implements AutoCloseable {
   private final Scenario original;
   private final Protocols protocols;
   private final Duration hangTimeout;
-  private Interventions edits = Interventions.NONE;
+  private ManualFaults edits = ManualFaults.NONE;
   private volatile RunCursor cursor;
 
   /**
@@ -84,7 +84,7 @@ final class DebuggedRun implements AutoCloseable {
     }
     long now = faultTime();
     change(
-        edits.and(new Intervention.Stopped(node, now)),
+        edits.and(new ManualFault.Stopped(node, now)),
         now,
         run -> !run.isUp(node),
         node + " is still up");
@@ -95,11 +95,10 @@ final class DebuggedRun implements AutoCloseable {
       throw new CommandException(node + " is up; 'crash " + node + "' stops it");
     }
     long now = faultTime();
-    Interventions held =
-        edits.isDown(node) ? edits : edits.and(new Intervention.Stopped(node, now));
+    ManualFaults held = edits.isDown(node) ? edits : edits.and(new ManualFault.Stopped(node, now));
     long later = edits.isDown(node) ? now : now + 1;
     change(
-        held.and(new Intervention.Started(node, later)),
+        held.and(new ManualFault.Started(node, later)),
         later,
         run -> run.isUp(node),
         "a fault of the scenario keeps " + node + " down");
@@ -128,7 +127,7 @@ final class DebuggedRun implements AutoCloseable {
 
   private void redirect(MessageBatch batch, Flight flight, long until) {
     change(
-        edits.and(new Intervention.Redirected(batch, here().time())),
+        edits.and(new ManualFault.Redirected(batch, here().time())),
         until,
         run -> run.inFlight().stream().noneMatch(each -> each.sent() == flight.sent()),
         "no fault can do that to message "
@@ -142,9 +141,9 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   /** Parses a message number and returns that message, which must be in flight. */
-  Flight flight(Arguments words) {
+  Flight flight(CommandArguments words) {
     String what = "the number of a message; 'inflight' lists them";
-    long number = Arguments.count(words.next(what), what);
+    long number = CommandArguments.count(words.next(what), what);
     words.end();
     return inFlight().stream()
         .filter(flight -> flight.sent() == number)
@@ -155,7 +154,7 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   /** Returns the retained steps up to an event, without moving the cursor. */
-  List<Step> stepsUpTo(long event) {
+  List<DebuggerStep> stepsUpTo(long event) {
     return cursor.inspectAt(
         event - StepLog.MAX_STEPS,
         StopCondition.atEvent(event, StepLog.MAX_STEPS),
@@ -184,7 +183,7 @@ final class DebuggedRun implements AutoCloseable {
 
   private static MessageBatch batch(Flight flight, PausableRun past) {
     long at = past.time();
-    List<Step> steps = new ArrayList<>(past.steps());
+    List<DebuggerStep> steps = new ArrayList<>(past.steps());
     past.resume(StopCondition.atTime(at));
     if (past.events() > flight.event()) {
       steps.addAll(past.steps());
@@ -213,7 +212,7 @@ final class DebuggedRun implements AutoCloseable {
     if (edits.all().isEmpty()) {
       throw new CommandException("there is nothing to undo");
     }
-    Interventions fewer = edits.withoutLast();
+    ManualFaults fewer = edits.withoutLast();
     long time = here().time();
     RunCursor other = new RunCursor(fewer.in(original), protocols, hangTimeout);
     other.goToTime(Math.min(time, edits.all().getLast().when()));
@@ -229,7 +228,7 @@ final class DebuggedRun implements AutoCloseable {
    * @param refusal the error message if the change had no such effect, or altered earlier events
    */
   private void change(
-      Interventions others, long until, Predicate<Simulation> worked, String refusal) {
+      ManualFaults others, long until, Predicate<Simulation> worked, String refusal) {
     long time = here().time();
     long event = here().events() + others.eventsUpTo(time) - edits.eventsUpTo(time);
     RunCursor other = new RunCursor(others.in(original), protocols, hangTimeout);
@@ -252,7 +251,7 @@ final class DebuggedRun implements AutoCloseable {
     replace(other, others);
   }
 
-  private void replace(RunCursor other, Interventions others) {
+  private void replace(RunCursor other, ManualFaults others) {
     cursor.close();
     cursor = other;
     edits = others;
@@ -260,7 +259,7 @@ final class DebuggedRun implements AutoCloseable {
 
   /** Returns the last event without its number and cause, which added faults may shift. */
   private static Optional<Handled> latest(RunCursor cursor) {
-    List<Step> steps = cursor.here().steps();
+    List<DebuggerStep> steps = cursor.here().steps();
     return steps.isEmpty()
         ? Optional.empty()
         : Optional.of(steps.getLast().events().getLast())

@@ -86,7 +86,7 @@ final class EventPrinter {
   }
 
   /** Prints the messages that were lost before the event of a step. */
-  void printLost(Step step) {
+  void printLost(DebuggerStep step) {
     for (Lost lost : step.all(Lost.class)) {
       if (!isOfStep(lost, step)) {
         println("", Figures.moment(lost.time()) + "  " + StepText.of(lost), ink::faint);
@@ -95,7 +95,7 @@ final class EventPrinter {
   }
 
   /** Prints the events of a step, with their facts and sent messages. */
-  void print(Step step) {
+  void print(DebuggerStep step) {
     for (Handled event : step.events()) {
       print(event, step);
       sent(step, event).forEach(this::printFaint);
@@ -103,7 +103,7 @@ final class EventPrinter {
   }
 
   /** Prints an event and the facts that it reported. */
-  void print(Handled event, Step step) {
+  void print(Handled event, DebuggerStep step) {
     println(headline(event));
     for (Reported fact : step.all(Reported.class)) {
       if (fact.event() == event.id()) {
@@ -112,7 +112,7 @@ final class EventPrinter {
     }
   }
 
-  private static boolean isOfStep(Lost lost, Step step) {
+  private static boolean isOfStep(Lost lost, DebuggerStep step) {
     return step.events().stream().anyMatch(event -> event.id() == lost.event());
   }
 
@@ -133,7 +133,7 @@ final class EventPrinter {
   }
 
   /** Returns a line for each type of message that an event sent. */
-  private static List<String> sent(Step step, Handled event) {
+  private static List<String> sent(DebuggerStep step, Handled event) {
     Map<String, List<String>> byType = new LinkedHashMap<>();
     for (Sent sent : step.all(Sent.class)) {
       if (sent.event() == event.id()) {

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 final class InspectCommands {
   private final DebuggedRun debugged;
   private final EventPrinter printer;
-  private final RunNames runNames;
+  private final NodeAndFactNames runNames;
   private Map<NodeId, NodeState> before;
   private Map<NodeId, NodeState> now;
   private String place;
 
-  InspectCommands(DebuggedRun debugged, EventPrinter printer, RunNames runNames) {
+  InspectCommands(DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames) {
     this.debugged = debugged;
     this.printer = printer;
     this.runNames = runNames;
@@ -64,7 +64,7 @@ final class InspectCommands {
     return debugged.here().query(run -> NodeState.of(node, run));
   }
 
-  private void view(Arguments words) {
+  private void view(CommandArguments words) {
     Optional<String> name = words.next();
     words.end();
     if (name.isEmpty()) {
@@ -92,7 +92,7 @@ final class InspectCommands {
     }
   }
 
-  private void diff(Arguments words) {
+  private void diff(CommandArguments words) {
     words.end();
     boolean any = false;
     for (Map.Entry<NodeId, NodeState> each : now.entrySet()) {
@@ -106,7 +106,7 @@ final class InspectCommands {
     }
   }
 
-  private void show(Arguments words) {
+  private void show(CommandArguments words) {
     if (words.isEmpty()) {
       debugged
           .here()
@@ -120,8 +120,8 @@ final class InspectCommands {
     }
   }
 
-  private void why(Arguments words) {
-    long event = words.next().map(Arguments::event).orElse(debugged.here().events());
+  private void why(CommandArguments words) {
+    long event = words.next().map(CommandArguments::event).orElse(debugged.here().events());
     words.end();
     if (event > debugged.here().events()) {
       throw new CommandException(

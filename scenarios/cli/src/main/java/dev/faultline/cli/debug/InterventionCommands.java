@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 final class InterventionCommands {
   private final DebuggedRun debugged;
   private final EventPrinter printer;
-  private final RunNames runNames;
+  private final NodeAndFactNames runNames;
   private final Archive archive;
 
   InterventionCommands(
-      DebuggedRun debugged, EventPrinter printer, RunNames runNames, Archive archive) {
+      DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames, Archive archive) {
     this.debugged = debugged;
     this.printer = printer;
     this.runNames = runNames;
@@ -41,7 +41,7 @@ final class InterventionCommands {
         new Command("save FILE", "saves the scenario with your changes as faults", this::save));
   }
 
-  private void inFlight(Arguments words) {
+  private void inFlight(CommandArguments words) {
     words.end();
     List<Flight> flights = debugged.inFlight();
     if (flights.isEmpty()) {
@@ -63,7 +63,7 @@ final class InterventionCommands {
 
   private void deliver(Flight flight) {
     debugged.deliver(flight);
-    List<Step> newSteps = debugged.here().newSteps();
+    List<DebuggerStep> newSteps = debugged.here().newSteps();
     Optional<Lost> loss =
         newSteps.stream()
             .flatMap(step -> step.all(Lost.class).stream())
@@ -100,21 +100,21 @@ final class InterventionCommands {
     };
   }
 
-  private void applyToNode(Arguments words, Consumer<NodeId> edit) {
+  private void applyToNode(CommandArguments words, Consumer<NodeId> edit) {
     NodeId node = runNames.node(words.next("a node such as " + runNames.servers().getFirst()));
     words.end();
     edit.accept(node);
     print();
   }
 
-  private void undo(Arguments words) {
+  private void undo(CommandArguments words) {
     words.end();
     debugged.undo();
     printer.println("undone");
     printer.print(debugged.here().steps().getLast());
   }
 
-  private void save(Arguments words) {
+  private void save(CommandArguments words) {
     String file = words.next("the name of a file");
     words.end();
     RunResult end = debugged.end();

@@ -45,13 +45,13 @@ record MessageBatch(NodeId from, NodeId to, long at, List<Message> messages, boo
    * @param arrivals the arrival times of the messages in flight, by number
    */
   static MessageBatch of(
-      NodeId from, NodeId to, long at, List<Step> steps, Map<Long, Long> arrivals) {
+      NodeId from, NodeId to, long at, List<DebuggerStep> steps, Map<Long, Long> arrivals) {
     List<Message> messages = new ArrayList<>();
     Set<Long> lost = new HashSet<>();
-    for (Step step : steps) {
+    for (DebuggerStep step : steps) {
       step.all(Lost.class).forEach(entry -> lost.add(entry.message()));
     }
-    for (Step step : steps) {
+    for (DebuggerStep step : steps) {
       for (Sent sent : step.all(Sent.class)) {
         if (sent.time() == at && sent.from().equals(from) && sent.to().equals(to)) {
           OptionalLong arrives =

@@ -12,10 +12,10 @@ import java.util.Optional;
 final class NavigationCommands {
   private final DebuggedRun debugged;
   private final EventPrinter printer;
-  private final RunNames runNames;
+  private final NodeAndFactNames runNames;
   private final List<FactBreakpoint> breakpoints = new ArrayList<>();
 
-  NavigationCommands(DebuggedRun debugged, EventPrinter printer, RunNames runNames) {
+  NavigationCommands(DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames) {
     this.debugged = debugged;
     this.printer = printer;
     this.runNames = runNames;
@@ -37,10 +37,10 @@ final class NavigationCommands {
         new Command("run", "runs to the next breakpoint, or to the end", this::run));
   }
 
-  private void step(Arguments words) {
+  private void step(CommandArguments words) {
     long count = count(words);
     debugged.cursor().resume(StopCondition.atEvent(debugged.here().events() + count));
-    List<Step> steps = debugged.here().steps();
+    List<DebuggerStep> steps = debugged.here().steps();
     long shown = steps.stream().mapToLong(step -> step.events().size()).sum();
     if (shown < count && debugged.here().result().isEmpty()) {
       printer.printFaint(Figures.count(count - shown, "event") + " before these");
@@ -52,21 +52,22 @@ final class NavigationCommands {
     end();
   }
 
-  private void back(Arguments words) {
+  private void back(CommandArguments words) {
     debugged.cursor().back(count(words));
     print();
   }
 
-  private static long count(Arguments words) {
-    long count = words.next().map(word -> Arguments.count(word, "a number of events")).orElse(1L);
+  private static long count(CommandArguments words) {
+    long count =
+        words.next().map(word -> CommandArguments.count(word, "a number of events")).orElse(1L);
     words.end();
     return count;
   }
 
-  private void next(Arguments words) {
+  private void next(CommandArguments words) {
     String first = words.next("a fact such as BecameLeader, or 'violation'");
     boolean toTheEnd =
-        words.isEmpty() && runNames.factOrViolation(first).equals(RunNames.VIOLATION);
+        words.isEmpty() && runNames.factOrViolation(first).equals(NodeAndFactNames.VIOLATION);
     if (toTheEnd) {
       nextViolation();
     } else {
@@ -97,25 +98,25 @@ final class NavigationCommands {
   }
 
   /** Parses {@code [NODE] FACT}. */
-  private FactBreakpoint wanted(String first, Arguments words) {
+  private FactBreakpoint wanted(String first, CommandArguments words) {
     Optional<NodeId> node = words.isEmpty() ? Optional.empty() : Optional.of(runNames.node(first));
     FactBreakpoint wanted = new FactBreakpoint(runNames.fact(words.next().orElse(first)), node);
     words.end();
     return wanted;
   }
 
-  private void goTo(Arguments words) {
+  private void goTo(CommandArguments words) {
     String place = words.next("a time such as 12.4s or an event such as #905");
     words.end();
     if (place.startsWith("#")) {
-      debugged.cursor().goTo(Arguments.event(place));
+      debugged.cursor().goTo(CommandArguments.event(place));
     } else {
-      debugged.cursor().goToTime(Arguments.moment(place));
+      debugged.cursor().goToTime(CommandArguments.moment(place));
     }
     print();
   }
 
-  private void breakAt(Arguments words) {
+  private void breakAt(CommandArguments words) {
     if (words.isEmpty()) {
       printer.println(
           breakpoints.isEmpty() ? "no breakpoints" : "cleared the breakpoints " + breakpoints);
@@ -129,7 +130,7 @@ final class NavigationCommands {
     printer.println("'run' stops when " + wanted);
   }
 
-  private void run(Arguments words) {
+  private void run(CommandArguments words) {
     words.end();
     debugged
         .cursor()
@@ -138,7 +139,7 @@ final class NavigationCommands {
   }
 
   private void print() {
-    List<Step> steps = debugged.here().steps();
+    List<DebuggerStep> steps = debugged.here().steps();
     if (!steps.isEmpty()) {
       printer.print(steps.getLast());
     }

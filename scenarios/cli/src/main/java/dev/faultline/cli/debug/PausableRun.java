@@ -3,7 +3,7 @@ package dev.faultline.cli.debug;
 import dev.faultline.campaign.Crew;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.Shift;
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.execution.RunSetup;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
@@ -184,7 +184,7 @@ final class PausableRun implements AutoCloseable {
       }
       case Shift.End.Threw<RunResult>(Throwable thrown) -> {
         close();
-        throw WatchedCall.unchecked(thrown);
+        throw WatchdogTaskRunner.unchecked(thrown);
       }
       case Shift.End.Done<RunResult> done -> answer.join();
       case Shift.End.Skipped<RunResult> skipped -> answer.join();
@@ -210,7 +210,7 @@ final class PausableRun implements AutoCloseable {
    * Returns the most recent steps since the run was last resumed, and the messages lost after its
    * last event.
    */
-  List<Step> newSteps() {
+  List<DebuggerStep> newSteps() {
     return log.newSteps();
   }
 
@@ -218,7 +218,7 @@ final class PausableRun implements AutoCloseable {
    * Returns the most recent steps that led to the current pause; empty if the last event was not
    * traced.
    */
-  List<Step> steps() {
+  List<DebuggerStep> steps() {
     return log.steps();
   }
 

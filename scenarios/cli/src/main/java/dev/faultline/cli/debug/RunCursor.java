@@ -17,7 +17,7 @@ final class RunCursor implements AutoCloseable {
   private final Duration hangTimeout;
   private final Scenario scenario;
   private final long beginning;
-  private final StandbyRuns standby;
+  private final CheckpointRunPool standby;
   private volatile PausableRun here;
 
   /**
@@ -32,8 +32,8 @@ final class RunCursor implements AutoCloseable {
     this.here = start();
     this.beginning = here.events();
     this.standby =
-        new StandbyRuns(
-            this::start, StandbyRuns.SPACING, isBuiltIn(protocols) ? Long.MAX_VALUE : 0);
+        new CheckpointRunPool(
+            this::start, CheckpointRunPool.SPACING, isBuiltIn(protocols) ? Long.MAX_VALUE : 0);
   }
 
   /**

@@ -14,7 +14,7 @@ public final class Session implements AutoCloseable {
   private final DebuggedRun debugged;
   private final EventPrinter printer;
   private final InspectCommands inspection;
-  private final Completion completion;
+  private final TabCompleter completion;
   private final List<Command> commands = new ArrayList<>();
   private boolean active = true;
 
@@ -33,14 +33,14 @@ public final class Session implements AutoCloseable {
     this.title = scenario.name() + ", seed " + scenario.seed();
     this.debugged = new DebuggedRun(scenario, protocols, hangTimeout);
     this.printer = new EventPrinter(screen);
-    RunNames runNames = RunNames.of(scenario.prepare(protocols));
+    NodeAndFactNames runNames = NodeAndFactNames.of(scenario.prepare(protocols));
     this.inspection = new InspectCommands(debugged, printer, runNames);
     commands.addAll(new NavigationCommands(debugged, printer, runNames).commands());
     commands.addAll(inspection.commands());
     commands.addAll(new InterventionCommands(debugged, printer, runNames, archive).commands());
     commands.add(new Command("help", "prints this list", this::help));
     commands.add(new Command("quit", "ends the session", words -> active = false));
-    this.completion = new Completion(commands, debugged, runNames);
+    this.completion = new TabCompleter(commands, debugged, runNames);
   }
 
   /** Reads and executes commands until the user quits or the input ends. */
@@ -61,7 +61,7 @@ public final class Session implements AutoCloseable {
   }
 
   private void execute(String line) {
-    Arguments words = new Arguments(line);
+    CommandArguments words = new CommandArguments(line);
     Optional<String> name = words.next();
     try {
       name.ifPresent(word -> command(word).action().accept(words));
@@ -76,11 +76,12 @@ public final class Session implements AutoCloseable {
     List<String> names = commands.stream().map(Command::name).toList();
     List<String> meant = names.stream().filter(name -> name.startsWith(word)).limit(1).toList();
     String name =
-        Arguments.known(word, "command", word.length() == 1 && !meant.isEmpty() ? meant : names);
+        CommandArguments.known(
+            word, "command", word.length() == 1 && !meant.isEmpty() ? meant : names);
     return commands.get(names.indexOf(name));
   }
 
-  private void help(Arguments words) {
+  private void help(CommandArguments words) {
     words.end();
     int column = commands.stream().mapToInt(command -> command.usage().length()).max().orElse(0);
     commands.forEach(command -> printer.row(command.usage(), column, command.about()));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class StepLog implements Tape {
   static final int MAX_STEPS = 5_000;
 
-  private final Deque<Step> steps = new ArrayDeque<>();
+  private final Deque<DebuggerStep> steps = new ArrayDeque<>();
   private final List<Happening> present = new ArrayList<>();
   private final List<Long> ended = new ArrayList<>();
   private boolean isOld;
@@ -68,7 +68,7 @@ final class StepLog implements Tape {
       steps.clear();
     }
     if (shown) {
-      steps.add(new Step(present, ended));
+      steps.add(new DebuggerStep(present, ended));
       present.clear();
       isOld = false;
       if (steps.size() > MAX_STEPS) {
@@ -92,16 +92,16 @@ final class StepLog implements Tape {
    * Returns the most recent steps since the run was last resumed, and the messages lost after its
    * last event.
    */
-  List<Step> newSteps() {
-    Stream<Step> shown = isOld ? Stream.empty() : steps.stream();
-    return Stream.concat(shown, Stream.of(new Step(present))).toList();
+  List<DebuggerStep> newSteps() {
+    Stream<DebuggerStep> shown = isOld ? Stream.empty() : steps.stream();
+    return Stream.concat(shown, Stream.of(new DebuggerStep(present))).toList();
   }
 
   /**
    * Returns the most recent steps that led to the current pause; empty if the last event was not
    * traced.
    */
-  List<Step> steps() {
+  List<DebuggerStep> steps() {
     return List.copyOf(steps);
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.cli.fuzz;
 
-import dev.faultline.campaign.swarm.AsWritten;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.form.RenamedKeys;
@@ -31,7 +31,7 @@ public final class OverrideWarnings {
     String start = "--set " + override;
     Optional<Scenario> other = load(without);
     if (other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
-      long own = AsWritten.next(1);
+      long own = UnmodifiedSeedSelector.next(1);
       boolean used = !swarm.scenario(other.orElseThrow(), own).equals(swarm.scenario(with, own));
       return Optional.of(
           start

@@ -1,7 +1,7 @@
 package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.Seeds;
-import dev.faultline.campaign.swarm.AsWritten;
+import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.values.Hash;
 import dev.faultline.values.SeedText;
 import java.util.Optional;
@@ -72,7 +72,7 @@ public final class SeedsOption {
     try {
       return base.map(SeedText::parse).orElse(1L);
     } catch (NumberFormatException e) {
-      return AsWritten.next(Hash.of(base.orElseThrow()) >>> 15);
+      return UnmodifiedSeedSelector.next(Hash.of(base.orElseThrow()) >>> 15);
     }
   }
 }

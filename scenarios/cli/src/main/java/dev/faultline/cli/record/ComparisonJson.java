@@ -76,7 +76,7 @@ public final class ComparisonJson {
         .writesLost()
         .ifPresent(lost -> json.writeNumberProperty("writesLost", lost.total()));
     levels(measures.levels());
-    ReadingsJson.write(json, result.readings());
+    WarmUpAndServerLoadJson.write(json, result.readings());
     json.writeEndObject();
   }
 

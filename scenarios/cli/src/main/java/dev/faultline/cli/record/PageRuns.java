@@ -3,7 +3,7 @@ package dev.faultline.cli.record;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.Thresholds;
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
@@ -44,10 +44,11 @@ public final class PageRuns {
         scenario.name(),
         expected(run),
         replay,
-        LongLists.abbreviated(new ScenarioWriter(protocols).print(scenario, Optional.empty())),
+        LongListTruncator.abbreviated(
+            new ScenarioWriter(protocols).print(scenario, Optional.empty())),
         account,
         Storyteller.of(account),
-        Thresholds.of(scenario.thresholds()),
+        ChartThresholds.of(scenario.thresholds()),
         run.names(),
         tiers(recorded.prepared().deployment().groups()));
   }

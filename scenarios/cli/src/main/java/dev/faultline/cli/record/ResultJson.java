@@ -89,8 +89,8 @@ public final class ResultJson {
     latency(result.latency());
     availability(result.availability());
     levels(result);
-    ReadingsJson.write(json, result.readings());
-    ImpactsJson.write(json, result);
+    WarmUpAndServerLoadJson.write(json, result.readings());
+    FaultImpactJson.write(json, result);
     idleFaults(result.idleFaults());
     violations(result.violations());
     checks(result.checks());

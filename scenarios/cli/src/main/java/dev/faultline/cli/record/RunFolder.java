@@ -1,10 +1,10 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.Divergence;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Repetition;
+import dev.faultline.execution.RecordingRerunResult;
+import dev.faultline.execution.ReplayDivergence;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
@@ -66,7 +66,7 @@ public final class RunFolder {
       Optional<Service> service,
       Optional<Trace> trace,
       Optional<PageRun> page,
-      Optional<Divergence> divergence) {
+      Optional<ReplayDivergence> divergence) {
     /** Creates the contents of a run whose rerun did not diverge. */
     public Contents(
         CompletedRun run,
@@ -100,7 +100,8 @@ public final class RunFolder {
      * @param wanted the trace that the rerun was given to fill as a fallback; empty if no trace is
      *     wanted
      */
-    public Contents with(Repetition again, Optional<Trace> wanted, String version, String replay) {
+    public Contents with(
+        RecordingRerunResult again, Optional<Trace> wanted, String version, String replay) {
       Optional<RunRecording> recorded = again.recording();
       Optional<PageRun> shown = recorded.map(each -> PageRuns.of(each, version, replay));
       Optional<Trace> steps =
@@ -111,7 +112,7 @@ public final class RunFolder {
     }
 
     /**
-     * @deprecated Use {@link #unrecorded}, {@link Repetition#of} and {@link #with}.
+     * @deprecated Use {@link #unrecorded}, {@link RecordingRerunResult#of} and {@link #with}.
      */
     @Deprecated
     public static Contents of(
@@ -123,7 +124,7 @@ public final class RunFolder {
         Progress progress) {
       Optional<Trace> trace = Trace.wantedFor(run.result(), traced);
       return unrecorded(run, execution.protocols(), version, replay)
-          .with(Repetition.of(run, execution, trace, progress), trace, version, replay);
+          .with(RecordingRerunResult.of(run, execution, trace, progress), trace, version, replay);
     }
 
     /** Returns a copy without the page, which releases its recording. */

@@ -44,7 +44,7 @@ public record CliEnvironment(
     String command,
     String version,
     Map<String, String> variables,
-    Interruption interruption)
+    InterruptHandler interruption)
     implements ProgressMonitor {
 
   /**
@@ -53,7 +53,7 @@ public record CliEnvironment(
    * @param verbatim whether control characters on stdout are left unescaped
    */
   public static CliEnvironment ofProcess(
-      String version, Interruption interruption, boolean verbatim) {
+      String version, InterruptHandler interruption, boolean verbatim) {
     // Editors and CI servers set TERM=dumb when they do not interpret control codes.
     boolean able = !"dumb".equals(System.getenv("TERM"));
     boolean colours = able && Ansi.AUTO.enabled();

@@ -5,7 +5,7 @@ import dev.faultline.cli.record.Trace;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Repetition;
+import dev.faultline.execution.RecordingRerunResult;
 import java.util.Optional;
 
 /** Reruns a completed run to record the data for its report and its trace. */
@@ -31,6 +31,7 @@ public final class RunRecorder {
     RunFolder.Contents required =
         RunFolder.Contents.unrecorded(run, execution.protocols(), version, replay);
     Optional<Trace> trace = Trace.wantedFor(run.result(), traced);
-    return required.with(Repetition.of(run, execution, trace, progress), trace, version, replay);
+    return required.with(
+        RecordingRerunResult.of(run, execution, trace, progress), trace, version, replay);
   }
 }

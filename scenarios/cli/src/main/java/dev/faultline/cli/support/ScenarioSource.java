@@ -1,7 +1,7 @@
 package dev.faultline.cli.support;
 
-import dev.faultline.campaign.swarm.AsWritten;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
@@ -29,7 +29,7 @@ public final class ScenarioSource {
     Scenario loaded =
         new ScenarioLoader(protocols, environment::remark).load(file, options.overrides());
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
-    this.drawn = options.swarm() && !AsWritten.includes(seeded, seeded.seed());
+    this.drawn = options.swarm() && !UnmodifiedSeedSelector.includes(seeded, seeded.seed());
     this.scenario = options.swarm() ? new Swarm(protocols).scenario(seeded, seeded.seed()) : seeded;
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
  * Handles a JVM shutdown during a command. The cause is either Ctrl-C, which some commands handle,
  * or an exit call by the system under test, which the command must still report.
  */
-public final class ShutdownHandler implements Interruption {
+public final class ShutdownHandler implements InterruptHandler {
   /** How long the command may take to finish before the JVM is halted. */
   private static final int GRACE_SECONDS = 30;
 

@@ -2,6 +2,7 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Flow;
 import dev.faultline.reports.HeatGrid;
 import dev.faultline.reports.SeedSpread;
@@ -12,7 +13,6 @@ import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Line;
 import dev.faultline.reports.SweepView.Measured;
 import dev.faultline.reports.SweepView.Stop;
-import dev.faultline.reports.Thresholds;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.sweep.Axis;
@@ -123,7 +123,7 @@ final class SweepChartData {
             .toList();
     return result.gates().stream()
         .filter(gate ->
-            scenarios().allMatch(each -> Thresholds.scoped(each.thresholds()).contains(gate)))
+            scenarios().allMatch(each -> ChartThresholds.scoped(each.thresholds()).contains(gate)))
         .filter(gate -> points.stream().allMatch(point -> point.worst(gate.key()).isPresent()))
         .toList();
   }
@@ -291,8 +291,8 @@ final class SweepChartData {
   private static Optional<Double> availabilityLimit(Scenario scenario) {
     return scenario.thresholds().stream()
         .filter(check -> check.name().equals("availability"))
-        .flatMap(check -> Thresholds.of(List.of(check)).availability().stream())
-        .map(Thresholds.Line::value)
+        .flatMap(check -> ChartThresholds.of(List.of(check)).availability().stream())
+        .map(ChartThresholds.Line::value)
         .max(Double::compare);
   }
 

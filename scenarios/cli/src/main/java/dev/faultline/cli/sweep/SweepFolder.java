@@ -126,7 +126,7 @@ public final class SweepFolder implements SweepStore {
    * @return the main chart, if there is one
    */
   public Optional<Path> write(SweepReport report, Consumer<String> complaints) throws IOException {
-    WholeFile.write(path.resolve("sweep.csv"), new RunTable(report.result()).csv());
+    WholeFile.write(path.resolve("sweep.csv"), new SweepCsvTable(report.result()).csv());
     WholeFile.write(path.resolve("sweep.json"), SweepJson.of(report));
     List<String> charts = draw(report, complaints);
     WholeFile.write(path.resolve("sweep.md"), SweepMarkdown.of(report, charts));

@@ -35,7 +35,7 @@ public final class SweepJson {
   }
 
   private void write() {
-    RunTable table = new RunTable(result);
+    SweepCsvTable table = new SweepCsvTable(result);
     json.writeStartObject();
     json.writeStringProperty("scenario", result.sweep().name());
     json.writeStringProperty("version", report.version());

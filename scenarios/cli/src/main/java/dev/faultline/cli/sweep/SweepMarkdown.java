@@ -29,11 +29,11 @@ final class SweepMarkdown {
     blocks.add(report.extent() + " · faultline " + text(report.version()));
     blocks.add(code(report.command()));
     if (!result.sweep().isOneLine()) {
-      blocks.add(table(PointTable.overview(result)));
+      blocks.add(table(SweepSummaryTable.overview(result)));
     }
     blocks.add(MEASURES);
-    PointTable.worstSpans(result).ifPresent(judged -> blocks.add(table(judged)));
-    PointTable.faultImpact(result).ifPresent(harm -> blocks.add(table(harm)));
+    SweepSummaryTable.worstSpans(result).ifPresent(judged -> blocks.add(table(judged)));
+    SweepSummaryTable.faultImpact(result).ifPresent(harm -> blocks.add(table(harm)));
     report.notes().forEach(note -> blocks.add("Note: " + note + "."));
     charts.forEach(chart -> blocks.add("![" + chart + "](" + chart + ".png)"));
     Grid grid = result.sweep().grid();
@@ -54,10 +54,10 @@ final class SweepMarkdown {
     return List.of(
         "## " + text(line.name().isEmpty() ? along.path() : line.name()),
         "All checks hold: " + text(line.holding(along)) + ".",
-        table(PointTable.of(line, grid)));
+        table(SweepSummaryTable.of(line, grid)));
   }
 
-  private static String table(PointTable table) {
+  private static String table(SweepSummaryTable table) {
     List<String> lines = new ArrayList<>();
     for (List<String> row : table.rows()) {
       lines.add(

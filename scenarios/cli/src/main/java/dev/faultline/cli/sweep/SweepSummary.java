@@ -30,12 +30,12 @@ public final class SweepSummary {
                 + "  "
                 + report.extent())
         .gap();
-    PointTable overview = PointTable.overview(result);
+    SweepSummaryTable overview = SweepSummaryTable.overview(result);
     table(overview, rows, ink);
-    PointTable.worstSpans(result).ifPresent(judged -> table(judged, rows, ink));
-    PointTable.faultImpact(result).ifPresent(harm -> table(harm, rows, ink));
-    if (overview.rows().stream().anyMatch(row -> row.contains(PointTable.FAILED))) {
-      rows.row(PointTable.FAILED, "too few operations succeeded to reach this percentile");
+    SweepSummaryTable.worstSpans(result).ifPresent(judged -> table(judged, rows, ink));
+    SweepSummaryTable.faultImpact(result).ifPresent(harm -> table(harm, rows, ink));
+    if (overview.rows().stream().anyMatch(row -> row.contains(SweepSummaryTable.FAILED))) {
+      rows.row(SweepSummaryTable.FAILED, "too few operations succeeded to reach this percentile");
     }
     if (result.sweep().isOneLine()) {
       rows.row(
@@ -58,7 +58,7 @@ public final class SweepSummary {
     return rows;
   }
 
-  private static void table(PointTable table, Rows rows, Ink ink) {
+  private static void table(SweepSummaryTable table, Rows rows, Ink ink) {
     List<String> lines = table.aligned();
     rows.line(2, ink.faint(lines.getFirst()));
     lines.stream().skip(1).limit(MAX_ROWS).forEach(line -> rows.line(2, line));

@@ -59,7 +59,7 @@ public final class Clients {
 
   /** Warns if the clients fell behind, unless a server or the session pool was the bottleneck. */
   public static Optional<String> warning(RunResult result) {
-    if (result.readings().saturated().isPresent() || SessionPools.warning(result).isPresent()) {
+    if (result.readings().saturated().isPresent() || SessionPoolText.warning(result).isPresent()) {
       return Optional.empty();
     }
     return warning(result.clientLoad())

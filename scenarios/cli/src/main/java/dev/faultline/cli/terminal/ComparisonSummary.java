@@ -32,7 +32,7 @@ public final class ComparisonSummary {
             + Figures.count(first.actions().size(), "fault")
             + " · "
             + Figures.duration(first.duration()));
-    WarmUp.of(first).ifPresent(words -> rows.row("warm-up", words));
+    WarmUpText.of(first).ifPresent(words -> rows.row("warm-up", words));
     if (!notes.isEmpty()) {
       rows.row("not the same", notes);
     }

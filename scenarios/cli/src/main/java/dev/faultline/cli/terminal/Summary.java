@@ -12,7 +12,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.reports.JudgedFigure;
+import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Semantics;
@@ -61,7 +61,7 @@ public final class Summary {
     undecided();
     operations();
     if (!result.endedInWarmUp()) {
-      rows.row("servers", ServerLoads.of(result.readings()));
+      rows.row("servers", ServerLoadText.of(result.readings()));
     }
     checks();
     if (result.readings().idleBandwidth()) {
@@ -153,8 +153,8 @@ public final class Summary {
             words -> rows.row("saturated", words),
             () -> Clients.warning(result).ifPresent(words -> rows.row("clients", words)));
     Clients.closedLoop(result).ifPresent(words -> rows.row("clients", words));
-    SessionPools.of(result).ifPresent(words -> rows.row("sessions", words));
-    WarmUp.of(result).ifPresent(words -> rows.row("warm-up", words));
+    SessionPoolText.of(result).ifPresent(words -> rows.row("sessions", words));
+    WarmUpText.of(result).ifPresent(words -> rows.row("warm-up", words));
     result
         .latency()
         .ifPresent(latency -> rows.row("latency", mean() + latency(latency) + ofSuccesses()));
@@ -263,10 +263,11 @@ public final class Summary {
       lines.add("none");
     }
     rows.row("checks", lines);
-    rows.row("worst span", JudgedFigure.of(result).stream().map(Summary::worstSpan).toList());
+    rows.row(
+        "worst span", WorstSloGateMeasurement.of(result).stream().map(Summary::worstSpan).toList());
   }
 
-  private static String worstSpan(JudgedFigure figure) {
+  private static String worstSpan(WorstSloGateMeasurement figure) {
     return figure.key()
         + ": "
         + figure.value()

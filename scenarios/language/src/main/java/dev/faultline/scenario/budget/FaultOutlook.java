@@ -31,9 +31,9 @@ public final class FaultOutlook {
   private final List<NodeId> spares;
   private final List<FaultWindow> windows;
   private final FaultStartText startText;
-  private final Membership membership;
+  private final MembershipPredictor membership;
   private final Drift drift;
-  private final List<TimingCheck.BrokenAssumption> breaches;
+  private final List<TimingAssumptionCheck.BrokenAssumption> breaches;
   private final List<String> warnings = new ArrayList<>();
 
   private FaultOutlook(
@@ -47,8 +47,8 @@ public final class FaultOutlook {
     this.drift = settings.clock().drift();
     this.windows = FaultWindow.of(settings, budgets);
     this.startText = new FaultStartText(settings, budgets);
-    this.membership = new Membership(servers, windows);
-    this.breaches = TimingCheck.breaches(settings, budgets, windows);
+    this.membership = new MembershipPredictor(servers, windows);
+    this.breaches = TimingAssumptionCheck.breaches(settings, budgets, windows);
   }
 
   /**
@@ -165,7 +165,7 @@ public final class FaultOutlook {
   private List<Stop> stops(FaultWindow begun, ActiveFaults active) {
     List<NodeId> members = membership.at(begun.from());
     Budgets tolerated = members.equals(servers) ? budgets : budgetsOf.apply(members);
-    Connectivity connectivity = new Connectivity(members);
+    ServerConnectivityTracker connectivity = new ServerConnectivityTracker(members);
     active.counts().keySet().forEach(injection -> stopNamed(injection.effect(), connectivity));
     List<NodeId> out = connectivity.out();
     return tolerated.scopes(members, List.of()).stream()
@@ -177,7 +177,7 @@ public final class FaultOutlook {
   }
 
   /** Stops or disconnects the servers that an effect names. */
-  private static void stopNamed(Effect effect, Connectivity connectivity) {
+  private static void stopNamed(Effect effect, ServerConnectivityTracker connectivity) {
     if (effect instanceof Effect.Partition(Cut cut) && !isDrawn(effect)) {
       connectivity.cut(cut);
     } else if (Traits.of(effect).stops(effect)
@@ -215,7 +215,7 @@ public final class FaultOutlook {
 
   private void checkWipes() {
     for (BudgetScope scope : budgets.scopes(servers, spares)) {
-      int wiped = MaxAffected.wiped(windows, scope);
+      int wiped = MaxAffectedServers.wiped(windows, scope);
       if (wiped > scope.budget().wiped()) {
         String disks =
             wiped

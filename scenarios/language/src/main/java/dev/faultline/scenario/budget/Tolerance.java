@@ -50,7 +50,7 @@ public final class Tolerance {
         && none(this::driftsTooMuch)
         && (budget.diskDamage() || syncedDataIsDurable())
         && (settings.network().checksums() || nothingIsCorrupted())
-        && TimingCheck.breaches(settings, budgets, windows).isEmpty();
+        && TimingAssumptionCheck.breaches(settings, budgets, windows).isEmpty();
   }
 
   private boolean isKept(BudgetScope scope) {
@@ -64,7 +64,7 @@ public final class Tolerance {
    * leaves one replica fewer to survive a wipe.
    */
   private int wiped(BudgetScope scope) {
-    MaxAffected affected = new MaxAffected(scope);
+    MaxAffectedServers affected = new MaxAffectedServers(scope);
     boolean wipes = windows.stream().anyMatch(FaultWindow::isWipe);
     for (FaultWindow window : windows) {
       if (window.isWipe() || (wipes && window.isRemoval())) {
@@ -75,7 +75,7 @@ public final class Tolerance {
   }
 
   private int permanentlyDown(BudgetScope scope) {
-    MaxAffected affected = new MaxAffected(scope);
+    MaxAffectedServers affected = new MaxAffectedServers(scope);
     for (FaultAction action : settings.actions()) {
       if (action.effect().keepsDown() && action.lasts().isEmpty()) {
         affected.add(budgets.resolveTarget(action.effect()), false);

@@ -54,7 +54,7 @@ final class PartitionCodec implements Form<Cut> {
                 "bridge",
                 "One server reaches all; the others are split into two halves.",
                 Bridge.class,
-                new BridgeCodec(TargetCodec.servers(forms)).as(Bridge::new, Bridge::over))
+                new PartitionBridgeCodec(TargetCodec.servers(forms)).as(Bridge::new, Bridge::over))
             .or(
                 "isolate",
                 "Each of these is cut off from all other servers.",

@@ -98,7 +98,7 @@ final class ArrivalsCodec implements Form<Arrivals> {
     @Override
     public Arrivals read(Value file) {
       return new Arrivals.Times(
-          TimesFile.read(new FileOptions(folder, file), TimeColumnKind.ARRIVALS));
+          TimeColumnReader.read(new FileOptions(folder, file), TimeColumnKind.ARRIVALS));
     }
 
     @Override

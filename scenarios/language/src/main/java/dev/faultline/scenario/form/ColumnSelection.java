@@ -13,10 +13,10 @@ import java.util.OptionalInt;
  * @param alternatives other columns whose headings would also fit
  */
 record ColumnSelection(
-    Columns columns,
+    TableColumns columns,
     int column,
     OptionalInt dateColumn,
-    Optional<Unit> unit,
+    Optional<DataFileTimeUnit> unit,
     RowFilter filter,
     Optional<String> tool,
     List<Integer> alternatives) {
@@ -27,7 +27,7 @@ record ColumnSelection(
    * @throws IllegalArgumentException when no column fits
    */
   static ColumnSelection of(Table table, FileOptions options, TimeColumnKind quantity) {
-    Columns columns = Columns.of(table);
+    TableColumns columns = TableColumns.of(table);
     Optional<LoadToolExport> export = LoadToolExport.of(columns, quantity);
     List<Integer> candidates =
         options
@@ -38,7 +38,7 @@ record ColumnSelection(
             .orElseGet(() -> byHeading(columns, quantity));
     int column = candidates.getFirst();
     OptionalInt date = dateColumn(table, columns, column);
-    Optional<Unit> unit =
+    Optional<DataFileTimeUnit> unit =
         options
             .unit()
             .or(() ->
@@ -61,13 +61,13 @@ record ColumnSelection(
    * Returns the time unit that a column heading names. The heading {@code msec} of an access log
    * names none, because nginx's {@code $msec} is in seconds.
    */
-  private static Optional<Unit> unitOf(String heading, Table table) {
+  private static Optional<DataFileTimeUnit> unitOf(String heading, Table table) {
     return table instanceof AccessLog && heading.equals("msec")
         ? Optional.empty()
-        : Unit.ofHeading(heading);
+        : DataFileTimeUnit.ofHeading(heading);
   }
 
-  private static List<Integer> byHeading(Columns columns, TimeColumnKind quantity) {
+  private static List<Integer> byHeading(TableColumns columns, TimeColumnKind quantity) {
     List<Integer> candidates =
         columns.count() == 1 ? List.of(0) : quantity.candidates(columns.headings());
     if (candidates.isEmpty()) {
@@ -80,14 +80,14 @@ record ColumnSelection(
     return candidates;
   }
 
-  private static OptionalInt dateColumn(Table table, Columns columns, int column) {
+  private static OptionalInt dateColumn(Table table, TableColumns columns, int column) {
     boolean timeOfDay =
         table.sample().stream().anyMatch(row -> row.cell(column).matches("[0-9]{1,2}:.*"));
     return timeOfDay ? columns.find("date") : OptionalInt.empty();
   }
 
   private static RowFilter filter(
-      Table table, Columns columns, FileOptions options, Optional<String> metric) {
+      Table table, TableColumns columns, FileOptions options, Optional<String> metric) {
     RowFilter filter = new RowFilter();
     options
         .where()

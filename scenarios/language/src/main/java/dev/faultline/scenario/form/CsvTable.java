@@ -118,8 +118,8 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   }
 
   private static boolean isQuantity(String cell) {
-    return Unit.ofHeading(cell).isPresent()
-        || Unit.words(cell).stream().anyMatch(QUANTITIES::contains);
+    return DataFileTimeUnit.ofHeading(cell).isPresent()
+        || DataFileTimeUnit.words(cell).stream().anyMatch(QUANTITIES::contains);
   }
 
   /**

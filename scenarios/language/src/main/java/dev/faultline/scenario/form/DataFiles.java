@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * cached.
  */
 public final class DataFiles {
-  private final Map<List<?>, TimesFile.Result> parsed;
+  private final Map<List<?>, TimeColumnReader.Result> parsed;
   private final List<String> remarks = new ArrayList<>();
 
   /** Creates an empty cache. */
@@ -19,7 +19,7 @@ public final class DataFiles {
     this(new ConcurrentHashMap<>());
   }
 
-  private DataFiles(Map<List<?>, TimesFile.Result> parsed) {
+  private DataFiles(Map<List<?>, TimeColumnReader.Result> parsed) {
     this.parsed = parsed;
   }
 
@@ -33,13 +33,13 @@ public final class DataFiles {
     return List.copyOf(remarks);
   }
 
-  void report(String path, Remark remark) {
+  void report(String path, DataFileDiagnostic remark) {
     String kind = remark.warning() ? "warning: " : "note: ";
     remarks.add(kind + path + ": " + remark.text().replaceAll("\\R", " "));
   }
 
   /** Returns the cache, whose keys contain everything that a result depends on. */
-  Map<List<?>, TimesFile.Result> parsed() {
+  Map<List<?>, TimeColumnReader.Result> parsed() {
     return parsed;
   }
 }

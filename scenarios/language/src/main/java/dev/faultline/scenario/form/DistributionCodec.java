@@ -60,7 +60,7 @@ final class DistributionCodec implements Form<Distribution> {
                 "empirical",
                 "Measured durations, as a list or as { file: x.csv }, a table or a log.",
                 Empirical.class,
-                new EmpiricalCodec(folder)));
+                new EmpiricalDistributionCodec(folder)));
   }
 
   @Override

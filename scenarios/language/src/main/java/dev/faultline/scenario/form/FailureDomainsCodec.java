@@ -102,7 +102,7 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    Form<String> name = new GroupCodec(roster);
+    Form<String> name = new ServerGroupCodec(roster);
     ObjectNode mapping = schemas.object().put("type", "object");
     mapping.set("propertyNames", name.schema(schemas));
     mapping.set(

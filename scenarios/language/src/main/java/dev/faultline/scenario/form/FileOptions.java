@@ -25,7 +25,7 @@ record FileOptions(Path folder, Value value) {
   /** The keys for a file of which all columns are read. */
   static final List<String> OF_MATRIX = List.of("file", "unit", "decimal");
 
-  private static final Form<Unit> UNIT = EnumForm.of(Unit.class);
+  private static final Form<DataFileTimeUnit> UNIT = EnumForm.of(DataFileTimeUnit.class);
   private static final Form<NumberParser.Mark> DECIMAL = EnumForm.of(NumberParser.Mark.class);
 
   /** Parses a file, and throws an {@link IllegalArgumentException} for invalid content. */
@@ -46,7 +46,7 @@ record FileOptions(Path folder, Value value) {
     return value.get("column");
   }
 
-  Optional<Unit> unit() {
+  Optional<DataFileTimeUnit> unit() {
     return value.get("unit").map(UNIT::read);
   }
 
@@ -106,7 +106,7 @@ record FileOptions(Path folder, Value value) {
   }
 
   /** Reports how the file was read. */
-  void report(List<Remark> remarks) {
+  void report(List<DataFileDiagnostic> remarks) {
     value.files().ifPresent(files -> remarks.forEach(each -> files.report(value.path(), each)));
   }
 

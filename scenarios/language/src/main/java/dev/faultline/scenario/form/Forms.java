@@ -63,7 +63,7 @@ public final class Forms {
           text -> DurationRange.parse(notNegative(text)),
           DurationRange::toString);
 
-  public static final Form<Share> SHARE = new ShareCodec();
+  public static final Form<Share> SHARE = new PercentageCodec();
 
   public static final Form<Rate> RATE =
       new TextCodec<>("a rate such as 200/s, 3/m or 1/h", A_RATE, Rate::parse, Rate::toString);
@@ -170,7 +170,7 @@ public final class Forms {
 
   /** Returns the codec for the name of a server group, or {@code clients}. */
   public Form<String> group() {
-    return new GroupCodec(roster);
+    return new ServerGroupCodec(roster);
   }
 
   /** Returns the nodes that the scenario can name. */
@@ -237,7 +237,7 @@ public final class Forms {
       case ParameterizedType map
           when map.getRawType() == SortedMap.class
               && map.getActualTypeArguments()[0] == NodeId.class ->
-          new ByNodeCodec<>(roster.servers(), of(map.getActualTypeArguments()[1]));
+          new PerNodeValueCodec<>(roster.servers(), of(map.getActualTypeArguments()[1]));
       case Class<?> simple -> of(simple);
       default -> throw new IllegalStateException("scenarios have no form for " + type);
     };
@@ -262,7 +262,7 @@ public final class Forms {
     }
     AsText text = type.getAnnotation(AsText.class);
     if (text != null) {
-      return AsTextCodecs.of(type, text);
+      return AsTextCodecFactory.of(type, text);
     }
     if (type.isEnum()) {
       return EnumForm.of((Class) type);

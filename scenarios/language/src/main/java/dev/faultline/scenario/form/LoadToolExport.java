@@ -9,12 +9,13 @@ import java.util.stream.Stream;
  * @param unit the unit of plain numbers; empty for timestamps, whose magnitude reveals the unit
  * @param metric the metric whose rows are used, if each request has one row per metric
  */
-record LoadToolExport(String tool, String column, Optional<Unit> unit, Optional<String> metric) {
+record LoadToolExport(
+    String tool, String column, Optional<DataFileTimeUnit> unit, Optional<String> metric) {
   /** The column of k6 that names the metric. */
   static final String METRIC = "metric_name";
 
   /** Recognizes the exports of k6, JMeter and hey by their columns. */
-  static Optional<LoadToolExport> of(Columns columns, TimeColumnKind quantity) {
+  static Optional<LoadToolExport> of(TableColumns columns, TimeColumnKind quantity) {
     boolean arrivals = quantity == TimeColumnKind.ARRIVALS;
     if (has(columns, METRIC, "timestamp", "metric_value")) {
       return Optional.of(
@@ -25,23 +26,30 @@ record LoadToolExport(String tool, String column, Optional<Unit> unit, Optional<
                   Optional.empty(),
                   Optional.of("http_reqs"))
               : new LoadToolExport(
-                  "k6", "metric_value", Optional.of(Unit.MS), Optional.of("http_req_duration")));
+                  "k6",
+                  "metric_value",
+                  Optional.of(DataFileTimeUnit.MS),
+                  Optional.of("http_req_duration")));
     }
     if (has(columns, "timeStamp", "elapsed", "label")) {
       return Optional.of(
           arrivals
               ? new LoadToolExport("JMeter", "timeStamp", Optional.empty(), Optional.empty())
-              : new LoadToolExport("JMeter", "elapsed", Optional.of(Unit.MS), Optional.empty()));
+              : new LoadToolExport(
+                  "JMeter", "elapsed", Optional.of(DataFileTimeUnit.MS), Optional.empty()));
     }
     if (has(columns, "response-time", "DNS+dialup", "offset")) {
       return Optional.of(
           new LoadToolExport(
-              "hey", arrivals ? "offset" : "response-time", Optional.of(Unit.S), Optional.empty()));
+              "hey",
+              arrivals ? "offset" : "response-time",
+              Optional.of(DataFileTimeUnit.S),
+              Optional.empty()));
     }
     return Optional.empty();
   }
 
-  private static boolean has(Columns columns, String... names) {
+  private static boolean has(TableColumns columns, String... names) {
     return Stream.of(names).allMatch(name -> columns.find(name).isPresent());
   }
 }

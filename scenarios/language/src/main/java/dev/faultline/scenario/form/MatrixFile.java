@@ -37,10 +37,10 @@ final class MatrixFile {
   private final int margin;
   private final List<String> headings;
   private final NumberParser amounts;
-  private final Optional<Unit> statedUnit;
+  private final Optional<DataFileTimeUnit> statedUnit;
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final Map<String, Integer> columns = new LinkedHashMap<>();
-  private final List<Remark> warnings = new ArrayList<>();
+  private final List<DataFileDiagnostic> warnings = new ArrayList<>();
   private boolean plainNumbers;
   private boolean warnedOfReverse;
 
@@ -97,14 +97,16 @@ final class MatrixFile {
         .orElse(0);
   }
 
-  private static Optional<Unit> statedUnit(FileOptions options, String corner, List<Row> titles) {
+  private static Optional<DataFileTimeUnit> statedUnit(
+      FileOptions options, String corner, List<Row> titles) {
     return options
         .unit()
-        .or(() -> Unit.ofHeading(corner).filter(unit -> unit != Unit.M))
+        .or(() -> DataFileTimeUnit.ofHeading(corner).filter(unit -> unit != DataFileTimeUnit.M))
         .or(() ->
             titles.stream()
                 .filter(title -> !title.beginsWithHash())
-                .flatMap(title -> Unit.ofMatrixTitle(String.join(" ", title.cells())).stream())
+                .flatMap(title ->
+                    DataFileTimeUnit.ofMatrixTitle(String.join(" ", title.cells())).stream())
                 .findFirst());
   }
 
@@ -166,7 +168,7 @@ final class MatrixFile {
     for (String region : regions) {
       if (!here.contains(key(region))) {
         warnings.add(
-            Remark.warning(
+            DataFileDiagnostic.warning(
                 "there is no " + side + " for " + region + ", so the other direction is used"));
       }
     }
@@ -190,7 +192,7 @@ final class MatrixFile {
     if (!warnedOfReverse) {
       warnedOfReverse = true;
       warnings.add(
-          Remark.warning(
+          DataFileDiagnostic.warning(
               "line "
                   + row(from).line()
                   + " has "
@@ -256,26 +258,26 @@ final class MatrixFile {
   private Duration duration(Amount amount) {
     plainNumbers |= amount.unit().isEmpty();
     return Duration.ofNanos(
-        amount.unit().or(() -> statedUnit).orElse(Unit.MS).toNanos(amount.number()));
+        amount.unit().or(() -> statedUnit).orElse(DataFileTimeUnit.MS).toNanos(amount.number()));
   }
 
   private void report(List<RoundTrip> cells) {
-    List<Remark> remarks = new ArrayList<>();
+    List<DataFileDiagnostic> remarks = new ArrayList<>();
     remarks.add(
-        Remark.note(
+        DataFileDiagnostic.note(
             cells.size()
                 + (cells.size() == 1 ? " round trip from " : " round trips from ")
                 + options.name()
                 + (plainNumbers
-                    ? ": in " + statedUnit.orElse(Unit.MS)
+                    ? ": in " + statedUnit.orElse(DataFileTimeUnit.MS)
                     : ": with units of their own")
                 + (plainNumbers && statedUnit.isEmpty() ? " (the default)" : "")
                 + (amounts.hasDecimalCommas() ? ", decimal commas" : "")
                 + (text.isWindows1252() ? ", Windows-1252" : "")));
-    List<String> brackets = Unit.brackets(headings.getFirst());
+    List<String> brackets = DataFileTimeUnit.brackets(headings.getFirst());
     if (plainNumbers && statedUnit.isEmpty() && !brackets.isEmpty()) {
       remarks.add(
-          Remark.warning(
+          DataFileDiagnostic.warning(
               "'"
                   + brackets.getLast()
                   + "' in the corner is no known unit, so numbers are read as ms; to choose, write { file: "
@@ -283,9 +285,10 @@ final class MatrixFile {
                   + ", unit: ms }"));
     }
     if (!plainNumbers && options.unit().isPresent()) {
-      remarks.add(Remark.warning("unit has no effect, because the table has no plain numbers"));
+      remarks.add(
+          DataFileDiagnostic.warning("unit has no effect, because the table has no plain numbers"));
     }
-    amounts.ambiguity().map(Remark::warning).ifPresent(remarks::add);
+    amounts.ambiguity().map(DataFileDiagnostic::warning).ifPresent(remarks::add);
     remarks.addAll(warnings);
     options.report(remarks);
   }

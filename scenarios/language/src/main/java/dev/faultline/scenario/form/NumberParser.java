@@ -19,7 +19,7 @@ final class NumberParser {
   }
 
   /** A number, and the unit that was written with it. */
-  record Amount(BigDecimal number, Optional<Unit> unit) {}
+  record Amount(BigDecimal number, Optional<DataFileTimeUnit> unit) {}
 
   private static final String ADVICE =
       "name the decimal mark: { file: …, decimal: point }, or comma";
@@ -33,7 +33,7 @@ final class NumberParser {
 
   private final boolean stated;
   private final boolean semicolons;
-  private final Map<String, Optional<Unit>> units = new HashMap<>();
+  private final Map<String, Optional<DataFileTimeUnit>> units = new HashMap<>();
   private Optional<Mark> mark;
   private Optional<String> ambiguity = Optional.empty();
 
@@ -75,7 +75,7 @@ final class NumberParser {
       return Optional.empty();
     }
     String suffix = amount.group(3);
-    Optional<Unit> unit = units.computeIfAbsent(suffix, Unit::named);
+    Optional<DataFileTimeUnit> unit = units.computeIfAbsent(suffix, DataFileTimeUnit::named);
     if (unit.isEmpty() && !suffix.isEmpty()) {
       return Optional.empty();
     }

@@ -17,7 +17,8 @@ final class TimeCells {
   private static final BigDecimal EPOCH_FROM = new BigDecimal("1e9");
 
   private static final BigDecimal EPOCH_TO = new BigDecimal("4.1e9");
-  private static final List<Unit> EPOCH_UNITS = List.of(Unit.S, Unit.MS, Unit.US, Unit.NS);
+  private static final List<DataFileTimeUnit> EPOCH_UNITS =
+      List.of(DataFileTimeUnit.S, DataFileTimeUnit.MS, DataFileTimeUnit.US, DataFileTimeUnit.NS);
 
   /** Spreadsheets round long numbers to this many digits, and save the rounded value. */
   private static final int ROUNDED_DIGITS = 6;
@@ -28,7 +29,7 @@ final class TimeCells {
   private final ColumnSelection selection;
   private final NumberParser amounts;
   private final Timestamps timestamps = new Timestamps();
-  private Optional<Unit> plainUnit = Optional.empty();
+  private Optional<DataFileTimeUnit> plainUnit = Optional.empty();
   private boolean ownUnits;
   private boolean dates;
 
@@ -55,14 +56,14 @@ final class TimeCells {
       ownUnits = true;
       return amount.unit().get().toNanos(amount.number());
     }
-    Optional<Unit> epoch = epochUnit(amount.number());
+    Optional<DataFileTimeUnit> epoch = epochUnit(amount.number());
     if (epoch.isPresent()
         && amount.number().scale() < 0
         && amount.number().precision() <= ROUNDED_DIGITS
         && selection.unit().orElse(epoch.get()) == epoch.get()) {
       throw unreadable(cell, ", a timestamp that was rounded; use the original file");
     }
-    Optional<Unit> unit = selection.unit().or(() -> epoch);
+    Optional<DataFileTimeUnit> unit = selection.unit().or(() -> epoch);
     if (unit.isEmpty() || (plainUnit.isPresent() && !plainUnit.equals(unit))) {
       throw unreadable(cell, "; put its unit beside file, such as unit: ms");
     }
@@ -76,7 +77,7 @@ final class TimeCells {
         : "";
   }
 
-  private Optional<Unit> epochUnit(BigDecimal number) {
+  private Optional<DataFileTimeUnit> epochUnit(BigDecimal number) {
     for (int i = 0; quantity == TimeColumnKind.ARRIVALS && i < EPOCH_UNITS.size(); i++) {
       BigDecimal seconds = number.scaleByPowerOfTen(-3 * i);
       if (seconds.compareTo(EPOCH_FROM) >= 0 && seconds.compareTo(EPOCH_TO) < 0) {

@@ -55,7 +55,9 @@ enum TimeColumnKind {
   /** Returns the columns whose headings match, best first. */
   List<Integer> candidates(List<String> headings) {
     List<Integer> ranks =
-        headings.stream().map(heading -> rank(String.join(" ", Unit.words(heading)))).toList();
+        headings.stream()
+            .map(heading -> rank(String.join(" ", DataFileTimeUnit.words(heading))))
+            .toList();
     return IntStream.range(0, headings.size())
         .filter(column -> ranks.get(column) > 0)
         .boxed()

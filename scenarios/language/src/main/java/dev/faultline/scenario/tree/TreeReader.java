@@ -24,12 +24,12 @@ public final class TreeReader {
 
   private static final String MERGE = "<<";
 
-  private final EventParser parser;
+  private final AnchorAwareYamlParser parser;
   private final Places places;
   private final YamlAnchors anchors = new YamlAnchors();
   private int depth;
 
-  private TreeReader(EventParser parser, Places places) {
+  private TreeReader(AnchorAwareYamlParser parser, Places places) {
     this.parser = parser;
     this.places = places;
   }
@@ -58,7 +58,7 @@ public final class TreeReader {
   }
 
   private static Optional<Tree> read(String text, Places places) {
-    try (EventParser parser = EventParser.of(text)) {
+    try (AnchorAwareYamlParser parser = AnchorAwareYamlParser.of(text)) {
       return new TreeReader(parser, places).document();
     } catch (JacksonException e) {
       throw notYaml(e, places);

@@ -26,9 +26,9 @@ public record CheckSettings(
       new CheckSettings(Duration.ofSeconds(1), Optional.empty(), 2, 2);
 
   public CheckSettings {
-    HealthValidation.period("interval", interval);
+    HealthSettingsValidator.period("interval", interval);
     if (timeout.isPresent()) {
-      HealthValidation.requireNotEjectingAll(
+      HealthSettingsValidator.requireNotEjectingAll(
           "timeout", timeout.get().isPositive(), Durations.format(timeout.get()), "more than 0s");
       Require.withinADay("timeout", timeout.get());
       if (fixedRate && timeout.get().compareTo(interval) > 0) {
@@ -39,7 +39,7 @@ public record CheckSettings(
                 + Durations.format(timeout.get()));
       }
     }
-    HealthValidation.failures("unhealthyThreshold", unhealthyThreshold);
+    HealthSettingsValidator.failures("unhealthyThreshold", unhealthyThreshold);
     Require.between("unhealthyThreshold", unhealthyThreshold, 1, 1000);
     Require.between("healthyThreshold", healthyThreshold, 1, 1000);
   }

@@ -12,6 +12,6 @@ public record DrainSettings(
   @Defaults public static final DrainSettings DEFAULT = new DrainSettings(Duration.ofMinutes(5));
 
   public DrainSettings {
-    HealthValidation.period("expiry", expiry);
+    HealthSettingsValidator.period("expiry", expiry);
   }
 }

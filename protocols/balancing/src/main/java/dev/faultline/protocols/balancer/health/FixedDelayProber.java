@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Probes each host one interval after its last probe has ended, so a silent host is probed less
  * often. Source: Envoy, {@code health_checker_base_impl.cc}.
  */
-final class FixedDelayProber implements Prober {
+final class FixedDelayProber implements HealthProber {
   private final Context<HealthMessage> context;
   private final CheckSettings settings;
   private final Consumer<NodeId> timedOut;

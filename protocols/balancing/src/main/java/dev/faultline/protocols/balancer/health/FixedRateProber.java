@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Probes all hosts together once per interval, so two timers serve them all. */
-final class FixedRateProber implements Prober {
+final class FixedRateProber implements HealthProber {
   private final Context<HealthMessage> context;
   private final CheckSettings settings;
   private final List<NodeId> hosts;

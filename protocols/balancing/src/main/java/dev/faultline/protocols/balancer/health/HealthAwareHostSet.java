@@ -27,10 +27,10 @@ final class HealthAwareHostSet implements HostSet {
   private final boolean byKey;
   private final int size;
   private final HostHealth health;
-  private final Router router;
+  private final HostSubsetSelector router;
   private final Optional<HealthChecker> checker;
   private final Optional<OutlierDetector> outliers;
-  private final Optional<PassiveChecker> passive;
+  private final Optional<PassiveHealthChecker> passive;
 
   /**
    * Whether host health has changed since the router was refreshed. Hosts often change together, so
@@ -44,7 +44,7 @@ final class HealthAwareHostSet implements HostSet {
     this.size = hosts.size();
     this.health = new HostHealth(context, cluster, size, () -> changed = true);
     PeerBalancers callers = new PeerBalancers(context, cluster, () -> changed = true);
-    this.router = new Router(context, cluster, hosts, health, callers);
+    this.router = new HostSubsetSelector(context, cluster, hosts, health, callers);
     HealthChecker.Group own = new HealthChecker.Group(hosts, health);
     List<HealthChecker.Group> probed =
         context.semantics().isAtLeast(Semantics.V4) ? List.of(own, callers.peers()) : List.of(own);
@@ -57,7 +57,7 @@ final class HealthAwareHostSet implements HostSet {
         settings
             .passive()
             .filter(any -> hosts.size() > 1)
-            .map(config -> new PassiveChecker(context, config, hosts, health));
+            .map(config -> new PassiveHealthChecker(context, config, hosts, health));
   }
 
   @Override

@@ -18,7 +18,7 @@ import java.util.SequencedMap;
 final class HealthChecker {
   private final Context<HealthMessage> context;
   private final CheckSettings settings;
-  private final Prober prober;
+  private final HealthProber prober;
   private final SequencedMap<NodeId, ProbeState> checked = new LinkedHashMap<>();
 
   /** A list of hosts and the object that stores their health. */
@@ -43,7 +43,7 @@ final class HealthChecker {
       group.hosts().forEach(host -> checked.put(host.id(), new ProbeState(host, group.health())));
     }
     this.prober =
-        Prober.of(
+        HealthProber.of(
             context, settings, List.copyOf(checked.keySet()), host -> onProbeFailed(of(host)));
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers a node's health probes without using a worker, and completes its graceful shutdown. */
 public final class HealthEndpoint {
   private final Context<HealthMessage> context;
-  private final Optional<Drain> drain;
+  private final Optional<HostDrainState> drain;
   private final double errorShare;
   private int requests;
   private @Nullable Shutdown shutdown;
@@ -30,11 +30,13 @@ public final class HealthEndpoint {
     this.context = context;
     this.errorShare = errors.value();
     this.drain =
-        settings.drain().map(config -> new Drain(context, config, settings.check().orElseThrow()));
+        settings
+            .drain()
+            .map(config -> new HostDrainState(context, config, settings.check().orElseThrow()));
   }
 
   public void start() {
-    drain.ifPresent(Drain::start);
+    drain.ifPresent(HostDrainState::start);
   }
 
   public void receive(NodeId from, HealthMessage message) {

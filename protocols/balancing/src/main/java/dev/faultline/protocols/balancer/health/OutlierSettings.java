@@ -57,10 +57,10 @@ public record OutlierSettings(
   }
 
   public OutlierSettings {
-    HealthValidation.failures("consecutiveErrors", consecutiveErrors.most());
-    HealthValidation.failures("maxFails", maxFails.most());
-    HealthValidation.period("interval", interval);
-    HealthValidation.period("baseEjectionTime", baseEjectionTime);
+    HealthSettingsValidator.failures("consecutiveErrors", consecutiveErrors.most());
+    HealthSettingsValidator.failures("maxFails", maxFails.most());
+    HealthSettingsValidator.period("interval", interval);
+    HealthSettingsValidator.period("baseEjectionTime", baseEjectionTime);
     Require.withinADay("maxEjectionTime", maxEjectionTime);
     if (maxEjectionTime.compareTo(baseEjectionTime) < 0) {
       throw new IllegalArgumentException(

@@ -25,7 +25,7 @@ public record PassiveSettings(
       throw new IllegalArgumentException(
           "maxFails: expected at least 1, got " + maxFails + "; nginx's 0 is passive: false");
     }
-    HealthValidation.period("failTimeout", failTimeout);
+    HealthSettingsValidator.period("failTimeout", failTimeout);
     if (on.isEmpty()) {
       throw new IllegalArgumentException(
           "on: expected some of error, rejected, timeout, refused and reset, got none");

@@ -16,7 +16,7 @@ public record SlowStartSettings(
       new SlowStartSettings(Duration.ofSeconds(10), 1, new Share(0.1));
 
   public SlowStartSettings {
-    HealthValidation.period("window", window);
+    HealthSettingsValidator.period("window", window);
     Require.between("aggression", aggression, 0.1, 10);
   }
 

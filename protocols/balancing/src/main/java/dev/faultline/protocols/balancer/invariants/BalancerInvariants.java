@@ -11,21 +11,21 @@ public final class BalancerInvariants {
 
   /** Returns new instances, for one run, of the invariants that apply to this route. */
   public static List<Invariant> of(Route route) {
-    RecentExecutions executions = new RecentExecutions();
+    RecentExecutionIndex executions = new RecentExecutionIndex();
     List<Invariant> invariants =
         new ArrayList<>(
             List.of(
-                new RequestsConserved(route.hosts()),
-                new AtMostOnce(executions),
-                new LittlesLaw()));
+                new RequestConservationInvariant(route.hosts()),
+                new AtMostOnceInvariant(executions),
+                new LittlesLawInvariant()));
     if (route.hasCycles()) {
-      invariants.add(new WeightsRespected(route));
+      invariants.add(new RoundRobinWeightInvariant(route));
     }
     if (route.config().health().isPresent()) {
-      invariants.add(new HealthRespected());
+      invariants.add(new HealthyHostPickInvariant());
     }
-    route.health().outliers().map(EjectionsCapped::new).ifPresent(invariants::add);
-    invariants.add(new FailedMeansNoEffect(executions));
+    route.health().outliers().map(MaxEjectionInvariant::new).ifPresent(invariants::add);
+    invariants.add(new NoEffectOnFailureInvariant(executions));
     return invariants;
   }
 }

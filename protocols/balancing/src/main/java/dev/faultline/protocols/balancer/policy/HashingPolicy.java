@@ -21,10 +21,11 @@ public enum HashingPolicy {
 
   /** Returns a provider for one deployment, whose policies share their lookup tables. */
   public PolicyProvider provider() {
-    return new Provider(this, new PlacementCache());
+    return new Provider(this, new KeyPlacementCache());
   }
 
-  private record Provider(HashingPolicy policy, PlacementCache tables) implements PolicyProvider {
+  private record Provider(HashingPolicy policy, KeyPlacementCache tables)
+      implements PolicyProvider {
     @Override
     public String word() {
       return policy.word();
@@ -44,9 +45,10 @@ public enum HashingPolicy {
         case RENDEZVOUS ->
             new KeyAffinity(tables.of((members, size) -> new Rendezvous(members), 0));
         case BOUNDED_LOADS ->
-            new BoundedLoads(tables.of(Ring::new, hashing.points()), hashing.balanceFactor());
+            new BoundedLoadConsistentHash(
+                tables.of(Ring::new, hashing.points()), hashing.balanceFactor());
         case MODULO -> new KeyAffinity(new PerList<>(hosts -> new Modulo(hosts.size())));
-        case STICKY -> new Sticky(hashing.sessions());
+        case STICKY -> new StickySessions(hashing.sessions());
       };
     }
   }

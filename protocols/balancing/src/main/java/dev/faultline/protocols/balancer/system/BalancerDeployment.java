@@ -14,7 +14,7 @@ import dev.faultline.protocols.balancer.ServerNode;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.invariants.BalancerInvariants;
 import dev.faultline.protocols.balancer.policy.Feedback;
-import dev.faultline.protocols.balancer.policy.RandomTwo;
+import dev.faultline.protocols.balancer.policy.RandomTwoLeastConnections;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
@@ -97,7 +97,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
     return route
         .health()
         .drain()
-        .map(any -> context -> new DrainAdministrator(context, drainable()));
+        .map(any -> context -> new DrainCommandHandler(context, drainable()));
   }
 
   private List<NodeId> drainable() {
@@ -245,7 +245,8 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
     boolean mayDecay =
         route.policy() instanceof StandardPolicy standard
             ? standard == StandardPolicy.PEAK_EWMA
-            : !route.policy().goesByKey() && !route.policy().equals(RandomTwo.PROVIDER);
+            : !route.policy().goesByKey()
+                && !route.policy().equals(RandomTwoLeastConnections.PROVIDER);
     return mayDecay ? config.decay() : Duration.ZERO;
   }
 }

@@ -30,7 +30,7 @@ public final class BalancerProtocol
 
   private static final List<BalancerFlaw> FLAWS = List.of(BalancerFlaw.values());
 
-  private final Policies policies;
+  private final PolicyRegistry policies;
 
   /** Creates the protocol with only the built-in policies. */
   public BalancerProtocol() {
@@ -38,7 +38,7 @@ public final class BalancerProtocol
   }
 
   private BalancerProtocol(List<PolicyProvider> custom) {
-    this.policies = new Policies(custom);
+    this.policies = new PolicyRegistry(custom);
   }
 
   @Override
@@ -106,10 +106,10 @@ public final class BalancerProtocol
   public List<InactiveSetting> inactiveSettings(BalancerConfig config, RunSettings run) {
     Route route = deployment(config, run.nodes(), Optional.empty()).route();
     return Stream.of(
-            new InactivePolicySettings(route).all(),
-            new InactiveServerSettings(config, run).all(),
-            new InactiveHealthSettings(route, run).all(),
-            InactiveCallSettings.of(route, run))
+            new UnusedPolicySettingsFinder(route).all(),
+            new UnusedServerSettingsFinder(config, run).all(),
+            new UnusedHealthSettingsFinder(route, run).all(),
+            UnusedCallSettingsFinder.of(route, run))
         .flatMap(each -> each)
         .toList();
   }

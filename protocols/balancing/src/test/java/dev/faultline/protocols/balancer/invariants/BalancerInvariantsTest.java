@@ -30,7 +30,7 @@ class BalancerInvariantsTest {
   void aSuccessNeedsAnExecution(String node, String at) {
     CountedRequests tooMany = new CountedRequests(NodeId.of(at), 3, 2, 1, 0);
 
-    new InvariantHarness(new RequestsConserved(List.of(S1)))
+    new InvariantHarness(new RequestConservationInvariant(List.of(S1)))
         .sees("s1", FIRST)
         .sees(node, new CountedRequests(NodeId.of(at), 3, 1, 1, 1), tooMany)
         .finds(node + " " + tooMany.inWords() + ", but at most 1 had been executed", tooMany);
@@ -38,10 +38,11 @@ class BalancerInvariantsTest {
 
   @Test
   void aSecondExecutionIsFoundAsLongAsTheFirstIsRemembered() {
-    InvariantHarness court = new InvariantHarness(new AtMostOnce(new RecentExecutions()));
-    LongStream.rangeClosed(1, 2L * RecentExecutions.CAPACITY)
+    InvariantHarness court =
+        new InvariantHarness(new AtMostOnceInvariant(new RecentExecutionIndex()));
+    LongStream.rangeClosed(1, 2L * RecentExecutionIndex.CAPACITY)
         .forEach(number -> court.sees("s1", executed(number, 0, 0)));
-    long oldest = RecentExecutions.CAPACITY + 2;
+    long oldest = RecentExecutionIndex.CAPACITY + 2;
 
     court
         .sees("s2", executed(oldest, 0, 7))
@@ -53,7 +54,7 @@ class BalancerInvariantsTest {
 
   @Test
   void theNextLifeOfAServerOrBalancerMayTakeACopy() {
-    new InvariantHarness(new AtMostOnce(new RecentExecutions()))
+    new InvariantHarness(new AtMostOnceInvariant(new RecentExecutionIndex()))
         .sees("s1", FIRST, executed(1, 0, 1), executed(1, 1, 1))
         .findsNothing();
   }
@@ -67,7 +68,7 @@ class BalancerInvariantsTest {
             BalancerConfig.DEFAULT,
             new BalancerRules());
     InvariantHarness court =
-        new InvariantHarness(new WeightsRespected(route))
+        new InvariantHarness(new RoundRobinWeightInvariant(route))
             .sees("b1", new Picked(S2, 0), new Picked(S1, 0), new Picked(S1, 0), new Picked(S1, 1))
             .sees("b2", new Picked(S1, 1));
     court.findsNothing();

@@ -18,7 +18,7 @@ class HealthInvariantsTest {
   @Test
   void ejectionsCountUntilTheyOrTheLifeEnd() {
     InvariantHarness court =
-        new InvariantHarness(new EjectionsCapped(OutlierSettings.DEFAULT))
+        new InvariantHarness(new MaxEjectionInvariant(OutlierSettings.DEFAULT))
             .sees(
                 "b1",
                 new Watching(10),
@@ -37,7 +37,7 @@ class HealthInvariantsTest {
   void onlyThePanicOfItsLevelExcusesAHostThatIsOut() {
     PickedWhileOut picked = new PickedWhileOut(NodeId.of("s1"), 0);
     InvariantHarness court =
-        new InvariantHarness(new HealthRespected()).sees("b1", new Panic(0, true), picked);
+        new InvariantHarness(new HealthyHostPickInvariant()).sees("b1", new Panic(0, true), picked);
     court.findsNothing();
     court
         .sees("b1", new Panic(0, false), new Panic(1, true), picked)

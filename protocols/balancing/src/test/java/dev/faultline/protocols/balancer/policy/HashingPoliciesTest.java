@@ -78,7 +78,7 @@ class HashingPoliciesTest {
 
   @Test
   void theSessionUnusedForLongestIsForgotten() {
-    Policy policy = new Sticky(2);
+    Policy policy = new StickySessions(2);
     Host busy = policy.pick(pool.asking(0, 0));
     Set<Host> ofRare = new HashSet<>();
     for (int round = 0; round < 20; round++) {
@@ -90,7 +90,7 @@ class HashingPoliciesTest {
 
   @Test
   void nodesShareATableOnlyWhereHostsWeightsAndSizeAreTheSame() {
-    PlacementCache tables = new PlacementCache();
+    KeyPlacementCache tables = new KeyPlacementCache();
     Placement table = tables.of(Maglev::new, 13).of(new Pool(1, 2).hosts());
     assertThat(tables.of(Maglev::new, 13).of(new Pool(1, 3).hosts())).isNotSameAs(table);
     assertThat(tables.of(Maglev::new, 17).of(new Pool(1, 2).hosts())).isNotSameAs(table);

@@ -113,7 +113,7 @@ class PoliciesTest {
   }
 
   private static Policy randomTwo() {
-    return RandomTwo.PROVIDER.create(BalancerConfig.DEFAULT);
+    return RandomTwoLeastConnections.PROVIDER.create(BalancerConfig.DEFAULT);
   }
 
   @Test

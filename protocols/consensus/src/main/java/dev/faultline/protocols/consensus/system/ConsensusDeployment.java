@@ -70,7 +70,7 @@ final class ConsensusDeployment implements Deployment<ConsensusMessage> {
   @Override
   public List<Sometimes> sometimes() {
     List<Sometimes> all = new ArrayList<>(PaxosSigns.of(ConsensusProtocol.NAME, groups.servers()));
-    all.add(new GroupTakenOver());
+    all.add(new GroupTakeoverCoverageGoal());
     return all;
   }
 

@@ -39,7 +39,7 @@ public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {
   @Override
   public MultiPaxosRules rules() {
     return switch (this) {
-      case P07 -> new LeavesHoles();
+      case P07 -> new LeavesLogGapsUnfilled();
       case P08 -> new VotesAfterDiskLoss();
     };
   }

@@ -37,7 +37,7 @@ public final class AcceptedIsKept implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.slotsAccepted(fact, node);
+    return MultiPaxosClaimExtractor.slotsAccepted(fact, node);
   }
 
   @Override

@@ -33,7 +33,7 @@ public final class AcknowledgedIsChosen implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.clientOfSlot(fact);
+    return MultiPaxosClaimExtractor.clientOfSlot(fact);
   }
 
   @Override

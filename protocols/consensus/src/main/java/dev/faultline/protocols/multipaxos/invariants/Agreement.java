@@ -37,7 +37,7 @@ public final class Agreement implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.valueOfSlot(fact);
+    return MultiPaxosClaimExtractor.valueOfSlot(fact);
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class ChosenByQuorum implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.ballotOfSlot(fact);
+    return MultiPaxosClaimExtractor.ballotOfSlot(fact);
   }
 
   @Override

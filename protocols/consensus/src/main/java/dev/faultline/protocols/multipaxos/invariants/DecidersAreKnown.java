@@ -46,7 +46,7 @@ public final class DecidersAreKnown implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.slotsKnown(fact, node);
+    return MultiPaxosClaimExtractor.slotsKnown(fact, node);
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class ExecutionInOrder implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.slotsExecuted(fact, node);
+    return MultiPaxosClaimExtractor.slotsExecuted(fact, node);
   }
 
   @Override

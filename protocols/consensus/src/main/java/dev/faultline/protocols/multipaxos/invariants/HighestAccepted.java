@@ -76,7 +76,7 @@ public final class HighestAccepted implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.valueOfSlot(fact);
+    return MultiPaxosClaimExtractor.valueOfSlot(fact);
   }
 
   @Override

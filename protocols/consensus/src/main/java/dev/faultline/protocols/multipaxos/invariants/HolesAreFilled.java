@@ -37,7 +37,7 @@ public final class HolesAreFilled implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.slotsOfBallot(fact);
+    return MultiPaxosClaimExtractor.slotsOfBallot(fact);
   }
 
   @Override

@@ -20,7 +20,7 @@ public final class LeaderHasQuorum extends LeadsWithQuorum {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.leaderOfBallot(fact);
+    return MultiPaxosClaimExtractor.leaderOfBallot(fact);
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class LeadersAreHeeded implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.leaderOfBallot(fact);
+    return MultiPaxosClaimExtractor.leaderOfBallot(fact);
   }
 
   @Override

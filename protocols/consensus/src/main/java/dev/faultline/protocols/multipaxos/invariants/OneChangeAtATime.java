@@ -60,7 +60,7 @@ public final class OneChangeAtATime implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.changeOfMembers(fact);
+    return MultiPaxosClaimExtractor.changeOfMembers(fact);
   }
 
   @Override

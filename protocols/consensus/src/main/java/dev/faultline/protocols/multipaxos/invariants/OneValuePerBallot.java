@@ -35,7 +35,7 @@ public final class OneValuePerBallot implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.valueOfBallot(fact);
+    return MultiPaxosClaimExtractor.valueOfBallot(fact);
   }
 
   @Override

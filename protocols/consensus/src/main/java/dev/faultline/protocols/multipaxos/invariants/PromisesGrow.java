@@ -39,7 +39,7 @@ public final class PromisesGrow implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.ballotOfServer(fact, node);
+    return MultiPaxosClaimExtractor.ballotOfServer(fact, node);
   }
 
   @Override

@@ -47,7 +47,7 @@ public final class QuorumsIntersect implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.valueOfSlot(fact);
+    return MultiPaxosClaimExtractor.valueOfSlot(fact);
   }
 
   @Override

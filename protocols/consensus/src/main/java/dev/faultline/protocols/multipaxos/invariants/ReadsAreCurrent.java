@@ -69,7 +69,7 @@ public final class ReadsAreCurrent implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.reads(fact);
+    return MultiPaxosClaimExtractor.reads(fact);
   }
 
   @Override

@@ -36,7 +36,7 @@ public final class SnapshotsAgree implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.stateAfterSlot(fact);
+    return MultiPaxosClaimExtractor.stateAfterSlot(fact);
   }
 
   @Override

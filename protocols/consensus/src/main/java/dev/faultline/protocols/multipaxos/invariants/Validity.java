@@ -32,7 +32,7 @@ public final class Validity implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaims.valueOfSlot(fact);
+    return MultiPaxosClaimExtractor.valueOfSlot(fact);
   }
 
   @Override

@@ -168,6 +168,6 @@ final class MultiPaxosDeployment implements ReplicatedLog<MultiPaxosMessage> {
 
   @Override
   public Recovery recovery() {
-    return new RecoveryBound(config, servers.size(), quorums).recovery();
+    return new MultiPaxosRecoveryTimeBound(config, servers.size(), quorums).recovery();
   }
 }

@@ -15,14 +15,14 @@ public final class PaxosInvariants {
    */
   public static List<Invariant> of(String protocol, QuorumSystem quorums) {
     return List.of(
-        new Agreement(protocol),
-        new Validity(protocol),
-        new Integrity(protocol),
-        new PromisesGrow(protocol),
-        new OneValuePerBallot(protocol),
-        new ChosenByQuorum(protocol, quorums),
-        new ChosenStays(protocol, quorums),
-        new HighestAccepted(protocol, quorums),
-        new QuorumsIntersect(protocol));
+        new AgreementInvariant(protocol),
+        new ValidityInvariant(protocol),
+        new LearnOnceInvariant(protocol),
+        new MonotonicPromiseInvariant(protocol),
+        new OneValuePerBallotInvariant(protocol),
+        new ChosenByQuorumInvariant(protocol, quorums),
+        new ChosenValueStabilityInvariant(protocol, quorums),
+        new HighestAcceptedValueInvariant(protocol, quorums),
+        new QuorumIntersectionInvariant(protocol));
   }
 }

@@ -34,6 +34,6 @@ public final class PaxosSigns {
             fact -> fact.accepted().isPresent()),
         new Sign<>(
             protocol + "/state-recovered", false, Started.class, fact -> fact.instances() > 0),
-        new AllLearned(protocol, learners));
+        new AllLearnedCoverageGoal(protocol, learners));
   }
 }

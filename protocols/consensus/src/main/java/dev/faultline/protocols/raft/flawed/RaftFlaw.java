@@ -119,26 +119,26 @@ public enum RaftFlaw implements KnownFlaw<RaftRules> {
   public RaftRules rules() {
     return switch (this) {
       case R01 -> new CommitsEarlierTerms();
-      case R02 -> new ChangesMembersAtOnce();
+      case R02 -> new ReconfiguresBeforeTermCommit();
       case R04 -> new ForgetsVote();
       case R06 -> new CountsVotesTwice();
       case R07 -> new CountsOldVotes();
-      case R09 -> new ConfusesFirstEntry();
+      case R09 -> new SendsWrongPrevLogIndex();
       case R10 -> new ResetsProgressLate();
-      case R13 -> new LowersMatch();
-      case R14 -> new StopsAtOlderTerm();
+      case R13 -> new LowersMatchIndex();
+      case R14 -> new StopsCommitScanAtOlderTerm();
       case R16 -> new AppendsCompactedEntries();
-      case R17 -> new MissesSnapshotEnd();
+      case R17 -> new SkipsSnapshotAtBoundary();
       case R19 -> new DropsNewerEntries();
       case R20 -> new KeepsConflictingEntry();
-      case R21 -> new KeepsPhantomMembers();
+      case R21 -> new KeepsStaleConfigAfterSnapshot();
       case R23 -> new WithholdsOldSnapshots();
       case R24 -> new ReadsWithoutQuorum();
       case R25 -> new ServesReadIndexEarly();
       case R27 -> new TrustsOldLease();
       case R28 -> new IgnoresClockError();
       case R29 -> new KeepsLeaseInTransfer();
-      case R30 -> new ExecutesTwice();
+      case R30 -> new ExecutesRetriesTwice();
       case R31 -> new ReadsBeforeReplay();
       case R32 -> new SkipsPreVote();
       case R33 -> new NeverStepsDown();
@@ -147,7 +147,7 @@ public enum RaftFlaw implements KnownFlaw<RaftRules> {
       case R36 -> new CountsUnsyncedEntries();
       case R37 -> new IgnoresDiskId();
       case R38 -> new TruncatesAtCorruption();
-      case R39 -> new SavesIndexFirst();
+      case R39 -> new SavesSnapshotIndexBeforeState();
       case R40 -> new CountsOverwrittenEntries();
       case R42 -> new GrantsPreVoteAsLeader();
     };

@@ -37,7 +37,7 @@ public final class AcknowledgedIsCommitted implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.clientOfEntry(fact);
+    return RaftClaimExtractor.clientOfEntry(fact);
   }
 
   @Override

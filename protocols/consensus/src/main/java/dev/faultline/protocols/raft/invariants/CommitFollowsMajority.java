@@ -88,7 +88,7 @@ public final class CommitFollowsMajority implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.replicationInTerm(fact);
+    return RaftClaimExtractor.replicationInTerm(fact);
   }
 
   @Override

@@ -33,7 +33,7 @@ public final class CommitGrows implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.commitIndex(fact, node);
+    return RaftClaimExtractor.commitIndex(fact, node);
   }
 
   @Override

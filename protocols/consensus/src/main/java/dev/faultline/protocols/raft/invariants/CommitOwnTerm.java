@@ -28,7 +28,7 @@ public final class CommitOwnTerm implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.termOfEntry(fact);
+    return RaftClaimExtractor.termOfEntry(fact);
   }
 
   @Override

@@ -61,7 +61,7 @@ public final class ElectedByMajority implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.leaderOfTerm(fact, node);
+    return RaftClaimExtractor.leaderOfTerm(fact, node);
   }
 
   @Override

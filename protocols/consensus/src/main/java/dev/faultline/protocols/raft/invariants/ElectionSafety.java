@@ -32,7 +32,7 @@ public final class ElectionSafety implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.leaderOfTerm(fact, node);
+    return RaftClaimExtractor.leaderOfTerm(fact, node);
   }
 
   @Override

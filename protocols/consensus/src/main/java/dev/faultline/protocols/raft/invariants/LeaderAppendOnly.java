@@ -37,7 +37,7 @@ public final class LeaderAppendOnly implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.endOfLog(fact, node);
+    return RaftClaimExtractor.endOfLog(fact, node);
   }
 
   @Override

@@ -65,7 +65,8 @@ public final class LeaderCompleteness implements Invariant {
    */
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.termOfEntry(fact).or(() -> RaftClaims.leaderOfTerm(fact, node));
+    return RaftClaimExtractor.termOfEntry(fact)
+        .or(() -> RaftClaimExtractor.leaderOfTerm(fact, node));
   }
 
   @Override

@@ -19,7 +19,7 @@ public final class LeaderHasMajority extends LeadsWithQuorum {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.leaderOfTerm(fact, node);
+    return RaftClaimExtractor.leaderOfTerm(fact, node);
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class LeadersAreHeeded implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.leaderOfTerm(fact, node);
+    return RaftClaimExtractor.leaderOfTerm(fact, node);
   }
 
   @Override

@@ -31,7 +31,7 @@ public final class LogMatching implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.commandOfPosition(fact);
+    return RaftClaimExtractor.commandOfPosition(fact);
   }
 
   @Override

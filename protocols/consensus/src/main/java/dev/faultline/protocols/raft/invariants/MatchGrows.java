@@ -34,7 +34,7 @@ public final class MatchGrows implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.matchIndexInTerm(fact);
+    return RaftClaimExtractor.matchIndexInTerm(fact);
   }
 
   @Override

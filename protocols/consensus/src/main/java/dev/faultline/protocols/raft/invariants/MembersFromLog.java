@@ -36,7 +36,7 @@ public final class MembersFromLog implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.membersOfServer(fact, node);
+    return RaftClaimExtractor.membersOfServer(fact, node);
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class MembersTakePart implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.disk(fact, node);
+    return RaftClaimExtractor.disk(fact, node);
   }
 
   @Override

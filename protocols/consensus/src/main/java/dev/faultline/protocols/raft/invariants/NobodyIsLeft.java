@@ -36,12 +36,12 @@ public final class NobodyIsLeft implements Invariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case KeptOwnEntry kept -> RaftClaims.termOfEntry(fact);
-      case Appended appended -> RaftClaims.termOfEntry(fact);
-      case SnapshotInstalled installed -> RaftClaims.termOfEntry(fact);
-      case LeftBehind left -> RaftClaims.endOfLog(fact, node);
-      case Matched matched -> RaftClaims.endOfLog(fact, node);
-      default -> RaftClaims.termOfServer(fact, node);
+      case KeptOwnEntry kept -> RaftClaimExtractor.termOfEntry(fact);
+      case Appended appended -> RaftClaimExtractor.termOfEntry(fact);
+      case SnapshotInstalled installed -> RaftClaimExtractor.termOfEntry(fact);
+      case LeftBehind left -> RaftClaimExtractor.endOfLog(fact, node);
+      case Matched matched -> RaftClaimExtractor.endOfLog(fact, node);
+      default -> RaftClaimExtractor.termOfServer(fact, node);
     };
   }
 

@@ -68,7 +68,7 @@ public final class OneChangeAtATime implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.changeInTerm(fact);
+    return RaftClaimExtractor.changeInTerm(fact);
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class OneVotePerTerm implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.leaderOfTerm(fact, node);
+    return RaftClaimExtractor.leaderOfTerm(fact, node);
   }
 
   @Override

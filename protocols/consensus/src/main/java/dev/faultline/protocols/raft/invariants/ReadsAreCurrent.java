@@ -57,7 +57,7 @@ public final class ReadsAreCurrent implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.reads(fact);
+    return RaftClaimExtractor.reads(fact);
   }
 
   @Override

@@ -44,7 +44,7 @@ public final class StateMachineSafety implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.commandOfEntry(fact);
+    return RaftClaimExtractor.commandOfEntry(fact);
   }
 
   @Override

@@ -124,7 +124,7 @@ public final class StoredByMajority implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.endOfLog(fact, node);
+    return RaftClaimExtractor.endOfLog(fact, node);
   }
 
   @Override

@@ -47,7 +47,7 @@ public final class TermGrows implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.termOfServer(fact, node);
+    return RaftClaimExtractor.termOfServer(fact, node);
   }
 
   @Override

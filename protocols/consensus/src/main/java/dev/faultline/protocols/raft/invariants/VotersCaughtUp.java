@@ -53,7 +53,7 @@ public final class VotersCaughtUp implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.endOfLog(fact, node);
+    return RaftClaimExtractor.endOfLog(fact, node);
   }
 
   @Override

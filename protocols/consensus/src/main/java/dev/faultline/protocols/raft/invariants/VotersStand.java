@@ -85,7 +85,7 @@ public final class VotersStand implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.rightToCampaign(fact, node);
+    return RaftClaimExtractor.rightToCampaign(fact, node);
   }
 
   @Override

@@ -171,6 +171,6 @@ final class RaftDeployment implements ReplicatedLog<RaftMessage> {
 
   @Override
   public Recovery recovery() {
-    return new RecoveryBound(config, servers.size()).recovery();
+    return new RaftRecoveryTimeBound(config, servers.size()).recovery();
   }
 }

@@ -35,7 +35,7 @@ class InvariantsTest {
   @Test
   @DisplayName("agreement: two learners learn different values for one key")
   void agreement() {
-    InvariantHarness court = new InvariantHarness(new Agreement("paxos"));
+    InvariantHarness court = new InvariantHarness(new AgreementInvariant("paxos"));
     court.sees("n1", learned("k", A1)).sees("n2", learned("k", A2), learned("other", B2));
     court.findsNothing();
     court.sees("n3", learned("k", B2));
@@ -45,7 +45,7 @@ class InvariantsTest {
   @Test
   @DisplayName("validity: a value that nobody proposed, for this key, is issued or learned")
   void validity() {
-    InvariantHarness court = new InvariantHarness(new Validity("paxos"));
+    InvariantHarness court = new InvariantHarness(new ValidityInvariant("paxos"));
     court.sees("n1", new Proposed("k", "a"), new Issued("k", A1)).sees("n2", learned("k", A1));
     court.findsNothing();
     court.sees("n2", learned("other", A1));
@@ -55,7 +55,7 @@ class InvariantsTest {
   @Test
   @DisplayName("integrity: a learner learns a key twice in one life")
   void integrity() {
-    InvariantHarness court = new InvariantHarness(new Integrity("paxos"));
+    InvariantHarness court = new InvariantHarness(new LearnOnceInvariant("paxos"));
     court
         .sees("n1", learned("k", A1), new Started(1), learned("k", A1))
         .sees("n2", learned("k", A1));
@@ -67,7 +67,7 @@ class InvariantsTest {
   @Test
   @DisplayName("promises grow: an acceptor answers a lower ballot")
   void answersLower() {
-    InvariantHarness court = new InvariantHarness(new PromisesGrow("paxos"));
+    InvariantHarness court = new InvariantHarness(new MonotonicPromiseInvariant("paxos"));
     Promised two = new Promised("k", TWO, Optional.empty());
     ProposalAccepted one = new ProposalAccepted("k", A1);
     court.sees("n1", two, two).sees("n2", one);
@@ -79,7 +79,7 @@ class InvariantsTest {
   @Test
   @DisplayName("promises grow: an acceptor does not tell what it has accepted")
   void keepsSilent() {
-    InvariantHarness court = new InvariantHarness(new PromisesGrow("paxos"));
+    InvariantHarness court = new InvariantHarness(new MonotonicPromiseInvariant("paxos"));
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
     Promised silent = new Promised("k", TWO, Optional.empty());
     court.sees("n1", accepted, new Promised("k", TWO, Optional.of(A1)));
@@ -94,7 +94,7 @@ class InvariantsTest {
   @Test
   @DisplayName("one value per ballot: a ballot is issued twice")
   void oneValue() {
-    InvariantHarness court = new InvariantHarness(new OneValuePerBallot("paxos"));
+    InvariantHarness court = new InvariantHarness(new OneValuePerBallotInvariant("paxos"));
     court.sees("n1", new Issued("k", A1), new Issued("k", A2), new Issued("other", B1));
     court.findsNothing();
     court.sees("n2", new Issued("k", B1));
@@ -107,7 +107,7 @@ class InvariantsTest {
   @Test
   @DisplayName("chosen by quorum: acceptances of two ballots do not add up")
   void chosenByQuorum() {
-    InvariantHarness court = new InvariantHarness(new ChosenByQuorum("paxos", THREE));
+    InvariantHarness court = new InvariantHarness(new ChosenByQuorumInvariant("paxos", THREE));
     court.sees("n1", new ProposalAccepted("k", A1)).sees("n2", new ProposalAccepted("k", A2));
     court.sees("n3", new ProposalAccepted("k", A2), learned("k", A2));
     court.findsNothing();
@@ -119,7 +119,8 @@ class InvariantsTest {
   @Test
   @DisplayName("chosen stays: another value is issued in a higher ballot")
   void chosenStays() {
-    InvariantHarness court = new InvariantHarness(new ChosenStays("paxos", THREE));
+    InvariantHarness court =
+        new InvariantHarness(new ChosenValueStabilityInvariant("paxos", THREE));
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
     court.sees("n1", new Issued("k", A1), accepted).sees("n2", accepted, new Issued("k", A2));
     court.findsNothing();
@@ -133,7 +134,8 @@ class InvariantsTest {
   @Test
   @DisplayName("chosen stays: the other value was issued before this one was chosen")
   void issuedBefore() {
-    InvariantHarness court = new InvariantHarness(new ChosenStays("paxos", THREE));
+    InvariantHarness court =
+        new InvariantHarness(new ChosenValueStabilityInvariant("paxos", THREE));
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
     court.sees("n2", new Issued("k", B2)).sees("n1", accepted).sees("n2", accepted);
     court.finds(
@@ -145,7 +147,8 @@ class InvariantsTest {
   @Test
   @DisplayName("highest accepted: a proposer may go by any quorum of those who promised")
   void highestAccepted() {
-    InvariantHarness court = new InvariantHarness(new HighestAccepted("paxos", THREE));
+    InvariantHarness court =
+        new InvariantHarness(new HighestAcceptedValueInvariant("paxos", THREE));
     court.sees("n1", new Promised("k", TWO, Optional.of(A1)));
     court.sees("n2", new Promised("k", TWO, Optional.empty()), new Issued("k", A2));
     court.sees("n3", new Promised("k", TWO, Optional.empty()), new Issued("k", B2));
@@ -155,7 +158,8 @@ class InvariantsTest {
   @Test
   @DisplayName("highest accepted: a proposer insists on its own value")
   void insists() {
-    InvariantHarness court = new InvariantHarness(new HighestAccepted("paxos", THREE));
+    InvariantHarness court =
+        new InvariantHarness(new HighestAcceptedValueInvariant("paxos", THREE));
     court.sees("n1", new Promised("k", TWO, Optional.of(A1)));
     court.sees("n2", new Promised("k", TWO, Optional.empty()), new Issued("k", B2));
     court.finds(
@@ -166,7 +170,7 @@ class InvariantsTest {
   @Test
   @DisplayName("quorums intersect: a value is issued by promises of none that chose another")
   void quorumsIntersect() {
-    InvariantHarness court = new InvariantHarness(new QuorumsIntersect("paxos"));
+    InvariantHarness court = new InvariantHarness(new QuorumIntersectionInvariant("paxos"));
     Promised promised = new Promised("k", TWO, Optional.empty());
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
     court.sees("n1", accepted).sees("n2", accepted, promised, new Issued("k", B2));

@@ -14,23 +14,23 @@ public final class CoordinationInvariants {
   /** Returns the invariants of sessions and watches. */
   public static List<Invariant> ofService(String system) {
     return List.of(
-        mayBeIdle(new WatchesInOrder(system)),
-        mayBeIdle(new WatchesNeverLost(system)),
-        mayBeIdle(new EphemeralsVanish(system)),
-        mayBeIdle(new DeadSessionsEnd(system)));
+        mayBeIdle(new WatchOrderInvariant(system)),
+        mayBeIdle(new WatchDeliveryInvariant(system)),
+        mayBeIdle(new EphemeralCleanupInvariant(system)),
+        mayBeIdle(new SessionExpiryInvariant(system)));
   }
 
   /** Returns the invariant of lock and election queues. */
   public static Invariant ofContenders(String system) {
-    return mayBeIdle(new GrantedInTurn(system));
+    return mayBeIdle(new FifoGrantInvariant(system));
   }
 
   /** Returns the invariants of queues, lease-based leaders and barriers. */
   public static List<Invariant> ofRecipes(String system) {
     return List.of(
         ofContenders(system),
-        mayBeIdle(new OneHolder(system)),
-        mayBeIdle(new BarrierHolds(system)));
+        mayBeIdle(new SingleLeaderInvariant(system)),
+        mayBeIdle(new BarrierSafetyInvariant(system)));
   }
 
   private static Invariant mayBeIdle(Invariant invariant) {

@@ -37,16 +37,16 @@ class CoordinationInvariantsTest {
 
   @Test
   void noticesComeInOrderAndOnce() {
-    new InvariantHarness(new WatchesInOrder("s"))
+    new InvariantHarness(new WatchOrderInvariant("s"))
         .sees("n1", bothChanged)
         .sees("n2", bothChanged)
         .sees("c1", ofA, ofB)
         .findsNothing();
-    new InvariantHarness(new WatchesInOrder("s"))
+    new InvariantHarness(new WatchOrderInvariant("s"))
         .sees("n1", bothChanged)
         .sees("c1", ofB)
         .finds("c1 heard of the change of /b at revision 5 before that of /a at 4", changeOfA, ofB);
-    new InvariantHarness(new WatchesInOrder("s"))
+    new InvariantHarness(new WatchOrderInvariant("s"))
         .sees("n1", bothChanged)
         .sees("c1", ofA, ofB, ofB)
         .finds("c1 heard of a change of /b that fired none of its watches", ofB);
@@ -54,11 +54,11 @@ class CoordinationInvariantsTest {
 
   @Test
   void aNoticeComesBeforeTheStateThatItTellsOf() {
-    new InvariantHarness(new WatchesNeverLost("s"))
+    new InvariantHarness(new WatchDeliveryInvariant("s"))
         .sees("n1", bothChanged)
         .sees("c1", new SawRevision(1, 3), ofA, new SawRevision(1, 4))
         .findsNothing();
-    new InvariantHarness(new WatchesNeverLost("s"))
+    new InvariantHarness(new WatchDeliveryInvariant("s"))
         .sees("n1", bothChanged)
         .sees("c1", new SawRevision(1, 4))
         .finds(
@@ -71,10 +71,10 @@ class CoordinationInvariantsTest {
   void entriesGoBeforeTheirSession() {
     EntryCreated made = new EntryCreated(2, A, "", 1);
     SessionEnded ended = new SessionEnded(4, 1, C1);
-    new InvariantHarness(new EphemeralsVanish("s"))
+    new InvariantHarness(new EphemeralCleanupInvariant("s"))
         .sees("n1", made, new EntryDeleted(3, A, "", 1), ended)
         .findsNothing();
-    new InvariantHarness(new EphemeralsVanish("s"))
+    new InvariantHarness(new EphemeralCleanupInvariant("s"))
         .sees("n1", made, ended)
         .finds("/a outlasted session 1", made, ended);
   }
@@ -82,12 +82,12 @@ class CoordinationInvariantsTest {
   @Test
   void theSessionOfAnEarlierLifeHasEndedAtRest() {
     Fact[] both = {new SessionBegan(1, C1), new SessionBegan(2, C1)};
-    new InvariantHarness(new DeadSessionsEnd("s"))
+    new InvariantHarness(new SessionExpiryInvariant("s"))
         .sees("n1", both)
         .sees("n1", new SessionEnded(3, 1, C1))
         .atRest()
         .findsNothing();
-    new InvariantHarness(new DeadSessionsEnd("s"))
+    new InvariantHarness(new SessionExpiryInvariant("s"))
         .sees("n1", both)
         .atRest()
         .finds("c1 still has two sessions at rest", both);
@@ -98,15 +98,15 @@ class CoordinationInvariantsTest {
     EntryCreated holder = new EntryCreated(3, LINE.child("n3"), "c1", 1);
     EntryCreated waiter = new EntryCreated(4, LINE.child("n4"), "c2", 2);
     CameFirst claim = new CameFirst(LINE, 4);
-    new InvariantHarness(new GrantedInTurn("s"))
+    new InvariantHarness(new FifoGrantInvariant("s"))
         .sees("n1", holder, waiter, gone(holder, 5), gone(waiter, 6))
         .sees("c2", claim)
         .findsNothing();
-    new InvariantHarness(new GrantedInTurn("s"))
+    new InvariantHarness(new FifoGrantInvariant("s"))
         .sees("n1", holder, waiter)
         .sees("c2", claim)
         .finds("c2 took its turn at /recipes/line, though its entry was not first", waiter, claim);
-    new InvariantHarness(new GrantedInTurn("s"))
+    new InvariantHarness(new FifoGrantInvariant("s"))
         .sees("n1", holder, waiter, gone(waiter, 5), gone(holder, 6))
         .sees("c2", claim)
         .finds(
@@ -123,12 +123,12 @@ class CoordinationInvariantsTest {
   void anEarlierWinnerMayHearLateButNotAct() {
     CameFirst later = new CameFirst(LINE, 7);
     ActedAsLeader act = new ActedAsLeader(LINE, 3);
-    new InvariantHarness(new OneHolder("s"))
+    new InvariantHarness(new SingleLeaderInvariant("s"))
         .sees("c2", later)
         .sees("c1", new CameFirst(LINE, 3))
         .sees("c2", new ActedAsLeader(LINE, 7))
         .findsNothing();
-    new InvariantHarness(new OneHolder("s"))
+    new InvariantHarness(new SingleLeaderInvariant("s"))
         .sees("c2", later)
         .sees("c1", new CameFirst(LINE, 3), act)
         .finds("c1 acted as leader of /recipes/line after c2 had taken over", later, act);
@@ -141,11 +141,11 @@ class CoordinationInvariantsTest {
     EntryCreated again = new EntryCreated(4, Barrier.waitingAt(barrier).child("n4"), "c1", 2);
     EntryCreated other = new EntryCreated(9, Barrier.waitingAt(barrier).child("n9"), "c2", 8);
     PassedBarrier passed = new PassedBarrier(barrier, 2);
-    new InvariantHarness(new BarrierHolds("s"))
+    new InvariantHarness(new BarrierSafetyInvariant("s"))
         .sees("n1", one, other, gone(one, 10))
         .sees("c2", passed)
         .findsNothing();
-    new InvariantHarness(new BarrierHolds("s"))
+    new InvariantHarness(new BarrierSafetyInvariant("s"))
         .sees("n1", one, again, gone(one, 5), gone(again, 6), other)
         .sees("c2", passed)
         .finds("c2 passed /recipes/barriers/b, where no more than 1 had waited at once", passed);

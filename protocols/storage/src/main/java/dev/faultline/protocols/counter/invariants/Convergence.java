@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that, at quiescence, all servers have the same value for each counter. */
-public final class Convergence extends QuiescentInvariant {
+public final class Convergence extends QuiescentValueInvariant {
   public Convergence(List<NodeId> servers) {
     super(
         "convergence",

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Checks that, at quiescence, a counter is the sum of the acknowledged changes. A change with an
  * unknown outcome may or may not count, so the expected value is a range.
  */
-public final class NoLostIncrements extends QuiescentInvariant {
+public final class NoLostIncrements extends QuiescentValueInvariant {
   /** The expected range of each counter; never iterated. */
   private final Map<String, Range> ranges = new HashMap<>();
 

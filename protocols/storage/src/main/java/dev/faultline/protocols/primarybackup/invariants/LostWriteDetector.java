@@ -41,7 +41,7 @@ final class LostWriteDetector<E> {
   }
 
   private final class GroupState {
-    private final EpochHistory history = new EpochHistory();
+    private final PrimaryLogLineage history = new PrimaryLogLineage();
 
     /**
      * The acknowledged writes that are in the latest epoch's log, by position. A promotion can only

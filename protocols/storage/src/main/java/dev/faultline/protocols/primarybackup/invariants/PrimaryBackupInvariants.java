@@ -2,7 +2,7 @@ package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.LostWrites;
-import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.primarybackup.PrimaryBackupConfig;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Hinted;
@@ -26,18 +26,27 @@ public final class PrimaryBackupInvariants {
   /** Creates the invariants for one run. */
   public static List<Invariant> of(PrimaryBackupConfig config) {
     List<Invariant> invariants =
-        new ArrayList<>(List.of(new OnePrimaryPerEpoch(), new ExecutedOnce(), new Convergence()));
+        new ArrayList<>(
+            List.of(
+                new OnePrimaryPerEpochInvariant(),
+                new NoDuplicateWriteInvariant(),
+                new ReplicaConvergenceInvariant()));
     invariants.addAll(
         switch (config.mode()) {
-          case SYNCHRONOUS -> List.of(WritesSurvive.always());
+          case SYNCHRONOUS -> List.of(AckedWriteDurabilityInvariant.always());
           case SEMI_SYNCHRONOUS ->
-              List.of(WritesSurvive.always(), new SecondCopy(config.awaitedBackups()));
-          case ASYNCHRONOUS -> List.of(WritesSurvive.withAnyCopy(), new LossWithinLag());
+              List.of(
+                  AckedWriteDurabilityInvariant.always(),
+                  new MinInSyncBackupsInvariant(config.awaitedBackups()));
+          case ASYNCHRONOUS ->
+              List.of(AckedWriteDurabilityInvariant.withAnyCopy(), new BoundedWriteLossInvariant());
         });
     if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE) {
-      invariants.add(new HintsDelivered());
+      invariants.add(new HintedHandoffInvariant());
     }
-    invariants.addAll(List.of(durableFirst(), new PromisesKept(), new SameLogSameData()));
+    invariants.addAll(
+        List.of(
+            durableFirst(), new MonotonicEpochAndAckInvariant(), new SameLogSameDataInvariant()));
     return invariants;
   }
 
@@ -46,7 +55,7 @@ public final class PrimaryBackupInvariants {
    * write-ahead log, which other responses do not wait for.
    */
   private static Invariant durableFirst() {
-    return new DurableFirst(
+    return new SyncBeforeAckInvariant(
         "primary-backup",
         List.of(Confirm.class, Stopped.class, Noted.class, Grant.class, Hinted.class),
         (node, emitted) ->

@@ -34,7 +34,7 @@ class InvariantsTest {
   @Test
   void aLossMayEqualTheLagButNotExceedIt() {
     InvariantHarness court =
-        new InvariantHarness(new LossWithinLag())
+        new InvariantHarness(new BoundedWriteLossInvariant())
             .sees("n1", promoted(1, 0, 0), acknowledged(1), new Lag(1, 1), acknowledged(2))
             .sees("n2", promoted(2, 1, 1));
     court.findsNothing();
@@ -68,11 +68,11 @@ class InvariantsTest {
     List<NodeId> holder = List.of(NodeId.of("n1"));
     Acknowledged write = new Acknowledged(id(1), 1, new Position(1, 1), holder);
     Promoted informed = new Promoted(1, 2, new Position(0, 0), holder);
-    new InvariantHarness(WritesSurvive.withAnyCopy())
+    new InvariantHarness(AckedWriteDurabilityInvariant.withAnyCopy())
         .sees("n1", write)
         .sees("n2", promoted(2, 0, 0))
         .findsNothing();
-    new InvariantHarness(WritesSurvive.withAnyCopy())
+    new InvariantHarness(AckedWriteDurabilityInvariant.withAnyCopy())
         .sees("n1", write)
         .sees("n2", informed)
         .finds(
@@ -84,7 +84,7 @@ class InvariantsTest {
   @Test
   void anEpochIsBegunOnce() {
     Promoted twice = promoted(1, 0, 0);
-    new InvariantHarness(new OnePrimaryPerEpoch())
+    new InvariantHarness(new OnePrimaryPerEpochInvariant())
         .sees("n1", twice)
         .sees("n2", twice)
         .finds("n2 began epoch 1, as n1 had", twice, twice);
@@ -92,7 +92,7 @@ class InvariantsTest {
 
   @Test
   void serversOfOneGroupConverge() {
-    Convergence rule = new Convergence();
+    ReplicaConvergenceInvariant rule = new ReplicaConvergenceInvariant();
     Position end = new Position(1, 1);
     InvariantHarness court =
         new InvariantHarness(rule)
@@ -106,7 +106,7 @@ class InvariantsTest {
 
   @Test
   void aHintThatStaysIsFound() {
-    HintsDelivered rule = new HintsDelivered();
+    HintedHandoffInvariant rule = new HintedHandoffInvariant();
     InvariantHarness court =
         new InvariantHarness(rule)
             .sees(

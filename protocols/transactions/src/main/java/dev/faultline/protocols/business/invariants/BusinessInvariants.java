@@ -5,10 +5,10 @@ import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.transactions.invariants.OncePerRequest;
-import dev.faultline.protocols.transactions.invariants.OncePerRequest.Progress;
-import dev.faultline.protocols.transactions.invariants.OncePerRequest.Stage;
-import dev.faultline.protocols.transactions.invariants.RecordedFirst;
+import dev.faultline.protocols.transactions.invariants.RequestIdempotencyInvariant;
+import dev.faultline.protocols.transactions.invariants.RequestIdempotencyInvariant.Progress;
+import dev.faultline.protocols.transactions.invariants.RequestIdempotencyInvariant.Stage;
+import dev.faultline.protocols.transactions.invariants.WriteAheadInvariant;
 import dev.faultline.trace.Fact;
 import java.util.List;
 import java.util.Optional;
@@ -25,25 +25,25 @@ public final class BusinessInvariants {
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     return List.of(
-        new ExactlyOnce(protocol),
-        new ReverseOrder(protocol, plan),
-        new UndoesWhatWasAsked(protocol),
+        new ExactlyOnceStepInvariant(protocol),
+        new CompensationOrderInvariant(protocol, plan),
+        new NoSpuriousCompensationInvariant(protocol),
         recordedFirst(protocol),
-        new AllOrNothing(protocol, plan),
-        new RefusedInVain(protocol, plan),
-        new AllEnd(protocol),
-        new Conserved(protocol, opening),
-        new NothingHeld(protocol),
-        new OncePerRequest(
+        new OrderAtomicityInvariant(protocol, plan),
+        new NoDirtyReadRefusalInvariant(protocol, plan),
+        new OrderTerminationInvariant(protocol),
+        new BalanceConservationInvariant(protocol, opening),
+        new NoLeakedResourcesInvariant(protocol),
+        new RequestIdempotencyInvariant(
             protocol, List.of(Recorded.class, Ended.class), BusinessInvariants::progress));
   }
 
   /** An order is durable before any step runs (Garcia-Molina and Salem 1987, section 4). */
   static Invariant recordedFirst(String protocol) {
-    return new RecordedFirst<>(
+    return new WriteAheadInvariant<>(
         protocol + "/recorded-first",
         "If the only server that knows an order loses it in a crash, its steps are neither completed nor compensated.",
-        BusinessClaims::order,
+        SagaClaimExtractor::order,
         Recorded.class,
         Recorded::id,
         CarriedOut.class,

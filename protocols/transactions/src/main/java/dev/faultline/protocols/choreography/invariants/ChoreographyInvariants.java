@@ -9,7 +9,7 @@ import dev.faultline.protocols.business.invariants.BusinessInvariants;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Delivered;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Published;
-import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +28,7 @@ public final class ChoreographyInvariants {
     rules.removeIf(rule -> rule.observes().contains(Asked.class));
     rules.add(new SafeBeforeTold(protocol));
     rules.add(
-        new DurableFirst(
+        new SyncBeforeAckInvariant(
             protocol,
             List.of(
                 Answer.class, Published.class, Delivered.class, Recorded.class, OfService.class)));

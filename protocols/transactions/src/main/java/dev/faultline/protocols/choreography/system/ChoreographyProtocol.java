@@ -1,7 +1,7 @@
 package dev.faultline.protocols.choreography.system;
 
-import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
 import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.flawed.ChoreographyFlaw;
@@ -45,12 +45,12 @@ public final class ChoreographyProtocol extends DeclaredProtocol<ChoreographyCon
 
   @Override
   public List<InactiveSetting> inactiveSettings(ChoreographyConfig config, RunSettings run) {
-    return BusinessWarnings.inactiveInSaga(config.business());
+    return WorkflowConfigWarnings.inactiveInSaga(config.business());
   }
 
   @Override
   public List<Misfit> unsuitableDefaults(ChoreographyConfig config, RunSettings run) {
-    return BusinessWarnings.ofOpening(config.business(), run);
+    return WorkflowConfigWarnings.ofOpening(config.business(), run);
   }
 
   @Override

@@ -8,10 +8,10 @@ import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.invariants.BusinessInvariants;
-import dev.faultline.protocols.business.invariants.RepliesFromBooks;
-import dev.faultline.protocols.business.invariants.RepliesFromBooks.Line;
-import dev.faultline.protocols.business.invariants.RepliesFromBooks.State;
-import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant;
+import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.Line;
+import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.State;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.saga.SagaMessage.Answer;
 import dev.faultline.protocols.saga.SagaMessage.Done;
 import dev.faultline.protocols.saga.SagaMessage.Refused;
@@ -38,7 +38,8 @@ public final class SagaInvariants {
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));
     rules.add(durableFirst(protocol));
-    rules.add(new RepliesFromBooks<>(protocol, Reply.class, SagaInvariants::claimedState));
+    rules.add(
+        new ReplyMatchesLedgerInvariant<>(protocol, Reply.class, SagaInvariants::claimedState));
     return rules;
   }
 
@@ -49,7 +50,7 @@ public final class SagaInvariants {
    */
   private static Invariant durableFirst(String protocol) {
     Set<Txid> compensating = new HashSet<>();
-    return new DurableFirst(
+    return new SyncBeforeAckInvariant(
         protocol,
         List.of(
             Answer.class,

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.saga.system;
 
-import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
@@ -49,12 +49,12 @@ public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
 
   @Override
   public List<InactiveSetting> inactiveSettings(SagaConfig config, RunSettings run) {
-    return BusinessWarnings.inactiveInSaga(config.business());
+    return WorkflowConfigWarnings.inactiveInSaga(config.business());
   }
 
   @Override
   public List<Misfit> unsuitableDefaults(SagaConfig config, RunSettings run) {
-    return BusinessWarnings.ofOpening(config.business(), run);
+    return WorkflowConfigWarnings.ofOpening(config.business(), run);
   }
 
   /** The workflow must not change, because orders in flight continue after an upgrade. */

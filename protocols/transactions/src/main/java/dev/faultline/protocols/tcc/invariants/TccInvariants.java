@@ -6,10 +6,10 @@ import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.invariants.BusinessInvariants;
-import dev.faultline.protocols.business.invariants.RepliesFromBooks;
-import dev.faultline.protocols.business.invariants.RepliesFromBooks.Line;
-import dev.faultline.protocols.business.invariants.RepliesFromBooks.State;
-import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant;
+import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.Line;
+import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.State;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.tcc.TccFact;
 import dev.faultline.protocols.tcc.TccMessage.Answer;
 import dev.faultline.protocols.tcc.TccMessage.Cancelled;
@@ -18,7 +18,7 @@ import dev.faultline.protocols.tcc.TccMessage.Refused;
 import dev.faultline.protocols.tcc.TccMessage.Reply;
 import dev.faultline.protocols.tcc.TccMessage.Reserved;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.protocols.transactions.invariants.RecordedFirst;
+import dev.faultline.protocols.transactions.invariants.WriteAheadInvariant;
 import dev.faultline.trace.Fact;
 import java.util.List;
 import java.util.Optional;
@@ -48,17 +48,18 @@ public final class TccInvariants {
                     !SEQUENTIAL_ONLY.contains(rule.name().substring(protocol.length() + 1))),
             Stream.of(
                 confirmsWhatWasRecorded(protocol),
-                new DurableFirst(
+                new SyncBeforeAckInvariant(
                     protocol,
                     List.of(
                         Answer.class, Recorded.class, OfService.class, TccFact.Confirmed.class)),
-                new RepliesFromBooks<>(protocol, Reply.class, TccInvariants::claimedState)))
+                new ReplyMatchesLedgerInvariant<>(
+                    protocol, Reply.class, TccInvariants::claimedState)))
         .toList();
   }
 
   /** No service confirms before the decision is durable: a crash would turn it into a cancel. */
   static Invariant confirmsWhatWasRecorded(String protocol) {
-    return new RecordedFirst<>(
+    return new WriteAheadInvariant<>(
         protocol + "/confirms-what-was-recorded",
         "A coordinator that crashes loses a decision that is not durable, and cancels at some services what others have confirmed.",
         TccInvariants::claim,

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.tcc.system;
 
-import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
@@ -48,12 +48,12 @@ public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Pr
 
   @Override
   public List<InactiveSetting> inactiveSettings(TccConfig config, RunSettings run) {
-    return BusinessWarnings.inactiveAtOnce(config.business());
+    return WorkflowConfigWarnings.inactiveAtOnce(config.business());
   }
 
   @Override
   public List<Misfit> unsuitableDefaults(TccConfig config, RunSettings run) {
-    return BusinessWarnings.ofOpening(config.business(), run);
+    return WorkflowConfigWarnings.ofOpening(config.business(), run);
   }
 
   /** The workflow must not change, because orders in flight continue after an upgrade. */

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.threephase.invariants;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.invariants.CommitmentInvariants;
@@ -21,8 +21,8 @@ public final class ThreePhaseInvariants {
     return Stream.concat(
             CommitmentInvariants.of(protocol).stream(),
             Stream.of(
-                new NobodyUncertain(protocol),
-                new DurableFirst(protocol, List.of(VotedYes.class, PreCommitted.class))))
+                new NonBlockingCommitInvariant(protocol),
+                new SyncBeforeAckInvariant(protocol, List.of(VotedYes.class, PreCommitted.class))))
         .toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.commitment;
 
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.commitment.Locks.Answer;
+import dev.faultline.protocols.transactions.commitment.ParticipantLockTable.Answer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * @param <P> the requests
  */
 public final class Turns<P> {
-  private final Locks locks;
+  private final ParticipantLockTable locks;
   private final Consumer<P> turn;
   private final Consumer<P> conflict;
 
@@ -28,21 +28,21 @@ public final class Turns<P> {
    * @param conflict receives each request that must abort under wait-die
    */
   public Turns(LockPolicy policy, Consumer<P> turn, Consumer<P> conflict) {
-    this.locks = new Locks(policy);
+    this.locks = new ParticipantLockTable(policy);
     this.turn = turn;
     this.conflict = conflict;
   }
 
   /** Reacquires the locks of a prepared transaction during recovery. */
   public void holdAgain(Branch branch) {
-    locks.grant(new Locks.Request(branch.id(), branch.age(), branch.keys()));
+    locks.grant(new ParticipantLockTable.Request(branch.id(), branch.age(), branch.keys()));
   }
 
   /** Requests the locks for a transaction's items. */
   public void queueUp(Txid id, Txid age, List<Item> items, P request) {
     SortedSet<String> keys = new TreeSet<>();
     items.forEach(item -> keys.add(item.key()));
-    Answer answer = locks.request(new Locks.Request(id, age, keys));
+    Answer answer = locks.request(new ParticipantLockTable.Request(id, age, keys));
     switch (answer) {
       case GRANTED -> turn.accept(request);
       case WAITS -> waiting.put(id, request);

@@ -4,8 +4,8 @@ import dev.faultline.check.Invariant;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
-import dev.faultline.protocols.transactions.invariants.OncePerRequest.Progress;
-import dev.faultline.protocols.transactions.invariants.OncePerRequest.Stage;
+import dev.faultline.protocols.transactions.invariants.RequestIdempotencyInvariant.Progress;
+import dev.faultline.protocols.transactions.invariants.RequestIdempotencyInvariant.Stage;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public final class CommitmentInvariants {
    * coordinators that log decisions (Bernstein, Hadzilacos and Goodman 1987, chapter 7).
    */
   public static Invariant recordsFirst(String protocol) {
-    return new RecordedFirst<>(
+    return new WriteAheadInvariant<>(
         protocol + "/recorded-first",
         "A coordinator that announces a decision before it is durable can lose it in a crash, and decide differently afterwards.",
         CommitmentClaims::end,
@@ -43,17 +43,17 @@ public final class CommitmentInvariants {
    */
   public static List<Invariant> of(String protocol) {
     return List.of(
-        new OneOutcome(protocol),
-        new AllVoted(protocol),
-        new CommitsIfAllVoted(protocol),
-        new NobodyInDoubt(protocol),
-        new NothingLocked(protocol),
-        new MoneyConserved(protocol),
+        new DecisionAgreementInvariant(protocol),
+        new UnanimousVoteInvariant(protocol),
+        new CommitIfAllVoteYesInvariant(protocol),
+        new InDoubtResolutionInvariant(protocol),
+        new NoLeakedLocksInvariant(protocol),
+        new MoneyConservationInvariant(protocol),
         oncePerRequest(protocol));
   }
 
   private static Invariant oncePerRequest(String protocol) {
-    return new OncePerRequest(
+    return new RequestIdempotencyInvariant(
         protocol,
         List.of(Finished.class),
         fact ->

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.twophase.invariants;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
 import dev.faultline.protocols.transactions.invariants.CommitmentInvariants;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Acknowledgement;
@@ -24,7 +24,7 @@ public final class TwoPhaseInvariants {
     List<Invariant> rules = new ArrayList<>(CommitmentInvariants.of(protocol));
     rules.add(CommitmentInvariants.recordsFirst(protocol));
     rules.add(
-        new DurableFirst(
+        new SyncBeforeAckInvariant(
             protocol,
             replicated
                 ? List.of(Yes.class, Acknowledgement.class)

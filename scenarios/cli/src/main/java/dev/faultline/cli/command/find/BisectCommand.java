@@ -10,7 +10,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.execution.SecondJvm;
+import dev.faultline.execution.DeterminismCheckJvm;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +124,7 @@ public final class BisectCommand implements Callable<Integer> {
         "-Dslf4j.internal.verbosity=ERROR",
         "-cp",
         path,
-        SecondJvm.MAIN);
+        DeterminismCheckJvm.MAIN);
   }
 
   private Bisection bisection(WorkTree tree, Trial trial) {

@@ -2,8 +2,8 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.fuzz.Nondeterminism;
-import dev.faultline.campaign.fuzz.Regression;
+import dev.faultline.campaign.fuzz.NondeterministicSeed;
+import dev.faultline.campaign.fuzz.RegressionFailure;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.shrink.Minimal;
@@ -176,7 +176,7 @@ final class FindingWriter {
   }
 
   /** Writes a scenario that ran differently when it was repeated. */
-  Finding write(Nondeterminism found) throws IOException {
+  Finding write(NondeterministicSeed found) throws IOException {
     String where = where(found.difference());
     String kept = file(NONDETERMINISM, CampaignFolder.SCENARIO).toString();
     String verify =
@@ -227,16 +227,16 @@ final class FindingWriter {
    * Returns the finding for a scenario of the regression corpus that still fails. Its files exist
    * already, so nothing is written.
    */
-  Finding describe(Regression regression) {
+  Finding describe(RegressionFailure regression) {
     return switch (regression) {
-      case Regression.Violated(Path file, Violation violation) ->
+      case RegressionFailure.Violated(Path file, Violation violation) ->
           regression(
               file,
               regression.check(),
               violation.message(),
               violation.headline(),
               FailureText.of(violation));
-      case Regression.Hung(Path file, Hang hang) ->
+      case RegressionFailure.Hung(Path file, Hang hang) ->
           regression(
               file, regression.check(), hang.describe(), hang.describe(), FailureText.of(hang));
     };

@@ -3,7 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.fuzz.CampaignBudget;
-import dev.faultline.campaign.fuzz.DeterminismCanary;
+import dev.faultline.campaign.fuzz.CampaignDeterminismChecker;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.fuzz.ShrinkBudget;
@@ -12,7 +12,7 @@ import dev.faultline.campaign.publish.GitHubText;
 import dev.faultline.campaign.publish.JUnitXml;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.cli.command.run.RunVerifier;
-import dev.faultline.cli.command.run.TwinCommand;
+import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.CampaignFolders;
 import dev.faultline.cli.fuzz.CampaignJson;
@@ -189,13 +189,13 @@ public final class FuzzCommand implements Callable<Integer> {
         : Optional.of(new FuzzPlan.Shrinking(environment.version(), options.effort(), budget));
   }
 
-  private Optional<DeterminismCanary> canary(Protocols protocols) {
+  private Optional<CampaignDeterminismChecker> canary(Protocols protocols) {
     return options.canary()
         ? Optional.of(
-            new DeterminismCanary(
+            new CampaignDeterminismChecker(
                 protocols,
-                arguments(CanaryCommand.NAME),
-                arguments(TwinCommand.NAME),
+                arguments(CampaignRerunCommand.NAME),
+                arguments(VerificationRerunCommand.NAME),
                 RunVerifier::comparable))
         : Optional.empty();
   }

@@ -12,7 +12,7 @@ import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.fuzz.FuzzResult;
-import dev.faultline.campaign.fuzz.Nondeterminism;
+import dev.faultline.campaign.fuzz.NondeterministicSeed;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.check.Verdict;
@@ -168,7 +168,7 @@ final class FuzzReporter implements FuzzListener {
   }
 
   @Override
-  public void nondeterminism(Nondeterminism found) throws IOException {
+  public void nondeterminism(NondeterministicSeed found) throws IOException {
     findings.addFirst(writer.write(found));
     codes.add(ExitCode.NONDETERMINISM);
   }
@@ -183,8 +183,8 @@ final class FuzzReporter implements FuzzListener {
   private record Reported(Finding finding, FuzzFailure failure) {}
 
   private void writePage(List<Reported> reported) {
-    CampaignPage page =
-        new CampaignPage(
+    CampaignHtmlReport page =
+        new CampaignHtmlReport(
             plan.protocols(), environment.version(), reported.size(), plan.settings().patience());
     try {
       reported.forEach(

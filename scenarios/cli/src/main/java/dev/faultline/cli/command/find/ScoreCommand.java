@@ -1,12 +1,12 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.score.BaseScenarioFinder;
 import dev.faultline.campaign.score.Bases;
 import dev.faultline.campaign.score.DefaultCampaigns;
 import dev.faultline.campaign.score.DefaultPlan;
 import dev.faultline.campaign.score.DefaultScore;
 import dev.faultline.campaign.score.Score;
-import dev.faultline.campaign.score.ScoreBases;
 import dev.faultline.campaign.score.ScoreJson;
 import dev.faultline.campaign.score.ScorePlan;
 import dev.faultline.campaign.score.ScoreRequest;
@@ -150,7 +150,8 @@ public final class ScoreCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Protocols protocols = classPath.protocols();
     Protocol<?> scored = protocols.guarded(protocol);
-    ScoreBases bases = new ScoreBases(new ScenarioFinder(environment.library()).files(), protocols);
+    BaseScenarioFinder bases =
+        new BaseScenarioFinder(new ScenarioFinder(environment.library()).files(), protocols);
     Bases own = bases.of(protocol);
     ScoreRequest request =
         new ScoreRequest(

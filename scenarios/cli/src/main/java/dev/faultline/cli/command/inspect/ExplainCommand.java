@@ -1,8 +1,8 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.HangReplay;
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.HungRunRecorder;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
@@ -55,14 +55,17 @@ public final class ExplainCommand implements Callable<Integer> {
     try (LateBar bar = environment.startTask("running")) {
       Execution execution = new Execution(source.scenario(), source.protocols(), false);
       RunRecording recorded =
-          WatchedCall.call(hangTimeout.duration(), vigil -> execution.watchedBy(vigil).record(bar));
+          WatchdogTaskRunner.call(
+              hangTimeout.duration(), vigil -> execution.watchedBy(vigil).record(bar));
       CompletedRun run = recorded.run();
       told =
           StoryText.of(
               Storyteller.of(recorded.account()), run.result(), run.names(), environment.ink());
     } catch (HangException stuck) {
       Account upTo =
-          HangReplay.record(stuck.hang(), source.protocols()).orElseThrow(() -> stuck).account();
+          HungRunRecorder.record(stuck.hang(), source.protocols())
+              .orElseThrow(() -> stuck)
+              .account();
       told = StoryText.of(Storyteller.of(upTo), upTo.result(), environment.ink());
     }
     environment.print(told + new Rows(environment.ink()).gap().whole("replay", replay));

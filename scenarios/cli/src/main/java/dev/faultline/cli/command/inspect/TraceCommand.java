@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.inspect;
 
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.TraceFormat;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -119,7 +119,7 @@ public final class TraceCommand implements Callable<Integer> {
     boolean explainOnly = explain || story;
     List<TraceEntry> entries = new ArrayList<>();
     try (LateBar bar = environment.startTask("running")) {
-      WatchedCall.call(
+      WatchdogTaskRunner.call(
           hangTimeout.duration(),
           vigil -> {
             Execution execution =

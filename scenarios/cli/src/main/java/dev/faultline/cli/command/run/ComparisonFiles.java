@@ -13,10 +13,10 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.Subject;
-import dev.faultline.reports.Thresholds;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
@@ -104,7 +104,7 @@ final class ComparisonFiles {
       Charts.compare(
           title,
           subjects,
-          Thresholds.of(first.scenario().thresholds()),
+          ChartThresholds.of(first.scenario().thresholds()),
           Side.commonNames(sides),
           fresh);
     } catch (ReportException e) {

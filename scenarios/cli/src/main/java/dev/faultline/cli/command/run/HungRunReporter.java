@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.HangReplay;
+import dev.faultline.campaign.HungRunRecorder;
 import dev.faultline.cli.fuzz.FailureText;
 import dev.faultline.cli.record.PageRuns;
 import dev.faultline.cli.record.RunFolder;
@@ -54,7 +54,7 @@ final class HungRunReporter {
     String replay =
         ShellCommand.of(environment.command(), classPath, List.of("run", file.toString()));
     Optional<PageRun> page =
-        HangReplay.record(stuck.hang(), protocols)
+        HungRunRecorder.record(stuck.hang(), protocols)
             .map(run -> PageRuns.of(run, environment.version(), replay));
     try {
       folder.writeUnended(new ScenarioWriter(protocols).print(scenario, Optional.empty()), page);

@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.RecordedRun;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.TraceComparison;
@@ -100,7 +100,8 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private CompletedRun replay(Execution execution) {
     try (LateBar bar = environment.startTask("replaying")) {
-      return WatchedCall.call(hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
+      return WatchdogTaskRunner.call(
+          hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 

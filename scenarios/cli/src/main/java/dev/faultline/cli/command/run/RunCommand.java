@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
@@ -14,7 +14,7 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Clients;
 import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.SessionPools;
+import dev.faultline.cli.terminal.SessionPoolText;
 import dev.faultline.cli.terminal.Summary;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -130,7 +130,8 @@ public final class RunCommand implements Callable<Integer> {
 
   private CompletedRun run(Execution execution) {
     try (LateBar bar = environment.startTask("running")) {
-      return WatchedCall.call(hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
+      return WatchdogTaskRunner.call(
+          hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 
@@ -143,7 +144,7 @@ public final class RunCommand implements Callable<Integer> {
   private void printResult(CompletedRun run, String replay) {
     if (json) {
       environment.print(ResultJson.of(run, environment.version(), replay));
-      SessionPools.warning(run.result()).ifPresent(environment::warn);
+      SessionPoolText.warning(run.result()).ifPresent(environment::warn);
       Clients.warning(run.result()).ifPresent(environment::warn);
     } else {
       environment.print(Summary.of(run, environment.ink()));

@@ -7,9 +7,9 @@ import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Reserve;
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ReportException;
-import dev.faultline.reports.Thresholds;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ final class RunFiles {
 
   private void open(Path page) {
     try {
-      Browser.open(page);
+      BrowserLauncher.open(page);
     } catch (IOException e) {
       environment.complain("faultline: cannot start a browser; open this file yourself: " + page);
     }
@@ -102,7 +102,7 @@ final class RunFiles {
       Charts.write(
           run.result(),
           run.scenario().name(),
-          Thresholds.of(run.scenario().thresholds()),
+          ChartThresholds.of(run.scenario().thresholds()),
           run.names(),
           place);
     } catch (ReportException e) {

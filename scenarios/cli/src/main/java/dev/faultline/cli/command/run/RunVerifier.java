@@ -89,7 +89,8 @@ public final class RunVerifier {
   }
 
   private static List<String> twin(Path scenario, ScenarioOptions options, boolean keepGoing) {
-    List<String> arguments = new ArrayList<>(List.of(TwinCommand.NAME, scenario.toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of(VerificationRerunCommand.NAME, scenario.toString()));
     options.seed().ifPresent(seed -> arguments.addAll(List.of("--seed", Long.toString(seed))));
     if (options.swarm()) {
       arguments.add("--swarm");

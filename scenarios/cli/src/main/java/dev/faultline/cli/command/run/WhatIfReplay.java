@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.ComparisonJson;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
@@ -89,7 +89,7 @@ final class WhatIfReplay {
   private CompletedRun run(Scenario scenario, boolean keepGoing) {
     try (LateBar bar = environment.startTask("replaying with the change")) {
       Execution execution = new Execution(scenario, protocols, keepGoing);
-      return WatchedCall.call(hangTimeout, vigil -> execution.watchedBy(vigil).run(bar));
+      return WatchdogTaskRunner.call(hangTimeout, vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 

@@ -1,0 +1,93 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.client.Alarms;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the deadlines of all attempts with one timer, which is rearmed when it fires early.
+ * Deadlines arrive almost in order, so a linked list keeps them sorted in constant time.
+ */
+final class AttemptDeadlineTracker {
+  private static final int MAX_SEARCH_STEPS = 32;
+
+  private final Context<?> context;
+  private final Consumer<RequestAttempt> expired;
+  private final Timer timer;
+
+  /** The deadlines that arrived far out of order, such as retries with little time left. */
+  private final Alarms<RequestAttempt> outOfOrder;
+
+  private long firesNanos;
+  private @Nullable RequestAttempt first;
+  private @Nullable RequestAttempt last;
+
+  /**
+   * @param expired receives each attempt whose deadline has passed, after its removal
+   */
+  AttemptDeadlineTracker(Context<?> context, Consumer<RequestAttempt> expired) {
+    this.context = context;
+    this.expired = expired;
+    this.timer = context.timer("deadline", this::expire);
+    this.outOfOrder = new Alarms<>(context, "early deadline", expired);
+  }
+
+  void add(RequestAttempt attempt) {
+    RequestAttempt previous = last;
+    for (int i = 0; previous != null && previous.deadlineNanos > attempt.deadlineNanos; i++) {
+      if (i == MAX_SEARCH_STEPS) {
+        outOfOrder.set(attempt, Duration.ofNanos(attempt.deadlineNanos - context.nanoTime()));
+        return;
+      }
+      previous = previous.previous;
+    }
+    link(attempt, previous == null ? first : previous.next);
+    link(previous, attempt);
+    attempt.isListed = true;
+    if (!timer.isRunning() || attempt.deadlineNanos < firesNanos) {
+      armTimer(attempt);
+    }
+  }
+
+  void remove(RequestAttempt attempt) {
+    if (!attempt.isListed) {
+      outOfOrder.cancel(attempt);
+      return;
+    }
+    link(attempt.previous, attempt.next);
+    attempt.previous = null;
+    attempt.next = null;
+  }
+
+  private void link(@Nullable RequestAttempt previous, @Nullable RequestAttempt next) {
+    if (previous == null) {
+      first = next;
+    } else {
+      previous.next = next;
+    }
+    if (next == null) {
+      last = previous;
+    } else {
+      next.previous = previous;
+    }
+  }
+
+  private void expire() {
+    while (first != null && first.deadlineNanos <= context.nanoTime()) {
+      RequestAttempt late = first;
+      remove(late);
+      expired.accept(late);
+    }
+    if (first != null) {
+      armTimer(first);
+    }
+  }
+
+  private void armTimer(RequestAttempt attempt) {
+    firesNanos = attempt.deadlineNanos;
+    timer.restart(Math.max(0, firesNanos - context.nanoTime()));
+  }
+}

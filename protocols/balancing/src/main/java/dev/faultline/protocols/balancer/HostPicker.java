@@ -1,0 +1,131 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.balancer.health.HostSet;
+import dev.faultline.protocols.balancer.policy.Host;
+import dev.faultline.protocols.balancer.policy.Pick;
+import dev.faultline.protocols.balancer.policy.Policy;
+import java.util.List;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the policy to pick one of the hosts that are eligible for a request. */
+final class HostPicker implements Pick {
+  /** The maximum number of extra picks to find a host that the request has not tried. */
+  private static final int MAX_REPICKS = 5;
+
+  private final Context<?> context;
+  private final String policyName;
+  private final Policy policy;
+  private final HostSet hostSet;
+  private final List<Host> known;
+  private final boolean hasCycles;
+  private final int session;
+  private final Function<List<Host>, Host> policyPick = this::askPolicy;
+
+  // The inputs of the current pick.
+  private List<Host> offered = List.of();
+  private long key;
+  private int attempt;
+
+  HostPicker(
+      Context<?> context,
+      Route route,
+      Policy policy,
+      HostSet hostSet,
+      List<Host> known,
+      int session) {
+    this.context = context;
+    this.policyName = route.policy().word();
+    this.policy = policy;
+    this.hostSet = hostSet;
+    this.known = known;
+    this.hasCycles = route.hasCycles();
+    this.session = session;
+  }
+
+  /**
+   * Returns the host for an attempt, or null if no host is eligible.
+   *
+   * @param number the attempt number, 0 for the first
+   * @param earlier the previous attempt of the same request
+   */
+  @Nullable Upstream pick(long requestKey, int number, @Nullable RequestAttempt earlier) {
+    key = requestKey;
+    for (int repicks = 0; ; repicks++) {
+      attempt = number + repicks;
+      Upstream picked = (Upstream) hostSet.pick(key, policyPick);
+      if (picked == null || earlier == null || !earlier.hasTried(picked) || known.size() == 1) {
+        return picked;
+      }
+      if (repicks == MAX_REPICKS) {
+        return pickUntried(earlier, picked);
+      }
+    }
+  }
+
+  /**
+   * Picks a host that the request has not tried, without asking the policy. A policy may keep
+   * picking the same host, as least-requests does if that host fails fast.
+   */
+  private Upstream pickUntried(RequestAttempt earlier, Upstream otherwise) {
+    int first = random().nextInt(offered.size());
+    for (int i = 0; i < offered.size(); i++) {
+      Upstream host = (Upstream) offered.get((first + i) % offered.size());
+      if (!earlier.hasTried(host)) {
+        return host;
+      }
+    }
+    return (Upstream)
+        hostSet.elsewhere(host -> earlier.hasTried((Upstream) host)).orElse(otherwise);
+  }
+
+  private Host askPolicy(List<Host> hosts) {
+    offered = hosts;
+    Host picked = requireKnown(policy.pick(this));
+    if (hasCycles) {
+      context.report(new BalancerFact.Picked(picked.id(), session));
+    }
+    return picked;
+  }
+
+  private Host requireKnown(@Nullable Host picked) {
+    if (picked instanceof Upstream upstream
+        && upstream.index() < known.size()
+        && upstream.equals(known.get(upstream.index()))) {
+      return upstream;
+    }
+    throw new IllegalStateException(
+        "the policy "
+            + policyName
+            + " picked "
+            + (picked == null ? "null" : picked.id())
+            + ", which is none of the hosts that it was offered");
+  }
+
+  @Override
+  public List<Host> hosts() {
+    return offered;
+  }
+
+  @Override
+  public long key() {
+    return key;
+  }
+
+  @Override
+  public int attempt() {
+    return attempt;
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return context.random();
+  }
+
+  @Override
+  public long nowNanos() {
+    return context.nanoTime();
+  }
+}

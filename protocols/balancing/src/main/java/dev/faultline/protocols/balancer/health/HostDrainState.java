@@ -1,0 +1,70 @@
+package dev.faultline.protocols.balancer.health;
+
+import dev.faultline.disk.Cell;
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.balancer.health.HealthMessage.OrderDone;
+import dev.faultline.protocols.balancer.health.HealthMessage.SetDraining;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+
+/**
+ * The draining state of a host, which survives restarts. A draining host fails its health checks
+ * but serves the requests that still reach it.
+ */
+final class HostDrainState {
+  private final Context<HealthMessage> context;
+  private final DrainSettings settings;
+  private final CheckSettings check;
+  private final Cell<SetDraining> stored;
+  private final Timer expiry;
+  private SetDraining latest;
+  private long sinceNanos;
+
+  HostDrainState(Context<HealthMessage> context, DrainSettings settings, CheckSettings check) {
+    this.context = context;
+    this.settings = settings;
+    this.check = check;
+    this.stored = context.disk().cell("draining");
+    this.latest = stored.read().whole().orElse(new SetDraining(0, false));
+    this.expiry =
+        context.timer("drain expiry", () -> apply(new SetDraining(latest.order(), false)));
+  }
+
+  void start() {
+    sinceNanos = context.nanoTime();
+    if (isOn()) {
+      expiry.restart(settings.expiry());
+    } else {
+      expiry.cancel();
+    }
+  }
+
+  boolean isOn() {
+    return latest.draining();
+  }
+
+  /** Handles a drain command, which the operator repeats until it is acknowledged. */
+  void onCommand(NodeId operator, SetDraining order, int requests) {
+    if (order.order() > latest.order()) {
+      apply(order);
+    }
+    if (order.equals(latest) && hasPropagated() && (!isOn() || requests == 0)) {
+      context.disk().sync(() -> context.send(operator, new OrderDone(order.order())));
+    }
+  }
+
+  /** Returns whether enough time has passed for every prober to have noticed the change. */
+  private boolean hasPropagated() {
+    Semantics semantics = context.semantics();
+    return context.nanoTime() - sinceNanos
+        >= (isOn() ? check.timeToDetect(semantics) : check.timeToReturn(semantics)).toNanos();
+  }
+
+  private void apply(SetDraining order) {
+    latest = order;
+    stored.write(order);
+    context.disk().sync(() -> {});
+    start();
+  }
+}

@@ -1,0 +1,70 @@
+package dev.faultline.protocols.balancer.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.balancer.health.HealthFact.Panic;
+import dev.faultline.protocols.balancer.health.HealthFact.PickedWhileOut;
+import dev.faultline.protocols.balancer.health.HealthFact.Watching;
+import dev.faultline.trace.Detection;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An unhealthy, ejected or draining host is picked only while its level is in panic mode. A policy
+ * that caches hosts can violate this.
+ */
+final class HealthyHostPickInvariant implements Invariant {
+  /** The levels in panic mode at each node; never iterated. */
+  private final Map<NodeId, BitSet> panicking = new HashMap<>();
+
+  @Override
+  public String name() {
+    return "balancer/health-respected";
+  }
+
+  @Override
+  public String reason() {
+    return "A request to a server that is known to be unavailable may be lost, although others could serve it.";
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Watching.class, Panic.class, PickedWhileOut.class);
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    if (fact instanceof PickedWhileOut picked) {
+      return claimOf(node, picked.host(), "picked");
+    }
+    return fact instanceof Detection detection
+        ? claimOf(node, detection.suspect(), "out")
+        : Optional.empty();
+  }
+
+  private static Optional<Claim> claimOf(NodeId node, NodeId host, String value) {
+    return Optional.of(new Claim(host + " at " + node, value));
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    BitSet levels = panicking.computeIfAbsent(node, any -> new BitSet());
+    if (fact instanceof Watching) {
+      levels.clear();
+    } else if (fact instanceof Panic(int level, boolean on)) {
+      levels.set(level, on);
+    } else if (fact instanceof PickedWhileOut(NodeId host, int level) && !levels.get(level)) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s picked %s, which is out, and is not in panic",
+          node,
+          host);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.faultline.protocols.balancer.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
+import dev.faultline.protocols.balancer.health.HealthFact.Readmitted;
+import dev.faultline.protocols.balancer.health.HealthFact.Watching;
+import dev.faultline.protocols.balancer.health.OutlierSettings;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+
+/** No node has more of its hosts ejected at once than the maximum share allows. */
+final class MaxEjectionInvariant implements Invariant {
+  private final OutlierSettings settings;
+  private final Map<NodeId, Incarnation> incarnations = new TreeMap<>();
+
+  private record Incarnation(int hosts, SequencedMap<NodeId, Sighting> ejected) {}
+
+  MaxEjectionInvariant(OutlierSettings settings) {
+    this.settings = settings;
+  }
+
+  @Override
+  public String name() {
+    return "balancer/ejections-capped";
+  }
+
+  @Override
+  public String reason() {
+    return "Each ejection puts more load on the remaining servers, until they fail too.";
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Watching.class, Ejected.class, Readmitted.class);
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return fact instanceof Ejected ejected
+        ? Optional.of(new Claim("the ejections of " + node, ejected.suspect().name()))
+        : Optional.empty();
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof Watching(int hosts)) {
+      incarnations.put(node, new Incarnation(hosts, new LinkedHashMap<>()));
+    }
+    Incarnation incarnation = Objects.requireNonNull(incarnations.get(node));
+    if (fact instanceof Readmitted(NodeId host)) {
+      incarnation.ejected().remove(host);
+    } else if (fact instanceof Ejected ejected) {
+      incarnation.ejected().put(ejected.suspect(), verdicts.sighting());
+      if (!settings.allows(incarnation.ejected().size(), incarnation.hosts())) {
+        verdicts.violated(
+            List.copyOf(incarnation.ejected().values()),
+            "%s has ejected %d of %d servers, more than %s",
+            node,
+            incarnation.ejected().size(),
+            incarnation.hosts(),
+            settings.maxShare());
+      }
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package dev.faultline.protocols.balancer.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.balancer.BalancerFact.CountedRequests;
+import dev.faultline.protocols.balancer.BalancerFact.Executed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks that sent = succeeded + failed + in flight, for the requests on each hop and at each
+ * server. The in-flight count has an independent source: the count that policies use, or the
+ * simulator's workers. Also checks that no node counts more successes than servers have reported
+ * executions.
+ */
+final class RequestConservationInvariant implements Invariant {
+  /** The number of executions by each server and for each client. */
+  private final NodeTable<long[]> executions = new NodeTable<>();
+
+  private final Set<NodeId> servers;
+
+  RequestConservationInvariant(List<NodeId> servers) {
+    this.servers = Set.copyOf(servers);
+  }
+
+  @Override
+  public String name() {
+    return "balancer/requests-conserved";
+  }
+
+  @Override
+  public String reason() {
+    return "A balancer that miscounts its requests mistakes an idle server for a busy one, or "
+        + "a failing server for a healthy one.";
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return fact instanceof CountedRequests counted
+        ? Optional.of(
+            new Claim(
+                "the count of " + node + " for " + counted.at(), counted.inFlight() + " in flight"))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Executed.class, CountedRequests.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof Executed executed) {
+      executions(node)[0]++;
+      executions(executed.request().client())[0]++;
+    } else if (fact instanceof CountedRequests counted) {
+      checkSum(counted, node, verdicts);
+      checkSuccesses(counted, node, verdicts);
+    }
+  }
+
+  private static void checkSum(CountedRequests counted, NodeId node, Verdicts verdicts) {
+    if (counted.sent() != counted.succeeded() + counted.failed() + counted.inFlight()) {
+      verdicts.violated(
+          List.of(verdicts.sighting()), "%s %s, which does not add up", node, counted.inWords());
+    }
+  }
+
+  /**
+   * Checks that no more requests succeeded than were executed. Every hop ends at a server or begins
+   * at a client, so the executions by that server or for that client are the limit.
+   */
+  private void checkSuccesses(CountedRequests counted, NodeId node, Verdicts verdicts) {
+    long executed = executions(servers.contains(counted.at()) ? counted.at() : node)[0];
+    if (counted.succeeded() > executed) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s %s, but at most %d had been executed",
+          node,
+          counted.inWords(),
+          executed);
+    }
+  }
+
+  private long[] executions(NodeId node) {
+    long[] count = executions.get(node);
+    if (count == null) {
+      count = new long[1];
+      executions.add(node, count);
+    }
+    return count;
+  }
+}

@@ -1,0 +1,87 @@
+package dev.faultline.protocols.balancer.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.balancer.BalancerFact.Picked;
+import dev.faultline.protocols.balancer.Route;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * In each round-robin cycle of a balancer's incarnation, every server gets exactly its configured
+ * number of requests. Checking the upper bound suffices: if none gets more, none gets fewer.
+ */
+final class RoundRobinWeightInvariant implements Invariant {
+  private final long length;
+
+  // The quota of each server; never iterated.
+  private final Map<NodeId, Quota> quotas = new HashMap<>();
+  private final Map<NodeId, Cycle> cycles = new HashMap<>();
+
+  private record Quota(int index, int turns) {}
+
+  private final class Cycle {
+    private final int session;
+    private final int[] turns = new int[quotas.size()];
+    private long picks;
+
+    Cycle(int session) {
+      this.session = session;
+    }
+  }
+
+  RoundRobinWeightInvariant(Route route) {
+    route
+        .hosts()
+        .forEach(host -> quotas.put(host, new Quota(quotas.size(), route.turnsPerCycle(host))));
+    this.length = route.hosts().stream().mapToLong(route::turnsPerCycle).sum();
+  }
+
+  @Override
+  public String name() {
+    return "balancer/weights-respected";
+  }
+
+  @Override
+  public String reason() {
+    return "A server that gets more than its share is overloaded while others have spare capacity.";
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return fact instanceof Picked picked
+        ? Optional.of(new Claim("the cycle of " + node, picked.server().name()))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Picked.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    Picked picked = (Picked) fact;
+    Cycle cycle = cycles.get(node);
+    if (cycle == null || cycle.session != picked.session() || cycle.picks == length) {
+      cycle = new Cycle(picked.session());
+      cycles.put(node, cycle);
+    }
+    cycle.picks++;
+    Quota quota = quotas.get(picked.server());
+    if (quota == null || ++cycle.turns[quota.index()] > quota.turns()) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s gave %s more than its %d of the %d requests of a cycle",
+          node,
+          picked.server(),
+          quota == null ? 0 : quota.turns(),
+          length);
+    }
+  }
+}

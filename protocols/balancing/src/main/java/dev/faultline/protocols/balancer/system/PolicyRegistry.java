@@ -1,0 +1,52 @@
+package dev.faultline.protocols.balancer.system;
+
+import dev.faultline.protocols.balancer.policy.HashingPolicy;
+import dev.faultline.protocols.balancer.policy.PolicyName;
+import dev.faultline.protocols.balancer.policy.PolicyProvider;
+import dev.faultline.protocols.balancer.policy.RandomTwoLeastConnections;
+import dev.faultline.protocols.balancer.policy.StandardPolicy;
+import dev.faultline.values.UnknownWordException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The registry of the policies that scenarios can name: built-in ones, then custom ones. */
+final class PolicyRegistry {
+  private final SequencedMap<String, Supplier<PolicyProvider>> byName = new LinkedHashMap<>();
+
+  PolicyRegistry(List<PolicyProvider> custom) {
+    List.of(StandardPolicy.values()).forEach(this::add);
+    List.of(HashingPolicy.values()).forEach(policy -> byName.put(policy.word(), policy::provider));
+    custom.forEach(this::add);
+    // This policy is newer than the first release, so a custom one may already have its name.
+    byName.putIfAbsent(
+        RandomTwoLeastConnections.PROVIDER.word(), () -> RandomTwoLeastConnections.PROVIDER);
+  }
+
+  private void add(PolicyProvider policy) {
+    @Nullable String word = policy.word();
+    String called = "the policy " + policy.getClass().getName() + " is called '" + word + "'";
+    if (word == null || !word.matches(PolicyName.PATTERN)) {
+      throw new IllegalArgumentException(
+          called + "; expected up to 63 lower-case letters, digits and hyphens, a letter first");
+    }
+    if (byName.putIfAbsent(word, () -> policy) != null) {
+      throw new IllegalArgumentException(called + ", as another is already");
+    }
+  }
+
+  /** Returns the named provider for one deployment. */
+  PolicyProvider named(PolicyName name) {
+    Supplier<PolicyProvider> policy = byName.get(name.word());
+    if (policy == null) {
+      throw new UnknownWordException(
+          "policy",
+          name.word(),
+          List.copyOf(byName.keySet()),
+          "a policy of your own needs --classpath");
+    }
+    return policy.get();
+  }
+}

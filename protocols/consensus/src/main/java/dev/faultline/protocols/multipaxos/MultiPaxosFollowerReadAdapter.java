@@ -1,0 +1,88 @@
+package dev.faultline.protocols.multipaxos;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.multipaxos.MultiPaxosMessage.AskReadSlot;
+import dev.faultline.protocols.multipaxos.MultiPaxosMessage.ClientRequest;
+import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.FollowerReads;
+import dev.faultline.protocols.replicated.Member;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Connects {@link FollowerReads} to a Multi-Paxos server (as in Raft: Ongaro's dissertation,
+ * section 6.4, end).
+ */
+final class MultiPaxosFollowerReadAdapter implements FollowerReads.Host<Ballot, ClientRequest> {
+  private final Context<MultiPaxosMessage> context;
+  private final MultiPaxosRules rules;
+  private final Storage storage;
+  private final ServerState state;
+  private final Configurations configurations;
+  private final Answers<MultiPaxosMessage> answers;
+
+  MultiPaxosFollowerReadAdapter(
+      Context<MultiPaxosMessage> context,
+      MultiPaxosRules rules,
+      Storage storage,
+      ServerState state,
+      Configurations configurations,
+      Answers<MultiPaxosMessage> answers) {
+    this.context = context;
+    this.rules = rules;
+    this.storage = storage;
+    this.state = state;
+    this.configurations = configurations;
+    this.answers = answers;
+  }
+
+  @Override
+  public boolean isMember() {
+    return members().contains(state.member());
+  }
+
+  @Override
+  public Optional<Member> leader() {
+    return members().stream().filter(member -> follows(member.server())).findFirst();
+  }
+
+  private List<Member> members() {
+    return configurations.membersFrom(executed() + 1);
+  }
+
+  @Override
+  public Ballot term() {
+    return state.ballot();
+  }
+
+  @Override
+  public boolean follows(NodeId server) {
+    return state.follows(state.ballot()) && state.leader().equals(Optional.of(server));
+  }
+
+  @Override
+  public void ask(Member leader, Ballot ballot, long number) {
+    context.send(leader.server(), new AskReadSlot(ballot, number));
+  }
+
+  @Override
+  public boolean mayAnswer(long slot) {
+    return rules.mayAnswerRead(slot, executed());
+  }
+
+  @Override
+  public long executed() {
+    return storage.slots().chosen();
+  }
+
+  @Override
+  public void answer(ClientRequest read) {
+    answers.read(read.session(), read.sequence(), read.operation());
+  }
+
+  @Override
+  public void refuse(ClientRequest read) {
+    answers.refuse(read.session(), read.sequence());
+  }
+}

@@ -1,0 +1,105 @@
+package dev.faultline.protocols.paxos.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.paxos.Ballot;
+import dev.faultline.protocols.paxos.PaxosFact;
+import dev.faultline.protocols.paxos.PaxosFact.Issued;
+import dev.faultline.protocols.paxos.PaxosFact.ProposalAccepted;
+import dev.faultline.protocols.paxos.Proposal;
+import dev.faultline.protocols.quorum.QuorumSystem;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Checks P2b of section 2.2: once a value is chosen, every proposal with a higher ballot has that
+ * value. This holds because quorums intersect.
+ */
+final class ChosenValueStabilityInvariant implements Invariant {
+  private final String protocol;
+  private final AcceptedProposalTracker acceptances;
+  private final Map<String, TreeMap<Ballot, Sighting>> issued = new HashMap<>();
+  private final Map<String, Chosen> chosen = new HashMap<>();
+
+  private record Chosen(Proposal proposal, Sighting sighting) {}
+
+  ChosenValueStabilityInvariant(String protocol, QuorumSystem quorums) {
+    this.protocol = protocol;
+    this.acceptances = new AcceptedProposalTracker(quorums);
+  }
+
+  @Override
+  public String name() {
+    return protocol + "/chosen-stays";
+  }
+
+  @Override
+  public String reason() {
+    return "Once a quorum has accepted a value, a client may have learned that it is chosen. A"
+        + " later proposal of another value could be chosen too.";
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return PaxosClaimExtractor.valueOfKey(fact);
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Issued.class, ProposalAccepted.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    switch ((PaxosFact) fact) {
+      case Issued now -> issue(now, verdicts);
+      case ProposalAccepted accepted -> accept(accepted, node, verdicts);
+      default -> {}
+    }
+  }
+
+  private void issue(Issued now, Verdicts verdicts) {
+    Sighting sighting = verdicts.sighting();
+    issued
+        .computeIfAbsent(now.key(), key -> new TreeMap<>())
+        .put(now.proposal().ballot(), sighting);
+    Chosen before = chosen.get(now.key());
+    if (before != null) {
+      check(before, now, List.of(before.sighting(), sighting), verdicts);
+    }
+  }
+
+  private void accept(ProposalAccepted accepted, NodeId node, Verdicts verdicts) {
+    String key = accepted.key();
+    acceptances.add(accepted, node);
+    if (chosen.containsKey(key) || !acceptances.isChosen(key, accepted.proposal())) {
+      return;
+    }
+    Chosen now = new Chosen(accepted.proposal(), verdicts.sighting());
+    chosen.put(key, now);
+    for (Sighting before : issued.getOrDefault(key, new TreeMap<>()).values()) {
+      check(now, (Issued) before.fact(), List.of(before, now.sighting()), verdicts);
+    }
+  }
+
+  private static void check(
+      Chosen chosen, Issued issued, List<Sighting> evidence, Verdicts verdicts) {
+    Proposal other = issued.proposal();
+    if (other.ballot().compareTo(chosen.proposal().ballot()) > 0
+        && !other.value().equals(chosen.proposal().value())) {
+      verdicts.violated(
+          evidence,
+          "%s = %s was chosen, and yet %s was issued",
+          issued.key(),
+          chosen.proposal(),
+          other);
+    }
+  }
+}

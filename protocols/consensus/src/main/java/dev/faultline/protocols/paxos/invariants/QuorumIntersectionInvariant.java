@@ -1,0 +1,91 @@
+package dev.faultline.protocols.paxos.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.paxos.Ballot;
+import dev.faultline.protocols.paxos.PaxosFact;
+import dev.faultline.protocols.paxos.PaxosFact.Issued;
+import dev.faultline.protocols.paxos.PaxosFact.Learned;
+import dev.faultline.protocols.paxos.PaxosFact.Promised;
+import dev.faultline.protocols.paxos.PaxosFact.ProposalAccepted;
+import dev.faultline.protocols.quorum.Phase;
+import dev.faultline.protocols.quorum.TakenQuorums;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks that every phase 1 quorum that a proposer used and every phase 2 quorum that a learner
+ * counted share an acceptor, across all ballots (section 2.2, P2c).
+ */
+final class QuorumIntersectionInvariant implements Invariant {
+  private final String protocol;
+  private final Map<Vote, Set<NodeId>> acceptors = new HashMap<>();
+  private final TakenQuorums<String, NodeId> taken = new TakenQuorums<>();
+
+  private record Vote(Phase phase, String key, Ballot ballot) {}
+
+  QuorumIntersectionInvariant(String protocol) {
+    this.protocol = protocol;
+  }
+
+  @Override
+  public String name() {
+    return protocol + "/quorums-intersect";
+  }
+
+  @Override
+  public String reason() {
+    return "The quorum that chose a value and the quorum of the next ballot must share an"
+        + " acceptor, which reports the value. Otherwise two values could be chosen.";
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return PaxosClaimExtractor.valueOfKey(fact);
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Promised.class, Issued.class, ProposalAccepted.class, Learned.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    switch ((PaxosFact) fact) {
+      case Promised promised ->
+          acceptors(new Vote(Phase.PREPARE, promised.key(), promised.ballot())).add(node);
+      case ProposalAccepted accepted ->
+          acceptors(new Vote(Phase.ACCEPT, accepted.key(), accepted.proposal().ballot())).add(node);
+      case Issued issued ->
+          check(new Vote(Phase.PREPARE, issued.key(), issued.proposal().ballot()), node, verdicts);
+      case Learned learned when learned.counted() ->
+          check(new Vote(Phase.ACCEPT, learned.key(), learned.proposal().ballot()), node, verdicts);
+      default -> {}
+    }
+  }
+
+  private Set<NodeId> acceptors(Vote vote) {
+    return acceptors.computeIfAbsent(vote, absent -> new HashSet<>());
+  }
+
+  private void check(Vote vote, NodeId node, Verdicts verdicts) {
+    Sighting now = verdicts.sighting();
+    Sighting apart = taken.add(vote.key(), vote.phase(), acceptors(vote), now);
+    if (apart != null) {
+      verdicts.violated(
+          List.of(apart, now),
+          "%s and %s went by quorums for %s that have no acceptor in common",
+          apart.node(),
+          node,
+          vote.key());
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.faultline.protocols.paxos.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.paxos.PaxosFact;
+import dev.faultline.protocols.paxos.PaxosFact.Issued;
+import dev.faultline.protocols.paxos.PaxosFact.Learned;
+import dev.faultline.protocols.paxos.PaxosFact.Proposed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks that proposers issue, and learners learn, only values that a client proposed (section
+ * 2.1).
+ */
+final class ValidityInvariant implements Invariant {
+  private final String protocol;
+  private final Set<Proposed> proposed = new HashSet<>();
+
+  ValidityInvariant(String protocol) {
+    this.protocol = protocol;
+  }
+
+  @Override
+  public String name() {
+    return protocol + "/validity";
+  }
+
+  @Override
+  public String reason() {
+    return "A value that no client proposed is invented, and clients would mistake it for a real"
+        + " one.";
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return PaxosClaimExtractor.requestedValueOfKey(fact);
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Proposed.class, Issued.class, Learned.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    switch ((PaxosFact) fact) {
+      case Proposed asked -> proposed.add(asked);
+      case Issued issued -> check(issued.key(), issued.proposal().value(), node, verdicts);
+      case Learned learned -> check(learned.key(), learned.proposal().value(), node, verdicts);
+      default -> {}
+    }
+  }
+
+  private void check(String key, String value, NodeId node, Verdicts verdicts) {
+    if (!proposed.contains(new Proposed(key, value))) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s took %s for %s, which nobody had proposed",
+          node,
+          value,
+          key);
+    }
+  }
+}

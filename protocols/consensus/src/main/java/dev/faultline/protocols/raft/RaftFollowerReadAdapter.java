@@ -1,0 +1,77 @@
+package dev.faultline.protocols.raft;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.raft.RaftMessage.AskReadIndex;
+import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
+import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.FollowerReads;
+import dev.faultline.protocols.replicated.Member;
+import dev.faultline.values.NodeId;
+import java.util.Optional;
+
+/** Connects {@link FollowerReads} to a Raft server (dissertation, section 6.4, end). */
+final class RaftFollowerReadAdapter implements FollowerReads.Host<Long, ClientRequest> {
+  private final Context<RaftMessage> context;
+  private final ClusterMembership cluster;
+  private final RaftRules rules;
+  private final ServerState state;
+  private final Answers<RaftMessage> answers;
+
+  RaftFollowerReadAdapter(
+      Context<RaftMessage> context,
+      ClusterMembership cluster,
+      RaftRules rules,
+      ServerState state,
+      Answers<RaftMessage> answers) {
+    this.context = context;
+    this.cluster = cluster;
+    this.rules = rules;
+    this.state = state;
+    this.answers = answers;
+  }
+
+  @Override
+  public boolean isMember() {
+    return cluster.isMember();
+  }
+
+  @Override
+  public Optional<Member> leader() {
+    return state.leader().flatMap(leader -> cluster.configuration().member(leader));
+  }
+
+  @Override
+  public Long term() {
+    return state.term();
+  }
+
+  @Override
+  public boolean follows(NodeId server) {
+    return state.follows(server);
+  }
+
+  @Override
+  public void ask(Member leader, Long term, long number) {
+    context.send(leader.server(), new AskReadIndex(term, leader.disk(), number));
+  }
+
+  @Override
+  public long executed() {
+    return state.commitIndex();
+  }
+
+  @Override
+  public boolean mayAnswer(long index) {
+    return rules.mayAnswerRead(index, executed());
+  }
+
+  @Override
+  public void answer(ClientRequest read) {
+    answers.read(read.session(), read.sequence(), read.operation());
+  }
+
+  @Override
+  public void refuse(ClientRequest read) {
+    answers.refuse(read.session(), read.sequence());
+  }
+}

@@ -1,0 +1,92 @@
+package dev.faultline.protocols.raft;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
+import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
+import dev.faultline.protocols.raft.RaftMessage.ReadIndex;
+import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.LeaderReads;
+import dev.faultline.values.NodeId;
+
+/**
+ * Serves a leader's reads, by read index or by lease, once it has committed an entry of its own
+ * term: dissertation, sections 6.4 and 6.4.1.
+ */
+final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
+  private final Context<RaftMessage> context;
+  private final RaftRules rules;
+  private final RaftLog log;
+  private final ServerState state;
+  private final Answers<RaftMessage> answers;
+
+  /** The last term in which this server, as leader, answered reads. */
+  private long begunIn;
+
+  /** A pending read request. */
+  sealed interface Read {
+    /** A client's read. */
+    record OfClient(ClientRequest request) implements Read {}
+
+    /** A follower's request for a read index; the response echoes {@code number}. */
+    record OfFollower(NodeId follower, long number) implements Read {}
+
+    /** An admin request that needs confirmed leadership; the action only sends the response. */
+    record OfOperator(Runnable answer) implements Read {}
+  }
+
+  RaftLeaderReads(
+      Context<RaftMessage> context,
+      RaftRules rules,
+      RaftLog log,
+      ServerState state,
+      Replication replication,
+      Answers<RaftMessage> answers) {
+    super(replication);
+    this.context = context;
+    this.rules = rules;
+    this.log = log;
+    this.state = state;
+    this.answers = answers;
+  }
+
+  @Override
+  protected boolean isReady(Read read) {
+    long termAtCommit = log.termAt(state.commitIndex());
+    return switch (read) {
+      case Read.OfClient client -> rules.knowsCommitted(termAtCommit, state.term());
+      case Read.OfOperator operator -> rules.knowsCommitted(termAtCommit, state.term());
+      case Read.OfFollower follower -> rules.mayTellIndex(termAtCommit, state.term());
+    };
+  }
+
+  @Override
+  protected void begin(boolean alone) {
+    if (state.term() > begunIn) {
+      begunIn = state.term();
+      context.report(new ReadsBegan(begunIn, alone));
+    }
+  }
+
+  /**
+   * Serves a read. Entries are applied in the handler that commits them, so the state is never
+   * behind the commit index, and a later commit index is as good as the one at the read's arrival.
+   */
+  @Override
+  protected void answer(Read read) {
+    switch (read) {
+      case Read.OfClient(ClientRequest request) ->
+          answers.read(request.session(), request.sequence(), request.operation());
+      case Read.OfFollower(NodeId follower, long number) ->
+          context.send(follower, new ReadIndex(state.term(), number, state.commitIndex()));
+      case Read.OfOperator(Runnable answer) -> answer.run();
+    }
+  }
+
+  /** Redirects a client. Followers notice a leader change themselves; the admin client retries. */
+  @Override
+  protected void refuse(Read read) {
+    if (read instanceof Read.OfClient(ClientRequest request)) {
+      answers.refuse(request.session(), request.sequence());
+    }
+  }
+}

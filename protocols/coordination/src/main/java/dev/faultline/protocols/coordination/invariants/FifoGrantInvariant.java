@@ -1,0 +1,108 @@
+package dev.faultline.protocols.coordination.invariants;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.coordination.CoordinationFact.CameFirst;
+import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
+import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
+import dev.faultline.protocols.coordination.EntryPath;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Checks that a client only acquires a lock or leadership if its entry was first in the queue. The
+ * entry may have been deleted by the time the client learns this; no recipe can prevent that.
+ */
+final class FifoGrantInvariant extends TreeRule {
+  /** The entries of each queue; never iterated. */
+  private final Map<EntryPath, NavigableMap<EntryPath, Sighting>> queues = new HashMap<>();
+
+  /**
+   * For each entry that has never been first in its queue, the evidence of that, keyed by fencing
+   * token; never iterated.
+   */
+  private final Map<Long, Sighting> neverFirst = new HashMap<>();
+
+  FifoGrantInvariant(String system) {
+    super(
+        system + "/granted-in-turn",
+        "A client that was never first in the queue holds the lock together with the one that is. Only a fencing token can then stop the second holder.",
+        List.of(EntryCreated.class, EntryDeleted.class, CameFirst.class));
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return switch (fact) {
+      case EntryCreated created when isContender(created.path(), created.owner()) ->
+          of(created.path().parent(), created.data() + " in line");
+      case EntryDeleted deleted when isContender(deleted.path(), deleted.owner()) ->
+          of(deleted.path().parent(), deleted.data() + " gone");
+      case CameFirst first -> of(first.line(), node + " first");
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Claim> of(EntryPath line, String value) {
+    return Optional.of(new Claim(line.text(), value));
+  }
+
+  private static boolean isContender(EntryPath path, long owner) {
+    return owner != 0 && path.isBelow(EntryPath.RECIPES);
+  }
+
+  @Override
+  protected void judge(Fact fact, NodeId node, Verdicts verdicts) {
+    switch (fact) {
+      case EntryCreated created when isContender(created.path(), created.owner()) ->
+          enqueue(created, verdicts.sighting());
+      case EntryDeleted deleted when isContender(deleted.path(), deleted.owner()) ->
+          dequeue(deleted.path(), verdicts.sighting());
+      case CameFirst first -> {
+        Sighting why = neverFirst.get(first.token());
+        if (why != null) {
+          verdicts.violated(
+              List.of(why, verdicts.sighting()),
+              "%s took its turn at %s, though its entry %s",
+              node,
+              first.line(),
+              why.fact() instanceof EntryDeleted
+                  ? "was gone before it came first"
+                  : "was not first");
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void enqueue(EntryCreated created, Sighting sighting) {
+    NavigableMap<EntryPath, Sighting> line =
+        queues.computeIfAbsent(created.path().parent(), none -> new TreeMap<>());
+    if (!line.isEmpty()) {
+      neverFirst.put(created.revision(), sighting);
+    }
+    line.put(created.path(), sighting);
+  }
+
+  private void dequeue(EntryPath path, Sighting deletion) {
+    NavigableMap<EntryPath, Sighting> line = requireNonNull(queues.get(path.parent()));
+    neverFirst.replace(token(requireNonNull(line.remove(path))), deletion);
+    if (line.isEmpty()) {
+      queues.remove(path.parent());
+    } else {
+      neverFirst.remove(token(line.firstEntry().getValue()));
+    }
+  }
+
+  private static long token(Sighting creation) {
+    return ((EntryCreated) creation.fact()).revision();
+  }
+}

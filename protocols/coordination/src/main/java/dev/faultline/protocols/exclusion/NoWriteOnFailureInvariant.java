@@ -1,0 +1,40 @@
+package dev.faultline.protocols.exclusion;
+
+import dev.faultline.check.RootCauseInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Map;
+
+/** Checks that the write of a holder that reports a failure is never stored, even later. */
+public final class NoWriteOnFailureInvariant extends RootCauseInvariant {
+  /**
+   * For each lock acquisition, the report of its write or of its failure, whichever came first;
+   * never iterated.
+   */
+  private final Map<Tenure, Sighting> first = new RecentLockAcquisitions<>();
+
+  /** Creates the invariant, named after the given system. */
+  public NoWriteOnFailureInvariant(String system) {
+    super(
+        system + "/failed-means-no-effect",
+        "A client retries work that was reported as failed. If the resource has stored its write, the work is done twice.",
+        List.of(ValueStored.class, HoldFailed.class));
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    Tenure tenure =
+        fact instanceof HoldFailed failed ? failed.tenure() : ((ValueStored) fact).tenure();
+    Sighting before = first.putIfAbsent(tenure, verdicts.sighting());
+    if (before != null && before.fact().getClass() != fact.getClass()) {
+      verdicts.violated(
+          List.of(before, verdicts.sighting()),
+          "%s reported its work as failed, but the resource stored its write",
+          tenure.session().client());
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.protocols.quorum;
+
+import dev.faultline.values.NodeId;
+import java.util.Arrays;
+import java.util.Map;
+
+/** A weighted quorum system: both phases need more than half of the total weight. */
+final class WeightedQuorumSystem implements QuorumSystem {
+  private final Members members;
+
+  /** The weights, indexed by member position. */
+  private final int[] weights;
+
+  private final long total;
+
+  WeightedQuorumSystem(Members members, Map<NodeId, Integer> weights) {
+    this.members = members;
+    this.weights = members.inOrder().stream().mapToInt(weights::get).toArray();
+    this.total = Arrays.stream(this.weights).asLongStream().sum();
+  }
+
+  @Override
+  public Members members() {
+    return members;
+  }
+
+  @Override
+  public boolean isQuorum(Phase phase, long voters) {
+    long sum = 0;
+    for (long left = voters; left != 0; left &= left - 1) {
+      sum += weights[Long.numberOfTrailingZeros(left)];
+    }
+    return isMajority(sum);
+  }
+
+  private boolean isMajority(long weight) {
+    return 2 * weight > total;
+  }
+
+  @Override
+  public int weight(NodeId member) {
+    return weights[members.inOrder().indexOf(member)];
+  }
+
+  /**
+   * Returns the size of the smallest quorum, which consists of the members with the highest
+   * weights.
+   */
+  @Override
+  public int leastSize(Phase phase) {
+    int[] ascending = weights.clone();
+    Arrays.sort(ascending);
+    long sum = 0;
+    int size = 0;
+    while (!isMajority(sum)) {
+      size++;
+      sum += ascending[ascending.length - size];
+    }
+    return size;
+  }
+
+  /**
+   * Returns how many arbitrary members may fail while more than half of the weight remains. In the
+   * worst case the members with the highest weights fail first.
+   */
+  @Override
+  public int survives() {
+    int[] ascending = weights.clone();
+    Arrays.sort(ascending);
+    long left = total;
+    int failed = 0;
+    while (isMajority(left)) {
+      failed++;
+      left -= ascending[ascending.length - failed];
+    }
+    return failed - 1;
+  }
+}

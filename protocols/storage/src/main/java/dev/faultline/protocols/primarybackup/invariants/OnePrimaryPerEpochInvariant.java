@@ -1,0 +1,39 @@
+package dev.faultline.protocols.primarybackup.invariants;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks that each epoch of a group has at most one promotion. */
+final class OnePrimaryPerEpochInvariant extends ReplicationInvariant {
+  private final Map<Epoch, Sighting> begun = new HashMap<>();
+
+  private record Epoch(int group, long number) {}
+
+  OnePrimaryPerEpochInvariant() {
+    super(
+        "one-primary-per-epoch",
+        "Servers distinguish primaries only by their epochs. Two primaries with the same epoch cannot fence each other.",
+        List.of(Promoted.class));
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    Promoted promoted = (Promoted) fact;
+    Sighting first =
+        begun.putIfAbsent(new Epoch(promoted.group(), promoted.epoch()), verdicts.sighting());
+    if (first != null) {
+      verdicts.violated(
+          List.of(first, verdicts.sighting()),
+          "%s began epoch %d, as %s had",
+          node,
+          promoted.epoch(),
+          first.node());
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package dev.faultline.protocols.business;
+
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.Share;
+import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the settings of a workflow that have no effect, and an initial balance that will run out.
+ */
+public final class WorkflowConfigWarnings {
+  private static final String SAGA = "protocol: saga or saga-by-events";
+  private static final String TAKING = "a step with take";
+
+  private WorkflowConfigWarnings() {}
+
+  /** Returns the settings that have no effect in a saga. */
+  public static List<InactiveSetting> inactiveInSaga(Business business) {
+    List<Step> steps = business.steps();
+    Plan plan = new Plan(steps, business.services());
+    Stream<InactiveSetting> limits =
+        eachStep(
+            business,
+            "within",
+            "a step before the pivot",
+            step -> !plan.isPivot(step) && !plan.isBehindPivot(step));
+    return Stream.of(
+            inactiveAnywhere(business),
+            limits,
+            InactiveSetting.unless(takes(business), TAKING, "isolation", "T15"),
+            InactiveSetting.unless(
+                steps.stream().anyMatch(step -> step.sticks().isPresent()),
+                "a step with sticks",
+                "attempts"))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  /** Returns the settings that have no effect in try-confirm-cancel. */
+  public static List<InactiveSetting> inactiveAtOnce(Business business) {
+    return Stream.concat(
+            inactiveAnywhere(business),
+            Stream.of("after", "pivot", "sticks")
+                .flatMap(key -> eachStep(business, key, SAGA, step -> false)))
+        .toList();
+  }
+
+  private static Stream<InactiveSetting> inactiveAnywhere(Business business) {
+    return Stream.concat(
+        InactiveSetting.unless(takes(business), TAKING, "opening"),
+        eachStep(business, "of", "take in the same step", step -> step.take().isPresent()));
+  }
+
+  private static boolean takes(Business business) {
+    return business.steps().stream().anyMatch(step -> step.take().isPresent());
+  }
+
+  private static Stream<InactiveSetting> eachStep(
+      Business business, String key, String needs, Predicate<Step> met) {
+    List<Step> steps = business.steps();
+    return IntStream.range(0, steps.size())
+        .boxed()
+        .flatMap(
+            i -> InactiveSetting.unless(met.test(steps.get(i)), needs, "steps[" + i + "]." + key));
+  }
+
+  /** Warns if the expected orders for the most popular key exceed the initial balance. */
+  public static List<Misfit> ofOpening(Business business, RunSettings run) {
+    if (run.workload().isEmpty() || !run.operations().isEmpty()) {
+      return List.of();
+    }
+    WorkloadSettings load = run.workload().get();
+    double completed =
+        operations(load, business, run) * load.mix().getOrDefault("order", Share.NONE).value();
+    for (Step step : business.steps()) {
+      completed *= 1 - step.refuses().map(Share::value).orElse(0.0);
+    }
+    double perKey = completed * largestShare(load.keys());
+    return business.steps().stream()
+        .filter(step -> step.take().isPresent())
+        .max(Comparator.comparingLong(step -> step.take().orElseThrow().count()))
+        .flatMap(step -> shortage(step, perKey, business.opening()))
+        .stream()
+        .toList();
+  }
+
+  private static Optional<Misfit> shortage(Step step, double orders, long opening) {
+    Amount take = step.take().orElseThrow();
+    long needed = Math.round(orders * (double) take.count());
+    String owner = step.of().orElse(Owner.ITEM).name().toLowerCase(Locale.ROOT);
+    return needed <= opening
+        ? Optional.empty()
+        : Optional.of(
+            new Misfit(
+                "opening",
+                "the default of "
+                    + opening
+                    + " runs out, and '"
+                    + step.name()
+                    + "' refuses orders from then on: this load takes about "
+                    + needed
+                    + " "
+                    + take.what()
+                    + " of one "
+                    + owner
+                    + "; set opening, or use more keys",
+                /* refused= */ false));
+  }
+
+  private static double operations(WorkloadSettings load, Business business, RunSettings run) {
+    double nanos = (double) run.duration().toNanos();
+    if (load.rate().isPresent()) {
+      return nanos / load.rate().get().meanNanos();
+    }
+    return switch (load.arrivals().orElse(null)) {
+      case Arrivals.Times times ->
+          (double) times.times().stream().filter(at -> at.compareTo(run.duration()) < 0).count();
+      case Arrivals.Curve curve -> arrivals(curve.points(), run.duration());
+      case null, default ->
+          load.closedLoops() * nanos / (double) Math.max(1, cycle(load, business, run).toNanos());
+    };
+  }
+
+  /** Integrates a rate curve, which is constant before its first point and after its last. */
+  private static double arrivals(List<Arrivals.Point> points, Duration duration) {
+    double end = (double) duration.toNanos() / 1e9;
+    double time = 0;
+    double rate = points.getFirst().perSecond();
+    double sum = 0;
+    for (Arrivals.Point point : points) {
+      double at = (double) point.at().toNanos() / 1e9;
+      double until = Math.min(at, end);
+      double then =
+          at > end
+              ? rate + (point.perSecond() - rate) * (end - time) / (at - time)
+              : point.perSecond();
+      sum += (until - time) * (rate + then) / 2;
+      time = until;
+      rate = then;
+    }
+    return sum + (end - time) * rate;
+  }
+
+  /**
+   * Returns a generous estimate of the time between two consecutive orders of a closed-loop client.
+   */
+  private static Duration cycle(WorkloadSettings load, Business business, RunSettings run) {
+    // In a choreographed saga, a step takes two hops through the broker, each with a sync.
+    Duration hop =
+        ShopDeployment.median(run.network().link().latency())
+            .plus(run.network().geography().farthest())
+            .plus(ShopDeployment.median(run.disk().sync()));
+    return business.steps().stream()
+        .flatMap(step -> step.duration().stream())
+        .map(ShopDeployment::median)
+        .reduce(hop.multipliedBy(2L * (business.steps().size() + 1)), Duration::plus)
+        .plus(load.think().map(ShopDeployment::median).orElse(Duration.ZERO));
+  }
+
+  private static double largestShare(WorkloadSettings.Keys keys) {
+    return switch (keys.distribution()) {
+      case UNIFORM -> 1.0 / keys.count();
+      // The harmonic number, by its asymptotic expansion.
+      case ZIPF -> 1 / (StrictMath.log(keys.count()) + 0.5772 + 0.5 / keys.count());
+    };
+  }
+}

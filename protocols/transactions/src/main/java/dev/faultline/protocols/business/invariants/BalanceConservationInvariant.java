@@ -1,0 +1,110 @@
+package dev.faultline.protocols.business.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.business.Books.Shift;
+import dev.faultline.protocols.business.BusinessFact.CannotUndo;
+import dev.faultline.protocols.business.BusinessFact.CarriedOut;
+import dev.faultline.protocols.business.BusinessFact.Declined;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Every balance equals its initial value minus what orders took and did not return: nothing is
+ * taken or returned twice, and no update is lost.
+ */
+final class BalanceConservationInvariant extends NamedInvariant {
+
+  private final long opening;
+  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+
+  private final SortedMap<String, Shelf> shelves = new TreeMap<>();
+
+  /**
+   * The state of one balance.
+   *
+   * @param expected the balance that follows from what the orders took and returned
+   * @param wrong the first and the latest report since the balance deviated from that; empty while
+   *     it is correct
+   */
+  private record Shelf(long expected, List<Sighting> wrong) {
+    Shelf after(Shift shift, long taken, Sighting seen) {
+      long left = expected - taken;
+      return new Shelf(
+          left,
+          shift.left() == left
+              ? List.of()
+              : Stream.concat(wrong.stream().limit(1), Stream.of(seen)).toList());
+    }
+  }
+
+  BalanceConservationInvariant(String protocol, long opening) {
+    super(
+        protocol + "/conserved",
+        "Money and goods are only transferred. If a balance differs from what the orders"
+            + " account for, some has been created or lost.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
+    this.opening = opening;
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return SagaClaimExtractor.left(fact);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    OfService report = (OfService) fact;
+    long before = taken(report);
+    if (reports.add(report, verdicts.sighting())) {
+      long more = taken(report) - before;
+      report
+          .shift()
+          .ifPresent(shift ->
+              shelves.compute(
+                  shift.shelf(),
+                  (name, shelf) ->
+                      (shelf == null ? new Shelf(opening, List.of()) : shelf)
+                          .after(shift, more, verdicts.sighting())));
+    }
+  }
+
+  /** Returns the amount that a step took and has not returned. */
+  private long taken(OfService step) {
+    return reports
+        .done(step.id(), step.step())
+        .flatMap(seen -> ((OfService) seen.fact()).shift())
+        .map(Shift::taken)
+        .orElse(0L);
+  }
+
+  @Override
+  public boolean judgesRest() {
+    return true;
+  }
+
+  @Override
+  public void atRest(Verdicts verdicts) {
+    shelves.forEach((name, shelf) -> {
+      if (!shelf.wrong().isEmpty()) {
+        Sighting last = shelf.wrong().getLast();
+        verdicts.violated(
+            shelf.wrong(),
+            "%s has %d left for %s, where all orders together leave %d",
+            last.node(),
+            ((OfService) last.fact()).shift().orElseThrow().left(),
+            name,
+            shelf.expected());
+      }
+    });
+  }
+}

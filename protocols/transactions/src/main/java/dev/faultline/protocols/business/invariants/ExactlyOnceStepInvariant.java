@@ -1,0 +1,74 @@
+package dev.faultline.protocols.business.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.business.BusinessFact.CannotUndo;
+import dev.faultline.protocols.business.BusinessFact.CarriedOut;
+import dev.faultline.protocols.business.BusinessFact.Declined;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A step is executed at most once and compensated at most once. Nothing is returned before it was
+ * taken, and a compensation is final (Richardson 2018, section 3.3.6).
+ */
+final class ExactlyOnceStepInvariant extends NamedInvariant {
+
+  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+
+  ExactlyOnceStepInvariant(String protocol) {
+    super(
+        protocol + "/exactly-once",
+        "Messages can be duplicated or late. A service that is not idempotent charges"
+            + " twice, or refunds what was never paid.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return SagaClaimExtractor.step(fact);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    OfService report = (OfService) fact;
+    Optional<Sighting> before = reports.latest(report.id(), report.step());
+    if (reports.add(report, verdicts.sighting())) {
+      violation(before.map(Sighting::fact), report)
+          .ifPresent(violation ->
+              verdicts.violated(
+                  Stream.concat(before.stream(), Stream.of(verdicts.sighting())).toList(),
+                  "%s " + violation,
+                  node,
+                  report.step(),
+                  report.id()));
+    }
+  }
+
+  /**
+   * Returns a message template if a report about a step contradicts the previous report.
+   * Compensating a step that was never executed is allowed if nothing is given back.
+   */
+  private static Optional<String> violation(Optional<Fact> before, OfService report) {
+    boolean wasDone = before.filter(LatestStepReportIndex::isDone).isPresent();
+    boolean wasUndone = before.filter(Undone.class::isInstance).isPresent();
+    boolean wasRefused = before.filter(Declined.class::isInstance).isPresent();
+    return switch (report) {
+      case CarriedOut done when wasDone -> Optional.of("did %s for %s again");
+      case CarriedOut done when wasUndone -> Optional.of("did %s for %s after it was undone");
+      case CarriedOut done when wasRefused -> Optional.of("did %s for %s after it was refused");
+      case Declined refused when wasDone -> Optional.of("refused to %s for %s after it was done");
+      case Undone undone when wasUndone -> Optional.of("undid %s for %s again");
+      case Undone undone when !wasDone && undone.shift().isPresent() ->
+          Optional.of("undid %s for %s, which it never did");
+      default -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,76 @@
+package dev.faultline.protocols.business.invariants;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.protocols.business.BusinessFact.CannotUndo;
+import dev.faultline.protocols.business.BusinessFact.CarriedOut;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The latest report about each step of each order. */
+final class LatestStepReportIndex {
+  /** The number of the latest entry that each server reported; never iterated. */
+  private final Map<NodeId, Long> lastEntries = new HashMap<>();
+
+  /** One report for each step, in the order of their first reports; never iterated. */
+  private final Map<Txid, List<Sighting>> orders = new HashMap<>();
+
+  /** Adds a report, and returns false if it only repeats one from before a restart. */
+  boolean add(OfService report, Sighting seen) {
+    if (report.line() <= lastEntries.getOrDefault(seen.node(), 0L)) {
+      return false;
+    }
+    lastEntries.put(seen.node(), report.line());
+    List<Sighting> steps = orders.get(report.id());
+    if (steps == null) {
+      steps = new ArrayList<>(4);
+      orders.put(report.id(), steps);
+    }
+    int place = indexOf(report.step(), steps);
+    if (place < 0) {
+      steps.add(seen);
+    } else {
+      steps.set(place, seen);
+    }
+    return true;
+  }
+
+  private static int indexOf(String step, List<Sighting> steps) {
+    for (int i = 0; i < steps.size(); i++) {
+      if (((OfService) steps.get(i).fact()).step().equals(step)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  /** Returns the latest report about a step. */
+  Optional<Sighting> latest(Txid id, String step) {
+    List<Sighting> steps = orders.getOrDefault(id, List.of());
+    int place = indexOf(step, steps);
+    return place < 0 ? Optional.empty() : Optional.of(steps.get(place));
+  }
+
+  /** Returns the report of a step, if it is executed and not compensated. */
+  Optional<Sighting> done(Txid id, String step) {
+    return latest(id, step).filter(seen -> isDone(seen.fact()));
+  }
+
+  /** Returns the reports of an order's steps that are executed and not compensated. */
+  List<Sighting> done(Txid id) {
+    List<Sighting> done = new ArrayList<>(orders.getOrDefault(id, List.of()));
+    done.removeIf(seen -> !isDone(seen.fact()));
+    return done;
+  }
+
+  /** Returns whether a fact says that a step is executed and not compensated. */
+  static boolean isDone(Fact fact) {
+    return fact instanceof CarriedOut || fact instanceof CannotUndo;
+  }
+}

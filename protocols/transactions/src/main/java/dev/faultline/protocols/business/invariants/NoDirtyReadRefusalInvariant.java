@@ -1,0 +1,160 @@
+package dev.faultline.protocols.business.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.business.Amount;
+import dev.faultline.protocols.business.Books.Shift;
+import dev.faultline.protocols.business.BusinessFact;
+import dev.faultline.protocols.business.BusinessFact.CannotUndo;
+import dev.faultline.protocols.business.BusinessFact.CarriedOut;
+import dev.faultline.protocols.business.BusinessFact.Declined;
+import dev.faultline.protocols.business.BusinessFact.Ended;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * No order is refused for lack of a resource that other orders had taken and later return. Such a
+ * refusal is a dirty read (Richardson 2018, section 4.3.1).
+ */
+final class NoDirtyReadRefusalInvariant extends NamedInvariant {
+
+  private final Plan plan;
+  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+
+  /** The unfinished orders with an executed step. */
+  private final SortedSet<Txid> unfinished = new TreeSet<>();
+
+  private final List<Refusal> refusals = new ArrayList<>();
+
+  /** A step of an order that took a resource. */
+  private record Taker(Txid id, String step) {
+    static Taker of(Sighting seen) {
+      OfService report = (OfService) seen.fact();
+      return new Taker(report.id(), report.step());
+    }
+  }
+
+  /**
+   * A refused step that might have succeeded after other orders' compensations.
+   *
+   * @param wanted the amount that the step needed
+   * @param others the steps that held the resource; each is removed when it is compensated or its
+   *     order ends
+   * @param evidence the refusal, and the execution and compensation of each step that has returned
+   *     some of the resource
+   */
+  private record Refusal(
+      Declined fact, Amount wanted, Map<Taker, Sighting> others, List<Sighting> evidence) {
+    boolean isAbout(Shift shift) {
+      return fact.shift().filter(it -> it.shelf().equals(shift.shelf())).isPresent();
+    }
+
+    void add(Sighting taking, Sighting back) {
+      evidence.add(taking);
+      evidence.add(back);
+    }
+
+    boolean wasDirtyRead() {
+      long back =
+          evidence.stream()
+              .filter(seen -> seen.fact() instanceof Undone)
+              .mapToLong(seen -> shift(seen).orElseThrow().taken())
+              .sum();
+      return fact.shift().orElseThrow().found() + back >= wanted.count();
+    }
+  }
+
+  NoDirtyReadRefusalInvariant(String protocol, Plan plan) {
+    super(
+        protocol + "/refused-in-vain",
+        "A customer is told that an item is sold out while it is only held by an order that"
+            + " is later compensated.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
+    this.plan = plan;
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return SagaClaimExtractor.left(fact);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    switch ((BusinessFact) fact) {
+      case Ended(Txid id, boolean completed) -> {
+        unfinished.remove(id);
+        resolve(taker -> taker.id().equals(id));
+      }
+      case OfService report when reports.add(report, verdicts.sighting()) -> {
+        switch (report) {
+          case CarriedOut done -> unfinished.add(done.id());
+          case Declined refused ->
+              refused.shift().ifPresent(shift -> refuse(refused, shift, verdicts));
+          case Undone undone -> undone.shift().ifPresent(shift -> giveBack(shift, verdicts));
+          case CannotUndo stuck -> {}
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void refuse(Declined fact, Shift shift, Verdicts verdicts) {
+    Map<Taker, Sighting> others = new HashMap<>();
+    unfinished.stream()
+        .filter(id -> !id.equals(fact.id()))
+        .flatMap(id -> reports.done(id).stream())
+        .filter(seen -> shift(seen).filter(it -> it.shelf().equals(shift.shelf())).isPresent())
+        .forEach(seen -> others.put(Taker.of(seen), seen));
+    if (!others.isEmpty()) {
+      Amount wanted = plan.step(fact.step()).take().orElseThrow();
+      refusals.add(
+          new Refusal(fact, wanted, others, new ArrayList<>(List.of(verdicts.sighting()))));
+    }
+  }
+
+  private static Optional<Shift> shift(Sighting seen) {
+    return ((OfService) seen.fact()).shift();
+  }
+
+  private void giveBack(Shift shift, Verdicts verdicts) {
+    Taker taker = Taker.of(verdicts.sighting());
+    for (Refusal refusal : refusals) {
+      Sighting taking = refusal.others().get(taker);
+      if (taking != null && refusal.isAbout(shift)) {
+        refusal.add(taking, verdicts.sighting());
+        if (refusal.wasDirtyRead()) {
+          verdicts.violated(
+              refusal.evidence().stream()
+                  .sorted(Comparator.comparingLong(Sighting::event))
+                  .toList(),
+              "%s refused to %s for %s for want of %s, which others had taken and gave back",
+              verdicts.sighting().node(),
+              refusal.fact().step(),
+              refusal.fact().id(),
+              refusal.wanted());
+        }
+      }
+    }
+    resolve(taker::equals);
+  }
+
+  private void resolve(Predicate<Taker> over) {
+    refusals.forEach(refusal -> refusal.others().keySet().removeIf(over));
+    refusals.removeIf(refusal -> refusal.others().isEmpty());
+  }
+}

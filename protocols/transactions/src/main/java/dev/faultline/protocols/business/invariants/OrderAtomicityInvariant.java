@@ -1,0 +1,82 @@
+package dev.faultline.protocols.business.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.business.BusinessFact;
+import dev.faultline.protocols.business.BusinessFact.CannotUndo;
+import dev.faultline.protocols.business.BusinessFact.CarriedOut;
+import dev.faultline.protocols.business.BusinessFact.Declined;
+import dev.faultline.protocols.business.BusinessFact.Ended;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Atomicity: in an order that has ended, either all steps are executed or all that have a
+ * compensation are compensated (Garcia-Molina and Salem 1987, section 1).
+ */
+final class OrderAtomicityInvariant extends NamedInvariant {
+
+  private final Plan plan;
+  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+
+  /** The first report of each order's end; never iterated. */
+  private final Map<Txid, Sighting> ends = new HashMap<>();
+
+  OrderAtomicityInvariant(String protocol, Plan plan) {
+    super(
+        protocol + "/all-or-nothing",
+        "A customer either pays and gets the goods, or keeps the money. A partial order"
+            + " causes a loss for one side.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
+    this.plan = plan;
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return SagaClaimExtractor.order(fact);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    switch ((BusinessFact) fact) {
+      case Ended(Txid id, boolean completed) -> {
+        if (ends.putIfAbsent(id, verdicts.sighting()) == null) {
+          plan.steps().forEach(step -> judge(id, step, verdicts));
+        }
+      }
+      case OfService report when reports.add(report, verdicts.sighting()) ->
+          judge(report.id(), plan.step(report.step()), verdicts);
+      default -> {}
+    }
+  }
+
+  private void judge(Txid id, Step step, Verdicts verdicts) {
+    Sighting end = ends.get(id);
+    if (end != null) {
+      boolean completed = ((Ended) end.fact()).completed();
+      boolean done = reports.done(id, step.name()).isPresent();
+      if (completed ? !done : done && step.undo().isPresent()) {
+        verdicts.violated(
+            Stream.concat(Stream.of(end), reports.latest(id, step.name()).stream())
+                .sorted(Comparator.comparingLong(Sighting::event))
+                .toList(),
+            completed ? "%s is completed, but %s is not done" : "%s is undone, but %s is done",
+            id,
+            step.name());
+      }
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.faultline.protocols.threephase;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.threephase.ThreePhaseMessage.PreCommit;
+import dev.faultline.protocols.transactions.commitment.Reminders;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The pre-commit phase at an original or a new coordinator. It resends the pre-commit until no
+ * participant that is up is uncertain.
+ */
+final class PreCommitPhase {
+  private final Context<ThreePhaseMessage> context;
+  private final ThreePhaseRules rules;
+  private final Reminders repetition;
+  private final SortedMap<Txid, Round> rounds = new TreeMap<>();
+
+  /**
+   * The pre-commit phase of one transaction.
+   *
+   * @param committable the participants that have durably pre-committed
+   * @param down the participants that have been down since they voted
+   */
+  private record Round(
+      List<NodeId> participants, Set<NodeId> committable, Set<NodeId> down, Runnable commit) {}
+
+  PreCommitPhase(Context<ThreePhaseMessage> context, Duration patience, ThreePhaseRules rules) {
+    this.context = context;
+    this.rules = rules;
+    this.repetition = new Reminders(context, "acknowledgements", patience, this::repeat);
+  }
+
+  /**
+   * @param committable the participants that are known to have pre-committed
+   * @param down the participants that have been down since they voted
+   * @param commit starts phase 3
+   */
+  void begin(
+      Txid id,
+      List<NodeId> participants,
+      Collection<NodeId> committable,
+      Collection<NodeId> down,
+      Runnable commit) {
+    rounds.put(
+        id, new Round(participants, new TreeSet<>(committable), new TreeSet<>(down), commit));
+    repeat(id);
+    check(id);
+  }
+
+  boolean isActive(Txid id) {
+    return rounds.containsKey(id);
+  }
+
+  /** Sends the pre-commit to all that have not acknowledged it, since a failed one may be back. */
+  private void repeat(Txid id) {
+    Round round = rounds.get(id);
+    if (round != null) {
+      round.participants().stream()
+          .filter(participant -> !round.committable().contains(participant))
+          .forEach(participant -> context.send(participant, new PreCommit(id)));
+      repetition.remind(id);
+    }
+  }
+
+  void acknowledge(NodeId participant, Txid id) {
+    Round round = rounds.get(id);
+    if (round != null) {
+      round.committable().add(participant);
+      check(id);
+    }
+  }
+
+  /** Handles the suspected failure of a server. */
+  void onSuspected(NodeId server) {
+    rounds.values().forEach(round -> round.down().add(server));
+    List.copyOf(rounds.keySet()).forEach(this::check);
+  }
+
+  private void check(Txid id) {
+    Round round = rounds.get(id);
+    if (round != null && rules.mayCommit(round.participants(), round.committable(), round.down())) {
+      end(id);
+      round.commit().run();
+    }
+  }
+
+  /** Stops tracking a finished transaction. */
+  void end(Txid id) {
+    rounds.remove(id);
+    repetition.forget(id);
+  }
+}

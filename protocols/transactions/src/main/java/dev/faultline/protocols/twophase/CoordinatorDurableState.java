@@ -1,0 +1,103 @@
+package dev.faultline.protocols.twophase;
+
+import dev.faultline.protocols.kit.ReplyCache;
+import dev.faultline.protocols.kit.RequestId;
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.Done;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The coordinator's durable state: its term, commit decisions until all participants have
+ * acknowledged them, and the reply cache.
+ */
+final class CoordinatorDurableState {
+  private long life;
+
+  /** The commit decisions that are not fully acknowledged. */
+  private final SortedMap<Txid, Change.Committed> committed = new TreeMap<>();
+
+  private final ReplyCache<Done> answers = new ReplyCache<>();
+
+  /** A record of the write-ahead log. */
+  sealed interface Change {
+    /**
+     * A new coordinator term, which fences off earlier ones.
+     *
+     * @param claim a random id that distinguishes this proposal from earlier ones of the same
+     *     server
+     */
+    record NewLife(NodeId coordinator, long claim) implements Change {}
+
+    record Committed(Txid id, List<NodeId> participants, Session session, Done answer)
+        implements Change {
+      public Committed {
+        participants = List.copyOf(participants);
+      }
+    }
+
+    /** The end record: all participants have committed, so none will inquire (R*). */
+    record Ended(Txid id) implements Change {}
+
+    /** A response to a client. */
+    record Answered(Session session, Done answer) implements Change {}
+
+    /** The current term, in a snapshot. */
+    record Lives(long count) implements Change {}
+  }
+
+  void apply(Change change) {
+    switch (change) {
+      case Change.NewLife begun -> life++;
+      case Change.Committed decision -> {
+        committed.put(decision.id(), decision);
+        remember(decision.session(), decision.answer());
+      }
+      case Change.Ended(Txid id) -> committed.remove(id);
+      case Change.Answered(Session session, Done answer) -> remember(session, answer);
+      case Change.Lives(long count) -> life = count;
+    }
+  }
+
+  /** Resets to the initial state. */
+  void clear() {
+    life = 0;
+    committed.clear();
+    answers.clear();
+  }
+
+  /** Caches a response, unless a later request of the session has finished first. */
+  private void remember(Session session, Done answer) {
+    answers.complete(new RequestId(session, answer.number()), answer);
+  }
+
+  /** Returns a snapshot: changes that rebuild this state, in the same order on every replica. */
+  List<Change> changes() {
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.Lives(life));
+    changes.addAll(answers.snapshot((id, answer) -> new Change.Answered(id.session(), answer)));
+    changes.addAll(committed.values());
+    return changes;
+  }
+
+  /** Returns the current term, from 1. */
+  long life() {
+    return life;
+  }
+
+  /** Returns the last response to a client. */
+  Optional<Done> answer(Session session) {
+    return answers.lastReply(session);
+  }
+
+  /** Returns the commit decisions that are not fully acknowledged. */
+  SortedMap<Txid, Change.Committed> committed() {
+    return Collections.unmodifiableSortedMap(committed);
+  }
+}

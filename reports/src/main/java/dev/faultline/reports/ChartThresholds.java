@@ -1,0 +1,150 @@
+package dev.faultline.reports;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.WorstSpan;
+import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.simulation.RunResult;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The limits that a scenario's checks set, which charts draw as lines. */
+public record ChartThresholds(List<Line> availability, List<Line> latency) {
+  /** The thresholds of a scenario without such checks. */
+  public static final ChartThresholds NONE = new ChartThresholds(List.of(), List.of());
+
+  /**
+   * One limit.
+   *
+   * @param check the name of its check
+   * @param value a fraction in [0, 1], or nanoseconds
+   * @param label for example {@code p99 limit 300 ms}
+   */
+  public record Line(String check, double value, String label) {}
+
+  public ChartThresholds {
+    availability = List.copyOf(availability);
+    latency = List.copyOf(latency);
+  }
+
+  /** Extracts the limits from the checks of a run. */
+  public static ChartThresholds of(List<Validation> checks) {
+    List<Line> availability = new ArrayList<>();
+    List<Line> latency = new ArrayList<>();
+    for (Validation check : checks) {
+      Validation gate = ScopedThreshold.unscoped(check);
+      if (gate instanceof AvailabilityThreshold least) {
+        double share = least.atLeast().value();
+        String kind = least.of().map(name -> " for " + name).orElse("");
+        availability.add(
+            new Line(
+                check.name(), share, "limit " + NinesScale.label(share) + kind + scope(check)));
+      } else if (gate instanceof LatencyThreshold most) {
+        double nanos = most.threshold().limit();
+        String label = most.quantile().key() + " limit " + Units.duration((long) nanos);
+        latency.add(new Line(check.name(), nanos, label + scope(check)));
+      }
+    }
+    return new ChartThresholds(availability, latency);
+  }
+
+  /** Returns the gates with {@code window} or {@code during}, for the charts of a sweep. */
+  public static List<SweepView.Gate> scoped(List<Validation> checks) {
+    List<String> keys =
+        WorstSloGateMeasurement.keys(checks.stream().map(Validation::name).toList());
+    List<SweepView.Gate> gates = new ArrayList<>();
+    for (int i = 0; i < checks.size(); i++) {
+      if (checks.get(i) instanceof ScopedThreshold scoped) {
+        String where =
+            scoped
+                .window()
+                .map(length -> " in the worst " + Units.duration(length.toNanos()))
+                .orElse(" during the worst fault");
+        if (scoped.gate() instanceof AvailabilityThreshold least) {
+          String heading =
+              "availability" + least.of().map(name -> " of " + name).orElse("") + where;
+          gates.add(
+              new SweepView.Gate(
+                  keys.get(i), WorstSpan.Measure.AVAILABILITY, heading, least.atLeast().value()));
+        } else if (scoped.gate() instanceof LatencyThreshold most) {
+          gates.add(
+              new SweepView.Gate(
+                  keys.get(i),
+                  WorstSpan.Measure.LATENCY,
+                  most.quantile().key() + where,
+                  most.threshold().limit()));
+        }
+      }
+    }
+    return gates;
+  }
+
+  private static String scope(Validation check) {
+    if (!(check instanceof ScopedThreshold scoped)) {
+      return "";
+    }
+    return scoped
+        .window()
+        .map(length -> " in any " + Units.duration(length.toNanos()))
+        .orElse(" during faults");
+  }
+
+  /**
+   * Returns the limit with the most severe verdict, for a title. The verdict is taken from the
+   * check, so that a chart cannot contradict it.
+   */
+  static Optional<CheckedLimit> worst(List<Line> lines, RunResult result) {
+    List<CheckedLimit> judged = new ArrayList<>();
+    List<String> checks =
+        WorstSloGateMeasurement.keys(result.checks().stream().map(CheckResult::name).toList());
+    List<String> keys = WorstSloGateMeasurement.keys(lines.stream().map(Line::check).toList());
+    for (int i = 0; i < lines.size(); i++) {
+      String key = keys.get(i);
+      if (checks.contains(key)) {
+        CheckResult check = result.checks().get(checks.indexOf(key));
+        judged.add(
+            new CheckedLimit(
+                lines.get(i),
+                check.verdict(),
+                check.worst().map(span -> new WorstSloGateMeasurement(key, span))));
+      }
+    }
+    List<Verdict> worstFirst = List.of(Verdict.VIOLATION, Verdict.UNDECIDED, Verdict.PASS);
+    return judged.stream()
+        .min(
+            Comparator.comparingInt((CheckedLimit each) -> worstFirst.indexOf(each.verdict()))
+                .thenComparing(each -> each.figure().isEmpty()));
+  }
+
+  /**
+   * A limit with the verdict of its check and, for a gate with {@code window} or {@code during},
+   * the worst measurement.
+   */
+  record CheckedLimit(Line line, Verdict verdict, Optional<WorstSloGateMeasurement> figure) {
+    /**
+     * Describes the worst measurement against the limit: {@code p99 526 ms in the worst 10 s, limit
+     * 250 ms missed}. Empty unless the gate has {@code window} or {@code during}.
+     */
+    Optional<String> ofWorstSpan() {
+      String limit = line.label().replaceFirst(".*?(limit .*) (in any .*|during faults)", "$1");
+      return figure.map(it -> it.inWords() + ", " + limit + " " + word(verdict));
+    }
+
+    String inWords() {
+      return line.label() + " " + word(verdict);
+    }
+  }
+
+  private static String word(Verdict verdict) {
+    return switch (verdict) {
+      case PASS -> "met";
+      case VIOLATION -> "missed";
+      case UNDECIDED -> "undecided";
+    };
+  }
+}

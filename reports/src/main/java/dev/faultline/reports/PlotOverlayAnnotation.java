@@ -1,0 +1,50 @@
+package dev.faultline.reports;
+
+import java.awt.Graphics2D;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jfree.chart.annotations.AbstractXYAnnotation;
+import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.ValueAxis;
+import org.jfree.chart.plot.PlotRenderingInfo;
+import org.jfree.chart.plot.XYPlot;
+
+/** A JFreeChart annotation that lets a callback draw into the plot area. */
+final class PlotOverlayAnnotation extends AbstractXYAnnotation {
+  private static final long serialVersionUID = 1;
+
+  private final transient BiConsumer<Graphics2D, Rectangle2D> drawing;
+
+  PlotOverlayAnnotation(BiConsumer<Graphics2D, Rectangle2D> drawing) {
+    this.drawing = drawing;
+  }
+
+  /** Returns a plot with named rows that contains only a custom drawing. */
+  static XYPlot plot(
+      int rows, List<AxisTicks.Tick> names, BiConsumer<Graphics2D, Rectangle2D> drawing) {
+    NumberAxis axis = AxisTicks.linear("", 0, rows, names);
+    axis.setTickLabelFont(ChartStyle.LANE_FONT);
+    axis.setTickLabelPaint(ChartStyle.MUTED_TEXT);
+    axis.setTickMarksVisible(false);
+    axis.setMinorTickMarksVisible(false);
+    axis.setAxisLineVisible(false);
+    XYPlot plot = new XYPlot(null, null, axis, null);
+    ChartLayout.clear(plot);
+    plot.setRangeGridlinesVisible(false);
+    plot.addAnnotation(new PlotOverlayAnnotation(drawing), false);
+    return plot;
+  }
+
+  @Override
+  public void draw(
+      Graphics2D g2,
+      XYPlot plot,
+      Rectangle2D area,
+      ValueAxis time,
+      ValueAxis rows,
+      int rendererIndex,
+      PlotRenderingInfo info) {
+    drawing.accept(g2, area);
+  }
+}

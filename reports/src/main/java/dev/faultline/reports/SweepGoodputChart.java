@@ -1,0 +1,131 @@
+package dev.faultline.reports;
+
+import dev.faultline.history.Tally;
+import dev.faultline.reports.SweepView.Entry;
+import java.awt.BasicStroke;
+import java.awt.geom.Path2D;
+import java.awt.geom.Rectangle2D;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Charts offered load, attempts and goodput for each compared point, all on one scale. */
+final class SweepGoodputChart {
+  private static final int TOP = SweepLayout.TOP + 16;
+  private static final int HEIGHT = 180;
+  private static final int LABELS = 56;
+  private static final int ABOVE = 32;
+  private static final int BELOW = 24;
+
+  private final SweepView view;
+  private final List<Entry> entries;
+  private final MetricAxisScale scale;
+  private final int columns;
+
+  /**
+   * Creates the chart. At least one point of the sweep must have request rates (a {@link Flow}).
+   */
+  SweepGoodputChart(SweepView view) {
+    this.view = view;
+    this.entries =
+        view.compared().stream()
+            .filter(entry -> entry.flow().isPresent())
+            .sorted(Comparator.comparingInt(Entry::number))
+            .toList();
+    this.scale = MetricAxisScale.rate(flows().mapToDouble(Flow::height).max().orElseThrow());
+    this.columns = entries.size() == 4 ? 2 : Math.min(3, entries.size());
+  }
+
+  private Stream<Flow> flows() {
+    return entries.stream().flatMap(entry -> entry.flow().stream());
+  }
+
+  SweepLayout sheet() {
+    return new SweepLayout(
+        view,
+        "Goodput over time"
+            + view.where()
+            + ": availability "
+            + SweepView.range(
+                view.compared().stream().map(Entry::point),
+                SweepView.Measured::availability,
+                Units::percent),
+        "The first seed, with its warm-up; faults are grey. Brief peaks of attempts are cut off at the top.",
+        TOP + Math.ceilDiv(entries.size(), columns) * (ABOVE + HEIGHT + BELOW),
+        this::draw);
+  }
+
+  private void draw(ChartPainter pen) {
+    drawKey(pen);
+    int width = SweepLayout.WIDTH / columns;
+    for (int i = 0; i < entries.size(); i++) {
+      int top = TOP + i / columns * (ABOVE + HEIGHT + BELOW) + ABOVE;
+      Rectangle2D area =
+          new Rectangle2D.Double(
+              SweepLayout.LEFT + i % columns * width + LABELS, top, width - LABELS - 8, HEIGHT);
+      pen.bold().text(entries.get(i).name(), area.getX(), top - 13, area.getWidth());
+      drawPanel(pen.muted().in(ChartStyle.LANE_FONT), entries.get(i).flow().orElseThrow(), area);
+    }
+  }
+
+  private void drawKey(ChartPainter pen) {
+    double left = SweepLayout.LEFT;
+    for (Flow.Line line : Flow.Line.values()) {
+      if (flows().anyMatch(flow -> !flow.values(line).isEmpty())) {
+        pen.in(line.style().color()).box(left, SweepLayout.TOP + 3, 20, 2);
+        pen.text(line.label(), left + 26, SweepLayout.TOP + 4);
+        left += 48 + pen.width(line.label());
+      }
+    }
+  }
+
+  private void drawPanel(ChartPainter pen, Flow flow, Rectangle2D area) {
+    TimeScale time = TimeScale.until(flow.until());
+    for (Tally.Span fault : flow.faults()) {
+      double left = x(fault.from(), time, area);
+      pen.in(ChartStyle.translucent(ChartStyle.FAULT_BAR, 110))
+          .box(left, area.getY(), Math.max(1, x(fault.to(), time, area) - left), HEIGHT);
+    }
+    for (AxisTicks.Tick tick : scale.ticks()) {
+      double y = y(tick.value(), area);
+      pen.in(ChartStyle.GRID).rule(area.getX(), y, area.getMaxX(), y);
+      pen.before(tick.label(), area.getX() - 4, y);
+    }
+    SweepServerLoadChart.drawTimes(pen, time, area);
+    for (Flow.Line line : Flow.Line.values()) {
+      if (!flow.values(line).isEmpty()) {
+        drawLine(pen, path(flow, line, time, area), line.style(), area);
+      }
+    }
+  }
+
+  private Path2D path(Flow flow, Flow.Line line, TimeScale time, Rectangle2D area) {
+    List<Double> values = flow.values(line);
+    Path2D path = new Path2D.Double();
+    path.moveTo(area.getX(), y(values.getFirst(), area));
+    for (int i = 0; i < values.size(); i++) {
+      path.lineTo(x(i * flow.window(), time, area), y(values.get(i), area));
+      path.lineTo(x(flow.timeline().end(i), time, area), y(values.get(i), area));
+    }
+    return path;
+  }
+
+  private static void drawLine(
+      ChartPainter pen, Path2D path, StepRenderer.SeriesStyle style, Rectangle2D area) {
+    pen.in(style.color()).draw(path, new BasicStroke(style.width()));
+    if (style.filled()) {
+      Path2D below = new Path2D.Double(path);
+      below.lineTo(area.getMaxX(), area.getMaxY());
+      below.lineTo(area.getX(), area.getMaxY());
+      pen.in(ChartStyle.translucent(style.color(), 48)).fill(below);
+    }
+  }
+
+  private static double x(long nanos, TimeScale time, Rectangle2D area) {
+    return area.getX() + area.getWidth() * nanos / time.end();
+  }
+
+  private double y(double value, Rectangle2D area) {
+    return area.getMaxY() - Math.min(1, scale.at(value)) * HEIGHT;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.faultline.reports;
+
+import dev.faultline.reports.LinePanel.Curve;
+import dev.faultline.reports.LinePanel.Dot;
+import dev.faultline.reports.SweepView.Along;
+import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.reports.SweepView.Stop;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plots the latency distribution of each compared point of a sweep. The percentile axis puts 90, 99
+ * and 99.9 equally far apart.
+ */
+final class SweepLatencyPercentileChart {
+  private static final int HEIGHT = 480;
+  private static final int NUMBER = 64;
+  private static final List<Double> LABELLED = List.of(10.0, 50.0, 90.0, 99.0, 99.9, 99.99);
+
+  /**
+   * The minimum number of operations above a high percentile for it to be plotted; with fewer it is
+   * too noisy.
+   */
+  private static final int MIN_TAIL_SAMPLES = 3;
+
+  private final SweepView view;
+  private final List<Double> percents;
+
+  SweepLatencyPercentileChart(SweepView view) {
+    this.view = view;
+    this.percents =
+        view.compared().stream()
+            .flatMap(entry -> known(entry.point()))
+            .distinct()
+            .sorted()
+            .toList();
+  }
+
+  private static Stream<Double> known(Measured point) {
+    return point.latency().keySet().stream()
+        .filter(percent ->
+            percent <= 90 || point.operations() * (1 - percent / 100) >= MIN_TAIL_SAMPLES);
+  }
+
+  SweepLayout sheet() {
+    return new SweepLayout(
+        view,
+        "Latency distribution"
+            + view.where()
+            + ": p99.9 "
+            + SweepView.range(
+                view.compared().stream().map(Entry::point),
+                point -> point.percentile(99.9),
+                MetricAxisScale::time),
+        SweepLayout.latencyFootnote(view, "bands"),
+        SweepLayout.TOP + HEIGHT,
+        this::draw);
+  }
+
+  private void draw(ChartPainter pen) {
+    SweepChartTable table = new SweepChartTable(pen, view.compared());
+    double numbers = SweepLayout.RIGHT - 3 * NUMBER;
+    double left = numbers - LineStyle.SAMPLE_WIDTH - table.width(Entry::name, 260);
+    table.rules(left);
+    table.legend(left, numbers - left);
+    table.percentile(50, numbers + NUMBER);
+    table.percentile(99, numbers + 2 * NUMBER);
+    table.percentile(99.9, SweepLayout.RIGHT);
+
+    List<Curve> curves = view.compared().stream().map(this::curve).toList();
+    MetricAxisScale scale =
+        MetricAxisScale.latency(
+            curves.stream().flatMap(curve -> curve.dots().stream()).map(Dot::value), List.of());
+    Rectangle2D room =
+        new Rectangle2D.Double(
+            SweepLayout.LEFT, SweepLayout.TOP, left - 2 * SweepLayout.LEFT, HEIGHT);
+    new LinePanel(
+            pen,
+            room,
+            new Along(
+                "percentile", percents.stream().map(SweepLatencyPercentileChart::stop).toList()),
+            scale)
+        .draw("latency", curves, Optional.empty());
+  }
+
+  private Curve curve(Entry entry) {
+    return new Curve(
+        new LineStyle(entry.number()),
+        known(entry.point())
+            .map(percent ->
+                new Dot(percents.indexOf(percent), entry.point().percentile(percent), true))
+            .toList());
+  }
+
+  private static Stop stop(double percent) {
+    return new Stop(
+        -StrictMath.log10(1 - percent / 100),
+        LABELLED.contains(percent) ? "p" + Units.plain(percent) : "",
+        "");
+  }
+}

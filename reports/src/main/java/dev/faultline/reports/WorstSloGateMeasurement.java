@@ -1,0 +1,73 @@
+package dev.faultline.reports;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.WorstSpan;
+import dev.faultline.simulation.RunResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The worst measurement that a gate with {@code window} or {@code during} saw in a run, such as the
+ * p99 latency in the worst 10 s.
+ *
+ * @param key the name of the check, with a number appended if an earlier check has the same name
+ */
+public record WorstSloGateMeasurement(String key, WorstSpan span) {
+  /**
+   * Returns the worst measurement of each gate with {@code window} or {@code during}, in the order
+   * of the run's checks.
+   */
+  public static List<WorstSloGateMeasurement> of(RunResult result) {
+    List<String> keys = keys(result.checks().stream().map(CheckResult::name).toList());
+    List<WorstSloGateMeasurement> figures = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      String key = keys.get(i);
+      result
+          .checks()
+          .get(i)
+          .worst()
+          .ifPresent(span -> figures.add(new WorstSloGateMeasurement(key, span)));
+    }
+    return figures;
+  }
+
+  /**
+   * Makes check names unique by appending a number to repeated ones. Names repeat if, for example,
+   * two gates differ only in their window length.
+   */
+  public static List<String> keys(List<String> checks) {
+    Map<String, Integer> seen = new HashMap<>();
+    List<String> keys = new ArrayList<>();
+    for (String check : checks) {
+      int number = seen.merge(check, 1, Integer::sum);
+      keys.add(number == 1 ? check : check + "." + number);
+    }
+    return keys;
+  }
+
+  /** Formats the value: {@code 99.5 %}, {@code 526 ms}, {@code at least 1 s}. */
+  public String value() {
+    return switch (span.measure()) {
+      case AVAILABILITY -> Units.percent(span.value());
+      case LATENCY ->
+          (span.isLowerBound() ? "at least " : "") + Units.duration((long) span.value());
+    };
+  }
+
+  /** Describes the figure: {@code p99 526 ms in the worst 10 s}. */
+  String inWords() {
+    return (span.measure() == WorstSpan.Measure.LATENCY ? key.split("\\.", -1)[1] : "availability")
+        + " "
+        + value()
+        + " "
+        + where();
+  }
+
+  private String where() {
+    return key.matches(".*\\.window(\\.[0-9]+)?")
+        ? "in the worst " + Units.duration(span.to() - span.from())
+        : "during the worst fault";
+  }
+}

@@ -1,0 +1,110 @@
+package dev.faultline.reports.page;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.Units;
+import dev.faultline.reports.story.FaultEvents;
+import dev.faultline.reports.story.Story;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Selects the events of a long run that fit on the report page. It always keeps the events of the
+ * run's explanation (its {@link Story}), the last events, and the events that follow each of the
+ * first faults.
+ */
+final class PageEventSelector {
+  /** The most events that are kept with their time, node, type and cause. */
+  private static final int MAX_EVENTS = 250_000;
+
+  /**
+   * The number of most recent events that are kept with their details, such as message contents.
+   */
+  private static final int MAX_DETAILED_EVENTS = 20_000;
+
+  /** The number of events kept after each fault, to show its effect. */
+  private static final int EVENTS_AFTER_FAULT = 100;
+
+  /**
+   * The maximum number of faults for which the subsequent events are kept. Faults that appear in
+   * the run's explanation take precedence.
+   */
+  private static final int MAX_FAULTS = 50;
+
+  private final BitSet pinned = new BitSet();
+  private final boolean onlyLast;
+  private final long total;
+  private final long steps;
+  private final long detailed;
+  private final String afterFaults;
+
+  /**
+   * Selects the events of one run.
+   *
+   * @param share the number of runs that share the page's size budget
+   */
+  PageEventSelector(Recording recording, Story story, List<FaultSpan> faults, int share) {
+    this.steps = Math.min(MAX_EVENTS / share, recording.steps().size());
+    this.onlyLast = recording.steps().size() <= MAX_EVENTS && recording.forgotten() > 0;
+    this.detailed = Math.min(MAX_DETAILED_EVENTS / share, steps);
+    this.total = recording.events();
+    story.picture().events().forEach(event -> pinned.set(event.intValue()));
+    story.steps().forEach(step -> step.events().forEach(event -> pinned.set(event.intValue())));
+    List<Long> begun =
+        Stream.concat(story.picture().faults().stream(), faults.stream())
+            .distinct()
+            .map(fault -> FaultEvents.of(recording, fault))
+            .filter(event -> event > 0)
+            .toList();
+    begun.stream().limit(MAX_FAULTS).forEach(this::pinFollowing);
+    this.afterFaults =
+        "what followed " + (begun.size() > MAX_FAULTS ? MAX_FAULTS + " of the " : "") + "faults";
+  }
+
+  private void pinFollowing(long event) {
+    pinned.set((int) event, (int) event + EVENTS_AFTER_FAULT);
+  }
+
+  boolean keeps(Step step) {
+    return step.event() > total - steps || pinned.get((int) step.event());
+  }
+
+  /** Returns whether the event is kept with its details, such as message contents. */
+  boolean details(long event) {
+    return event > total - detailed || pinned.get((int) event);
+  }
+
+  /** Returns sentences that describe what was omitted. */
+  List<String> notes() {
+    if (total <= detailed) {
+      return List.of();
+    }
+    if (onlyLast) {
+      return List.of(
+          "Of "
+              + Units.count(total, "event")
+              + " the last "
+              + Units.count(steps)
+              + " are kept, with message contents for the last "
+              + Units.count(detailed)
+              + ".");
+    }
+    String texts =
+        "Message contents and fact descriptions are kept for the story, for "
+            + afterFaults
+            + ", and for the last "
+            + detailed
+            + " events.";
+    String events =
+        "Of "
+            + total
+            + " events the last "
+            + steps
+            + " are kept, the story, and "
+            + afterFaults
+            + ".";
+    return total <= steps ? List.of(texts) : List.of(events, texts);
+  }
+}

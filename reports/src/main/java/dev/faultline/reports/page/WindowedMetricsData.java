@@ -1,0 +1,143 @@
+package dev.faultline.reports.page;
+
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.Traffic;
+import dev.faultline.reports.ChartThresholds;
+import dev.faultline.reports.Flow;
+import dev.faultline.reports.HeatGrid;
+import dev.faultline.reports.HeatScale;
+import dev.faultline.reports.LoadCurve;
+import dev.faultline.reports.OutcomeCurves;
+import dev.faultline.reports.SuccessCurve;
+import dev.faultline.simulation.RunResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A run's measurements per window; {@code reports/page/src/data.ts} documents each field. */
+record WindowedMetricsData(
+    double window,
+    List<Window> traffic,
+    List<Curve> curves,
+    List<Heat> maps,
+    Attempts attempts,
+    Success success,
+    List<Label> latencyLimits,
+    List<Outcome> outcomes) {
+  private static final int MAX_ROWS = 100;
+
+  record Window(long due, long succeeded, long median, long p99, long slowest) {}
+
+  record Attempts(List<Double> values, long height) {}
+
+  record Curve(String measure, String whose, List<Double> values, List<Row> worst) {}
+
+  record Heat(String measure, String caption, List<Double> bounds, List<Row> rows) {}
+
+  record Row(String name, List<Double> values, List<Integer> down) {}
+
+  record Label(double at, String text) {}
+
+  record Outcome(String key, String label, List<Long> counts) {}
+
+  record Success(
+      double window,
+      List<Long> due,
+      List<Long> succeeded,
+      List<Double> heights,
+      boolean nines,
+      List<Label> ticks,
+      List<Label> limits) {}
+
+  static WindowedMetricsData of(RunResult result, ChartThresholds limits) {
+    return new WindowedMetricsData(
+        result.readings().period().window() / 1e3,
+        result.hasHistory() ? List.of() : traffic(result.traffic()),
+        LoadCurve.ofGroups(result).stream()
+            .filter(curve -> !curve.isBlank())
+            .map(WindowedMetricsData::curve)
+            .toList(),
+        result.readings().servers().isEmpty()
+            ? List.of()
+            : HeatGrid.worthShowing(result, MAX_ROWS).stream()
+                .map(WindowedMetricsData::heat)
+                .toList(),
+        attempts(result),
+        success(result.availability(), limits),
+        limits.latency().stream()
+            .map(limit -> new Label(limit.value() / 1e3, limit.label()))
+            .toList(),
+        OutcomeCurves.of(result.traffic()).stream()
+            .map(curve -> new Outcome(curve.key(), curve.label(), curve.counts()))
+            .toList());
+  }
+
+  private static Success success(Availability availability, ChartThresholds limits) {
+    SuccessCurve curve = SuccessCurve.of(availability, limits);
+    return new Success(
+        availability.windows().length() / 1e3,
+        availability.perWindow().stream().map(Availability.Counts::due).toList(),
+        availability.perWindow().stream().map(Availability.Counts::succeeded).toList(),
+        rounded(curve.heights()),
+        curve.isNines(),
+        labels(curve.ticks()),
+        labels(curve.limits()));
+  }
+
+  private static List<Label> labels(List<SuccessCurve.Label> labels) {
+    return labels.stream().map(label -> new Label(label.at(), label.text())).toList();
+  }
+
+  private static Attempts attempts(RunResult result) {
+    if (result.readings().servers().isEmpty()) {
+      return new Attempts(List.of(), 0);
+    }
+    Flow flow = Flow.of(result);
+    return new Attempts(rounded(flow.attempts()), Math.round(flow.height()));
+  }
+
+  private static List<Window> traffic(Traffic traffic) {
+    List<Availability.Counts> counts = traffic.availability().perWindow();
+    List<Optional<Latency>> latencies = traffic.latencyPerWindow();
+    return IntStream.range(0, counts.size())
+        .mapToObj(i -> window(counts.get(i).due(), latencies.get(i)))
+        .toList();
+  }
+
+  private static Window window(long due, Optional<Latency> latency) {
+    return latency
+        .map(known ->
+            new Window(
+                due,
+                known.count(),
+                MicrosecondConverter.of(known.p50()),
+                MicrosecondConverter.of(known.p99()),
+                MicrosecondConverter.of(known.max())))
+        .orElse(new Window(due, 0, 0, 0, 0));
+  }
+
+  private static Curve curve(LoadCurve curve) {
+    return new Curve(
+        curve.measure().label(),
+        curve.whose(),
+        rounded(curve.values()),
+        curve.worst().stream()
+            .map(worst -> new Row(worst.name(), rounded(worst.values()), List.of()))
+            .toList());
+  }
+
+  private static Heat heat(HeatGrid grid) {
+    return new Heat(
+        grid.measure().label(),
+        grid.caption(),
+        rounded(HeatScale.of(List.of(grid)).bounds()),
+        grid.rows().stream()
+            .map(row -> new Row(row.name(), rounded(row.values()), row.down()))
+            .toList());
+  }
+
+  private static List<Double> rounded(List<Double> values) {
+    return values.stream().map(value -> Math.rint(value * 100) / 100).toList();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.history.Operation;
+import dev.faultline.network.Envelope;
+import dev.faultline.service.Key;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
+import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the values that clients wrote or read, in operations and in messages of any protocol. */
+final class ClientValueFinder {
+  /**
+   * The maximum length of a string that counts as a client's value. Longer ones would dominate a
+   * sentence and are ignored.
+   */
+  private static final int MAX_LENGTH = 40;
+
+  /** The recursion limit, which ends the search in a message that contains itself. */
+  private static final int MAX_DEPTH = 12;
+
+  private ClientValueFinder() {}
+
+  /** Returns the strings in an operation and its result, excluding keys. */
+  static SortedSet<String> of(Operation operation) {
+    SortedSet<String> values = in(operation.operation());
+    values.addAll(in(Account.result(operation)));
+    return values;
+  }
+
+  /** Returns the strings in a message or a result, at any depth. */
+  static SortedSet<String> in(@Nullable Object content) {
+    SortedSet<String> values = new TreeSet<>();
+    collect(content, MAX_DEPTH, values);
+    return values;
+  }
+
+  private static void collect(@Nullable Object part, int depth, SortedSet<String> values) {
+    if (depth == 0) {
+      return;
+    }
+    switch (part) {
+      case null -> {}
+      case NodeId node -> {}
+      case String text when !text.isEmpty() && text.length() <= MAX_LENGTH -> values.add(text);
+      case Envelope envelope -> collect(envelope.content(), depth - 1, values);
+      case Optional<?> optional -> collect(optional.orElse(null), depth - 1, values);
+      case Collection<?> all -> all.forEach(each -> collect(each, depth - 1, values));
+      case Map<?, ?> map -> collect(map.values(), depth - 1, values);
+      case Record record -> {
+        RecordShape shape = RecordShape.of(record.getClass());
+        RecordComponent[] components = record.getClass().getRecordComponents();
+        for (int i = 0; i < shape.size(); i++) {
+          if (!components[i].isAnnotationPresent(Key.class)) {
+            collect(shape.read(record, i), depth - 1, values);
+          }
+        }
+      }
+      default -> {}
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Recording;
+import dev.faultline.recording.Recording.Wait;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Describes how faults affected individual messages between the nodes that appear in a run's
+ * explanation.
+ */
+final class MessageFaultDescriber {
+  private final Recording recording;
+  private final Set<NodeId> nodes;
+  private final long from;
+  private final long to;
+
+  /** A message that was lost, corrupted, duplicated or delayed. */
+  record AffectedMessage(long time, long event, String text) {}
+
+  MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, long to) {
+    this.recording = recording;
+    this.nodes = nodes;
+    this.from = from;
+    this.to = to;
+  }
+
+  /** Returns the messages that a fault of this kind affected, in time order. */
+  List<AffectedMessage> of(FaultSpan fault) {
+    return switch (fault.kind()) {
+      case "drop" -> orRetransmitted(lost("dropped", " is lost"), fault);
+      case "corrupt" ->
+          orRetransmitted(lost("corrupt", " arrives damaged and is thrown away"), fault);
+      case "duplicate" -> repeated();
+      case "delay" -> late(wait -> wait.why().equals(Tape.DELAYED), " late, after ");
+      default -> List.of();
+    };
+  }
+
+  private List<AffectedMessage> lost(String why, String end) {
+    List<AffectedMessage> affected = new ArrayList<>();
+    for (Lost message : recording.lost()) {
+      if (message.why().equals(why)
+          && isWithin(message.time())
+          && nodes.contains(message.from())
+          && nodes.contains(message.to())) {
+        String text = message.type() + " from " + message.from() + " to " + message.to() + end;
+        affected.add(new AffectedMessage(message.time(), message.event(), text));
+      }
+    }
+    return affected;
+  }
+
+  private List<AffectedMessage> repeated() {
+    return duplicateDeliveries(recording, step -> isWithin(step.time()) && isBetween(step));
+  }
+
+  /**
+   * Returns the duplicate deliveries.
+   *
+   * @param wanted selects the relevant ones
+   */
+  static List<AffectedMessage> duplicateDeliveries(Recording recording, Predicate<Step> wanted) {
+    List<Step> arrivals =
+        recording.steps().stream().filter(step -> step.kind() == EventKind.MESSAGE).toList();
+    Set<Long> numbers =
+        arrivals.stream().filter(wanted).map(Step::message).collect(Collectors.toSet());
+    Set<Long> arrived = new HashSet<>();
+    return arrivals.stream()
+        .filter(step -> numbers.contains(step.message()) && !arrived.add(step.message()))
+        .filter(wanted)
+        .map(step -> describe(step, " a second time"))
+        .toList();
+  }
+
+  /**
+   * Returns the given lost messages or, if there are none, the messages that TCP retransmitted
+   * during the fault. Over TCP, message loss shows only as a delay.
+   */
+  private List<AffectedMessage> orRetransmitted(List<AffectedMessage> lost, FaultSpan fault) {
+    return lost.isEmpty()
+        ? late(
+            wait ->
+                wait.why().equals(Tape.RETRANSMITTED)
+                    && wait.from() >= fault.from()
+                    && wait.from() <= fault.to(),
+            " only after a retransmission, late by ")
+        : lost;
+  }
+
+  private List<AffectedMessage> late(Predicate<Wait> wanted, String how) {
+    List<AffectedMessage> affected = new ArrayList<>();
+    for (Wait wait : recording.waits()) {
+      recording
+          .step(wait.event())
+          .filter(step -> wanted.test(wait))
+          .filter(step -> isWithin(step.time()) && isBetween(step))
+          .ifPresent(step ->
+              affected.add(describe(step, how + Durations.format(wait.to() - wait.from()))));
+    }
+    return affected;
+  }
+
+  private static AffectedMessage describe(Step step, String how) {
+    String text = step.type() + " from " + step.peer() + " reaches " + step.node() + how;
+    return new AffectedMessage(step.time(), step.event(), text);
+  }
+
+  private boolean isBetween(Step step) {
+    return nodes.contains(step.node()) && step.peer() != null && nodes.contains(step.peer());
+  }
+
+  private boolean isWithin(long time) {
+    return time >= from && time <= to;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.values.NodeId;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The nodes in a run's explanation, in order of first appearance, which keeps the arrows of its
+ * diagram short.
+ */
+final class StoryNodeOrder {
+  private final Account account;
+  private final Set<NodeId> nodes = new LinkedHashSet<>();
+
+  StoryNodeOrder(Account account, Collection<Long> events) {
+    this.account = account;
+    for (long event : events) {
+      account
+          .recording()
+          .step(event)
+          .filter(step -> !step.isFault())
+          .map(Step::node)
+          .ifPresent(nodes::add);
+    }
+  }
+
+  /** Adds a node that has no event in the story, but missed or lost something relevant. */
+  void add(NodeId node) {
+    nodes.add(node);
+  }
+
+  List<NodeId> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  /**
+   * Returns the nodes in the order of the diagram's rows, arranged so that the servers on each side
+   * of the first partition are adjacent.
+   */
+  List<NodeId> lanes(List<FaultSpan> faults) {
+    faults.stream()
+        .filter(fault -> fault.takesNodesDown() || fault.kind().equals("pause"))
+        .filter(fault -> account.minimal() || fault.nodes().stream().noneMatch(nodes::contains))
+        .forEach(fault -> nodes.addAll(fault.nodes()));
+    List<List<NodeId>> sides =
+        faults.stream()
+            .map(fault -> Sides.of(account, fault))
+            .filter(found -> !found.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    Set<NodeId> servers = account.servers();
+    Deque<NodeId> bySide =
+        new ArrayDeque<>(
+            nodes.stream()
+                .filter(servers::contains)
+                .sorted(Comparator.comparingInt(server -> side(server, sides)))
+                .toList());
+    return nodes.stream().map(node -> servers.contains(node) ? bySide.remove() : node).toList();
+  }
+
+  private static int side(NodeId server, List<List<NodeId>> sides) {
+    return IntStream.range(0, sides.size())
+        .filter(side -> sides.get(side).contains(server))
+        .findFirst()
+        .orElse(sides.size());
+  }
+}

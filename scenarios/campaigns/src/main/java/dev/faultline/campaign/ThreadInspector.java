@@ -1,0 +1,40 @@
+package dev.faultline.campaign;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+
+/** Inspects the CPU time and the state of another thread. */
+interface ThreadInspector {
+  ThreadInspector OF_JVM = new OfJvm();
+
+  /** Returns the CPU time that the thread has used, in nanoseconds. */
+  long cpuNanos(Thread thread);
+
+  /** Returns whether the thread sleeps or is blocked on a lock or I/O, not merely descheduled. */
+  boolean isBlocked(Thread thread);
+
+  final class OfJvm implements ThreadInspector {
+    private OfJvm() {}
+
+    @Override
+    public long cpuNanos(Thread thread) {
+      ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+      return threads.isThreadCpuTimeSupported()
+          ? threads.getThreadCpuTime(thread.threadId())
+          : System.nanoTime();
+    }
+
+    /**
+     * Returns whether the thread sleeps or is blocked. The thread's state alone does not tell: Java
+     * reports a thread as runnable while it is blocked in a native call, such as a read.
+     */
+    @Override
+    public boolean isBlocked(Thread thread) {
+      if (thread.getState() != Thread.State.RUNNABLE) {
+        return true;
+      }
+      StackTraceElement[] stack = thread.getStackTrace();
+      return stack.length > 0 && stack[0].isNativeMethod();
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.faultline.campaign;
+
+import dev.faultline.execution.Vigil;
+import java.time.Duration;
+import java.util.function.Function;
+
+/** Runs work that may hang on a thread that can be abandoned, under a watchdog. */
+public final class WatchdogTaskRunner {
+  private WatchdogTaskRunner() {}
+
+  /**
+   * Runs the work, and returns its result.
+   *
+   * @param hangTimeout how long a run may work or wait without an event
+   * @param work must notify the given listener of each of its runs
+   * @throws HangException when one of them never ends
+   */
+  public static <T> T call(Duration hangTimeout, Function<Vigil, T> work) {
+    return result(end(hangTimeout, work));
+  }
+
+  /** Runs the work as {@link #call} does, and returns how it ended instead of throwing. */
+  public static <T> Shift.End<T> end(Duration hangTimeout, Function<Vigil, T> work) {
+    try (Crew crew = new Crew(1)) {
+      return crew.submit(work).await(hangTimeout, () -> false);
+    }
+  }
+
+  /**
+   * Returns the result of a task, or throws what the task threw.
+   *
+   * @throws HangException when one of its runs never ends
+   */
+  public static <T> T result(Shift.End<T> end) {
+    return switch (end) {
+      case Shift.End.Done<T>(T result) -> result;
+      case Shift.End.Stuck<T>(Hang hang) -> throw new HangException(hang);
+      case Shift.End.Threw<T>(Throwable thrown) -> throw unchecked(thrown);
+      case Shift.End.Skipped<T> skipped -> throw new IllegalStateException("interrupted");
+    };
+  }
+
+  /**
+   * Returns the throwable as an unchecked exception, wrapping it if necessary. An {@link Error} is
+   * thrown instead.
+   */
+  public static RuntimeException unchecked(Throwable thrown) {
+    if (thrown instanceof Error error) {
+      throw error;
+    }
+    return thrown instanceof RuntimeException exception
+        ? exception
+        : new IllegalStateException(thrown);
+  }
+}

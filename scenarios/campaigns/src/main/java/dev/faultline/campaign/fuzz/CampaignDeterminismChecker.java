@@ -1,0 +1,130 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.campaign.SampledRun;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.execution.Canary;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.ProgressAggregator;
+import dev.faultline.execution.Verification;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Checks determinism by repeating a sample of a campaign's runs in this JVM and in a second one,
+ * and comparing their fingerprints. It also compares each run on its own with the same run in the
+ * campaign, where other seeds ran before it and concurrently.
+ */
+public final class CampaignDeterminismChecker {
+  private final Protocols protocols;
+  private final List<String> fingerprintArguments;
+  private final List<String> twinArguments;
+  private final Function<CompletedRun, String> resultText;
+
+  /**
+   * Creates a determinism check that starts a second JVM with the given command-line arguments.
+   *
+   * @param fingerprintArguments make the second JVM print the fingerprint of each scenario file
+   *     that follows them; see {@link Canary#start}
+   * @param twinArguments make the second JVM repeat the scenario file that follows them; see {@link
+   *     Verification}
+   * @param resultText formats the result of a run as the second JVM prints it
+   */
+  public CampaignDeterminismChecker(
+      Protocols protocols,
+      List<String> fingerprintArguments,
+      List<String> twinArguments,
+      Function<CompletedRun, String> resultText) {
+    this.protocols = protocols;
+    this.fingerprintArguments = List.copyOf(fingerprintArguments);
+    this.twinArguments = List.copyOf(twinArguments);
+    this.resultText = resultText;
+  }
+
+  /**
+   * Repeats the sample and compares the fingerprints.
+   *
+   * @param sample in the order in which it is run here
+   * @return the first difference, if any
+   * @throws IOException when there is no second JVM, or files cannot be written
+   */
+  Optional<NondeterministicSeed> check(List<SampledRun> sample, Progress progress)
+      throws IOException {
+    Path temporary = Files.createTempDirectory("faultline-canary-");
+    try {
+      ProgressAggregator shares = new ProgressAggregator(progress, 3);
+      List<String> files = write(sample, temporary);
+      try (Canary canary = Canary.start(fingerprintArguments, files)) {
+        List<String> here = new ArrayList<>();
+        for (SampledRun run : sample) {
+          here.add(Canary.fingerprint(execution(run.scenario())));
+          shares.of(0).at((double) here.size() / sample.size());
+        }
+        List<String> there = canary.fingerprints(shares.of(1));
+        for (int i = 0; i < sample.size(); i++) {
+          if (!here.get(i).equals(there.get(i))) {
+            String message = "ran differently in a second JVM";
+            return Optional.of(report(sample.get(i).scenario(), message, Path.of(files.get(i))));
+          }
+        }
+      }
+      return checkCampaign(sample, files, shares.of(2));
+    } finally {
+      for (int i = 0; i < sample.size(); i++) {
+        Files.deleteIfExists(temporary.resolve(i + ".yaml"));
+      }
+      Files.delete(temporary);
+    }
+  }
+
+  private Optional<NondeterministicSeed> checkCampaign(
+      List<SampledRun> sample, List<String> files, Progress progress) throws IOException {
+    SeedRunner alone = new SeedRunner(protocols);
+    for (int i = 0; i < sample.size(); i++) {
+      progress.at((double) i / sample.size());
+      SampledRun run = sample.get(i);
+      if (alone.run(run.scenario()).result().fingerprint() != run.fingerprint()) {
+        String message = "ran differently in the campaign and alone";
+        return Optional.of(report(run.scenario(), message, Path.of(files.get(i))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<String> write(List<SampledRun> sample, Path place) throws IOException {
+    List<String> files = new ArrayList<>();
+    for (SampledRun run : sample) {
+      Path file = place.resolve(files.size() + ".yaml");
+      Files.writeString(file, yaml(run.scenario()), StandardCharsets.UTF_8);
+      files.add(file.toString());
+    }
+    return files;
+  }
+
+  private String yaml(Scenario scenario) {
+    return new ScenarioWriter(protocols).print(scenario, Optional.empty());
+  }
+
+  private Execution execution(Scenario scenario) {
+    return new Execution(scenario, protocols, false);
+  }
+
+  private NondeterministicSeed report(Scenario scenario, String what, Path file)
+      throws IOException {
+    List<String> twin = new ArrayList<>(twinArguments);
+    twin.add(file.toString());
+    Verification.Finding difference =
+        new Verification(execution(scenario), twin, resultText).verify(Progress.NONE);
+    return new NondeterministicSeed(scenario, "seed " + scenario.seed() + " " + what, difference);
+  }
+}

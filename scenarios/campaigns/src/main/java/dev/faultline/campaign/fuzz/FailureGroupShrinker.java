@@ -1,0 +1,226 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.campaign.Shift;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ProcessorTime;
+import dev.faultline.campaign.shrink.Shrinker;
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.ProgressAggregator;
+import dev.faultline.execution.Vigil;
+import dev.faultline.scenario.Protocols;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Shrinks the failure groups of a campaign in parallel. Each group gets a short first attempt.
+ * Those that were cut short then continue, largest first, while time remains.
+ */
+final class FailureGroupShrinker {
+  /**
+   * The run limit of a first attempt, which is enough for most failures. A first attempt also uses
+   * at most a quarter of the runs allowed per failure.
+   */
+  private static final long FIRST_RUNS = 8_000;
+
+  private static final Duration FIRST_TIME = Duration.ofSeconds(15);
+
+  /**
+   * The least CPU time for which an attempt to shrink a failure is started; a shorter one would
+   * achieve nothing.
+   */
+  private static final Duration MIN_TIME = Duration.ofSeconds(1);
+
+  /** Shrinks one failure. */
+  private interface Work {
+    Optional<Minimal> shrink(Vigil vigil, Progress progress);
+  }
+
+  private final FuzzListener listener;
+  private final Shrinker shrinker;
+  private final Effort effortPerFailure;
+  private final ShrinkBudget budget;
+  private final CancellableTasks tasks;
+  private final List<Hang> hangs = new ArrayList<>();
+
+  /**
+   * The smallest failing scenario found so far for each failure group, by the index of the group.
+   */
+  private final SortedMap<Integer, Minimal> minimals = new TreeMap<>();
+
+  private final Set<Integer> givenUp = new TreeSet<>();
+
+  FailureGroupShrinker(
+      FuzzListener listener,
+      Protocols protocols,
+      FuzzPlan.Shrinking limits,
+      CampaignSettings settings) {
+    this.listener = listener;
+    this.effortPerFailure = limits.effort();
+    this.budget = limits.budget();
+    this.shrinker =
+        new Shrinker(protocols, limits.version(), effortPerFailure).until(listener::isCancelled);
+    this.tasks =
+        new CancellableTasks(
+            listener::isCancelled,
+            settings.jobs(),
+            settings.patience(),
+            CancellableTasks.LONG_GRACE);
+  }
+
+  /**
+   * Shrinks one failing run of each failure group, and returns the groups with their minimal
+   * scenarios, in order.
+   */
+  List<FuzzFailure> shrink(List<FailureGroup> groups) {
+    budget.next();
+    if (!groups.isEmpty()) {
+      runFirstAttempts(groups);
+    }
+    List<Integer> unfinished = unfinished();
+    while (!unfinished.isEmpty() && !listener.isCancelled()) {
+      continueShrinking(unfinished, groups);
+      unfinished = unfinished();
+    }
+    return IntStream.range(0, groups.size())
+        .mapToObj(i -> new FuzzFailure(groups.get(i), Optional.ofNullable(minimals.get(i))))
+        .toList();
+  }
+
+  private void runFirstAttempts(List<FailureGroup> groups) {
+    int affordable = (int) Math.max(1, budget.among(1).dividedBy(MIN_TIME));
+    List<FailureGroup> tried = groups.subList(0, Math.min(groups.size(), affordable));
+    Duration time = shorter(FIRST_TIME, budget.among(tried.size()));
+    Shrinker brief =
+        shrinker.with(new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));
+    List<Work> work = new ArrayList<>();
+    for (FailureGroup group : tried) {
+      work.add((vigil, progress) ->
+          brief.watchedBy(vigil).shrink(group.smallest().scenario(), progress));
+    }
+    List<Integer> all = IntStream.range(0, tried.size()).boxed().toList();
+    run(all, work, groups);
+    int others = groups.size() - tried.size();
+    if (others > 0) {
+      listener.note(
+          "not shrunk: "
+              + others
+              + " of "
+              + groups.size()
+              + " groups of failures; use a longer --shrink-time, or run 'shrink'");
+    }
+  }
+
+  private static Duration shorter(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+
+  /**
+   * Returns the indexes of the failure groups whose shrinking was cut short and can continue in the
+   * remaining time. Groups whose scenario has the most steps come first.
+   */
+  private List<Integer> unfinished() {
+    List<Integer> unfinished =
+        minimals.entrySet().stream()
+            .filter(entry -> entry.getValue().isCutShort())
+            .filter(entry -> entry.getValue().runs() < effortPerFailure.runs())
+            .filter(entry -> !givenUp.contains(entry.getKey()))
+            .sorted(Comparator.comparingInt(entry -> -entry.getValue().steps().size()))
+            .map(Map.Entry::getKey)
+            .toList();
+    int affordable = (int) budget.among(1).dividedBy(MIN_TIME);
+    return unfinished.subList(0, Math.min(unfinished.size(), affordable));
+  }
+
+  private void continueShrinking(List<Integer> unfinished, List<FailureGroup> groups) {
+    Duration time = budget.among(unfinished.size());
+    List<Work> work = new ArrayList<>();
+    for (int group : unfinished) {
+      Minimal cut = Objects.requireNonNull(minimals.get(group));
+      Shrinker rest = shrinker.with(new Effort(effortPerFailure.runs() - cut.runs(), time));
+      work.add((vigil, progress) -> Optional.of(rest.watchedBy(vigil).further(cut, progress)));
+    }
+    run(unfinished, work, groups);
+  }
+
+  /** Runs one shrinking task for each of the given groups, and records the results. */
+  private void run(List<Integer> numbers, List<Work> work, List<FailureGroup> groups) {
+    List<Shift.End<Optional<Minimal>>> ends;
+    try (ProgressMonitor.Task bar = listener.startTask("shrinking")) {
+      ProgressAggregator shares = new ProgressAggregator(bar, work.size());
+      ends =
+          tasks.ends(
+              IntStream.range(0, work.size())
+                  .mapToObj(i -> timed(work.get(i), shares.of(i)))
+                  .toList(),
+              Progress.NONE);
+    }
+    for (int i = 0; i < numbers.size(); i++) {
+      int group = numbers.get(i);
+      String name = groups.get(group).fileName();
+      recordOutcome(group, name, ends.get(i));
+    }
+  }
+
+  private Function<Vigil, Optional<Minimal>> timed(Work work, Progress progress) {
+    return vigil -> {
+      long began = ProcessorTime.ofThread();
+      try {
+        return work.shrink(vigil, progress);
+      } finally {
+        budget.spend(ProcessorTime.ofThread() - began);
+      }
+    };
+  }
+
+  /**
+   * Records the outcome of shrinking one failure group. If the task did not complete, the group
+   * keeps its previous result.
+   */
+  private void recordOutcome(int group, String name, Shift.End<Optional<Minimal>> end) {
+    switch (end) {
+      case Shift.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
+          minimal.ifPresent(smaller -> minimals.put(group, smaller));
+      case Shift.End.Threw<Optional<Minimal>>(Throwable thrown) ->
+          giveUp(group, name, thrown.toString());
+      case Shift.End.Skipped<Optional<Minimal>> skipped ->
+          giveUp(
+              group,
+              name,
+              listener.isCancelled()
+                  ? "interrupted"
+                  : "all workers hang in candidates of other failures");
+      case Shift.End.Stuck<Optional<Minimal>>(Hang hang) -> {
+        hangs.add(hang);
+        giveUp(group, name, "in a smaller scenario, " + hang.describe());
+      }
+    }
+  }
+
+  private void giveUp(int group, String name, String why) {
+    givenUp.add(group);
+    String stays = minimals.containsKey(group) ? " was not shrunk further: " : " was not shrunk: ";
+    listener.note(name + stays + why);
+  }
+
+  /** Returns the candidate scenarios that hung. */
+  List<Hang> hangs() {
+    return hangs;
+  }
+}

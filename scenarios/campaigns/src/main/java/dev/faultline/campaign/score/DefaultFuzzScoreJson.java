@@ -1,0 +1,38 @@
+package dev.faultline.campaign.score;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Formats as JSON how quickly {@code fuzz} with default settings finds each flaw, including the
+ * result of every single campaign.
+ */
+final class DefaultFuzzScoreJson {
+  private DefaultFuzzScoreJson() {}
+
+  static void write(DefaultScore score, ObjectNode root) {
+    root.put("campaigns", score.plan().campaigns());
+    root.put("seedsPerCampaign", score.plan().seeds());
+    root.put("found", score.found());
+    root.put("medianSeeds", score.medianSeeds());
+    root.putObject("correct")
+        .put("seeds", score.correct().total())
+        .put("failed", score.correct().failed())
+        .put("undecided", score.correct().undecided())
+        .put("idle", score.correct().idle());
+    ArrayNode flaws = root.putArray("flaws");
+    score.tallies().forEach(tally -> flaw(tally, flaws.addObject()));
+  }
+
+  private static void flaw(DefaultTally tally, ObjectNode flaw) {
+    flaw.put("flaw", tally.flaw().id());
+    flaw.put("median", tally.hunts().seedsAt(0.5));
+    ArrayNode campaigns = flaw.putArray("hunts");
+    for (Encounter encounter : tally.encounters()) {
+      ScoreJson.write(encounter.hunt(), campaigns.addObject())
+          .put("differing", encounter.differing())
+          .put("tried", encounter.tried())
+          .put("failed", encounter.failed());
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package dev.faultline.campaign.score;
+
+import dev.faultline.campaign.SeedCounts;
+import dev.faultline.campaign.run.SeedRun;
+import java.util.Locale;
+
+/** Formats as Markdown how quickly {@code fuzz} with default settings finds each flaw. */
+final class DefaultFuzzScoreTable {
+  private final DefaultScore score;
+  private final DefaultPlan plan;
+  private final MarkdownBuilder text = new MarkdownBuilder();
+
+  private DefaultFuzzScoreTable(DefaultScore score) {
+    this.score = score;
+    this.plan = score.plan();
+  }
+
+  static String of(DefaultScore score) {
+    DefaultFuzzScoreTable table = new DefaultFuzzScoreTable(score);
+    table.text.line("## In the default campaign");
+    table.text.line("");
+    if (!score.tallies().isEmpty()) {
+      table.head();
+      table.flaws();
+    }
+    table.correct();
+    return table.text.toString();
+  }
+
+  private void head() {
+    text.line(
+        "What `fuzz` finds when it starts from an ordinary scenario with the flaw switched on:");
+    text.line("");
+    text.line(
+        "    ./faultline fuzz "
+            + plan.ordinary().name()
+            + " --set system.flaw="
+            + plan.flaws().getFirst().id());
+    text.line("");
+    text.line(
+        "**"
+            + score.found()
+            + " of "
+            + score.tallies().size()
+            + " flaws are found in each of "
+            + plan.campaigns()
+            + " campaigns within "
+            + plan.seeds()
+            + " seeds, half of the flaws within "
+            + seeds(score.medianSeeds())
+            + ".**");
+    text.line("");
+  }
+
+  private void flaws() {
+    text.line("*Matters*: the share of seeds in which the flawed rule decides otherwise than the");
+    text.line(
+        "correct one, or acts. *Caught*: how many of those runs fail. Then seeds until the first");
+    text.line("failure.");
+    text.line("");
+    text.row("flaw", "matters", "caught", "median", "least", "most", "missed", "found by");
+    text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "---");
+    score.tallies().forEach(this::flaw);
+    text.line("");
+    plan.flaws().forEach(flaw -> text.line("- " + flaw.id() + ": " + flaw.about()));
+    text.line("");
+  }
+
+  private void flaw(DefaultTally flaw) {
+    Tally hunts = flaw.hunts();
+    int missed = hunts.hunts().size() - hunts.caught();
+    text.row(
+        flaw.flaw().id(),
+        percent(flaw.differs(score.correct().total())),
+        percent(flaw.fails()),
+        seeds(hunts.seedsAt(0.5)),
+        seeds(hunts.seedsAt(0)),
+        seeds(hunts.seedsAt(1)),
+        missed == 0 ? "" : Integer.toString(missed),
+        hunts.foundBy());
+  }
+
+  private static String percent(double share) {
+    return String.format(
+        Locale.ROOT, share > 0 && share < 0.1 ? "%.1f %%" : "%.0f %%", 100 * share);
+  }
+
+  private String seeds(int count) {
+    return count > plan.seeds() ? "> " + plan.seeds() : Integer.toString(count);
+  }
+
+  private void correct() {
+    SeedCounts counts = score.correct();
+    text.line(
+        String.format(
+            Locale.ROOT,
+            "The correct protocol: %d seeds, %d false alarms, %d undecided, %d idle.",
+            counts.total(),
+            counts.failed(),
+            counts.undecided(),
+            counts.idle()));
+    score.alarms().forEach(this::alarm);
+    text.line("");
+  }
+
+  private void alarm(SeedRun alarm) {
+    text.line(
+        "- false alarm in seed " + alarm.seed() + ": " + alarm.violation().orElseThrow().message());
+  }
+}

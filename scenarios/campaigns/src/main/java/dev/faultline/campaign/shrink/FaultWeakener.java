@@ -1,0 +1,95 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.Target;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.fault.Traits;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Replaces the faults of a scenario with weaker or simpler ones, one at a time. */
+final class FaultWeakener {
+  private FaultWeakener() {}
+
+  /**
+   * Returns copies of the scenario in which one fault is weaker or simpler. A fault that targets
+   * servers is never changed to target clients.
+   */
+  static List<Scenario> neighbours(Scenario scenario) {
+    List<NodeId> servers = scenario.system().servers();
+    return replaced(
+        scenario,
+        action ->
+            effects(action.effect())
+                .filter(effect ->
+                    servers.containsAll(ScenarioEdits.targets(effect))
+                        || !servers.containsAll(ScenarioEdits.targets(action.effect())))
+                .map(effect ->
+                    new FaultAction(action.id(), action.anchor(), action.lasts(), effect)));
+  }
+
+  /**
+   * Returns copies of the scenario in which one fault is replaced: one copy for each replacement
+   * that the function offers for each fault.
+   */
+  static List<Scenario> replaced(
+      Scenario scenario, Function<FaultAction, Stream<FaultAction>> replacements) {
+    List<FaultAction> actions = ScenarioEdits.actions(scenario);
+    List<Scenario> neighbours = new ArrayList<>();
+    for (int i = 0; i < actions.size(); i++) {
+      int place = i;
+      replacements
+          .apply(actions.get(i))
+          .filter(replacement -> !replacement.equals(actions.get(place)))
+          .forEach(replacement -> {
+            List<FaultAction> others = new ArrayList<>(actions);
+            others.set(place, replacement);
+            neighbours.add(ScenarioEdits.withActions(scenario, others));
+          });
+    }
+    return neighbours;
+  }
+
+  private static Stream<Effect> effects(Effect effect) {
+    return Stream.of(fewerNodes(effect), simplerKinds(effect), Traits.of(effect).milder(effect))
+        .flatMap(x -> x);
+  }
+
+  private static Stream<Effect> fewerNodes(Effect effect) {
+    return NodeRenamer.nodes(effect).stream()
+        .flatMap(node -> NodeRenamer.without(effect, node).stream());
+  }
+
+  /** Returns simpler ways to take a server out: a crash first, then a pause or an isolation. */
+  private static Stream<Effect> simplerKinds(Effect effect) {
+    Optional<Target> target =
+        effect.aim().filter(aim -> !(effect instanceof Effect.Crash crash && !crash.wipe()));
+    Stream<Effect> stops =
+        target.stream()
+            .flatMap(aim ->
+                Stream.of(
+                    new Effect.Crash(aim, false),
+                    new Effect.Pause(aim),
+                    new Effect.Partition(new Cut.Isolate(aim))));
+    Stream<Effect> kills =
+        effect instanceof Effect.Stop stop
+            ? Stream.of(new Effect.Kill(stop.target()))
+            : Stream.of();
+    return Stream.of(stops, kills, isolations(effect)).flatMap(x -> x);
+  }
+
+  /** Converts a partition with a single-node group into an isolation of that node. */
+  private static Stream<Effect> isolations(Effect effect) {
+    return effect instanceof Effect.Partition(Cut.Groups(List<List<NodeId>> groups))
+        ? groups.stream()
+            .filter(group -> group.size() == 1)
+            .map(group -> new Effect.Partition(new Cut.Isolate(new Target.Named(group))))
+        : Stream.of();
+  }
+}

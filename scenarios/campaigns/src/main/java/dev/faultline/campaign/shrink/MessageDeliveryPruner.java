@@ -1,0 +1,126 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.campaign.shrink.RunTrace.Message;
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.FaultAction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the steps that a violation requires, by dropping every message that it does not depend on.
+ * It starts with the last messages, whose loss changes the run least. It doubles the number of
+ * messages dropped at once while the violation persists, so a long run takes little longer than a
+ * short one.
+ */
+final class MessageDeliveryPruner {
+  /** The id prefix of the faults that drop the messages which the violation does not need. */
+  static final String LOST = "not-needed-";
+
+  /** Matches times in violation messages, which differ from run to run. */
+  private static final Pattern TIMES = Pattern.compile("[0-9.]+(ns|us|ms|s)\\b");
+
+  private final CandidateRunner runner;
+  private final String violation;
+
+  /** The messages that proved necessary for the violation in the current round. */
+  private final Set<Key> needed = new HashSet<>();
+
+  private ScenarioWithResult smallest;
+  private ViolationStepLister story;
+
+  private record Key(String from, String to, String type, long sent) {
+    static Key of(Message message) {
+      return new Key(message.from().name(), message.to().name(), message.type(), message.time());
+    }
+  }
+
+  private MessageDeliveryPruner(ScenarioWithResult sample, CandidateRunner runner) {
+    this.runner = runner;
+    this.violation = withoutTimes(sample);
+    this.smallest = sample;
+    this.story = ViolationStepLister.of(sample, runner);
+  }
+
+  /**
+   * Returns the steps of a failing run that remain after all messages that the violation does not
+   * need are dropped.
+   */
+  static ViolationStepLister needed(ScenarioWithResult sample, CandidateRunner runner) {
+    MessageDeliveryPruner deliveries = new MessageDeliveryPruner(sample, runner);
+    boolean lost = true;
+    while (lost && !runner.isExhausted()) {
+      lost = deliveries.dropFromTheEnd();
+    }
+    return deliveries.story;
+  }
+
+  private boolean dropFromTheEnd() {
+    needed.clear();
+    boolean any = false;
+    int count = 1;
+    List<Message> last = last(count);
+    while (!last.isEmpty() && !runner.isExhausted()) {
+      if (tryDropping(last)) {
+        any = true;
+        count = 2 * last.size();
+      } else if (last.size() == 1) {
+        needed.add(Key.of(last.getFirst()));
+      } else {
+        count = last.size() / 2;
+      }
+      last = last(count);
+    }
+    return any;
+  }
+
+  /**
+   * Returns the last {@code count} delivered messages that are not yet known to be necessary for
+   * the violation, the latest first.
+   */
+  private List<Message> last(int count) {
+    return story.deliveries().reversed().stream()
+        .filter(message -> !needed.contains(Key.of(message)))
+        .limit(count)
+        .toList();
+  }
+
+  private boolean tryDropping(List<Message> messages) {
+    List<FaultAction> actions = new ArrayList<>(ScenarioEdits.actions(smallest.scenario()));
+    messages.forEach(message -> actions.add(loss(message, actions.size())));
+    Optional<ScenarioWithResult> same =
+        runner
+            .attempt(ScenarioEdits.withActions(smallest.scenario(), actions))
+            .filter(other -> withoutTimes(other).equals(violation));
+    Optional<ViolationStepLister> shorter =
+        same.map(other -> ViolationStepLister.of(other, runner))
+            .filter(other -> other.steps().size() < story.steps().size());
+    if (shorter.isPresent()) {
+      smallest = same.get();
+      story = shorter.get();
+    }
+    return shorter.isPresent();
+  }
+
+  private static FaultAction loss(Message message, int number) {
+    Effect effect =
+        new Effect.MessageFault(
+            new Fate.Drop(),
+            List.of(message.from()),
+            List.of(message.to()),
+            Optional.of(message.type()),
+            1);
+    Anchor sent = new Anchor.At(Duration.ofNanos(message.time()));
+    return new FaultAction(LOST + number, sent, Optional.empty(), effect);
+  }
+
+  private static String withoutTimes(ScenarioWithResult sample) {
+    return TIMES.matcher(sample.violation().claim()).replaceAll("");
+  }
+}

@@ -1,0 +1,120 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.clock.ClockSettings;
+import dev.faultline.disk.DiskSettings;
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.random.Distribution;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.fault.Traits;
+import dev.faultline.values.Durations;
+import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/**
+ * The cost function of shrinking: how hard a failing scenario is to read, in points. Each fault and
+ * operation costs points. Random behaviour, above all network noise, hides the cause and costs
+ * more.
+ */
+final class ScenarioCostFunction {
+  private static final long FAULT = 100;
+  private static final long OPERATION = 60;
+  private static final long CLIENT = 20;
+  private static final long SERVER = 15;
+  private static final long SETTING = 50;
+  private static final long NOISE = 300;
+
+  /**
+   * The cost penalty for a safety violation that occurs only in the recovery phase, because it
+   * takes longer to understand.
+   */
+  private static final long LATE_VIOLATION = 300;
+
+  private static final long EVENT = 3;
+  private static final long DIGIT = 1;
+  private static final long LETTER = 1;
+
+  private final Scenario defaults;
+
+  /**
+   * Creates a cost function that charges for each setting that differs from its default.
+   *
+   * @param defaults a scenario with the same protocol and all defaults
+   */
+  ScenarioCostFunction(Scenario defaults) {
+    this.defaults = defaults;
+  }
+
+  long of(ScenarioWithResult sample) {
+    Scenario scenario = sample.scenario();
+    return ScenarioEdits.actions(scenario).stream().mapToLong(ScenarioCostFunction::of).sum()
+        + OPERATION * scenario.operations().size()
+        + CLIENT * scenario.workload().map(WorkloadSettings::clients).orElse(0)
+        + servers(scenario.system().nodes().size())
+        + SERVER * scenario.system().spares().size()
+        + SETTING * scenario.system().upgrade().stream().count()
+        + settings(scenario)
+        + DIGIT * digits(scenario)
+        + LETTER * letters(scenario)
+        + (sample.failsInRecovery() ? LATE_VIOLATION : 0)
+        + EVENT * sample.result().events();
+  }
+
+  private long settings(Scenario scenario) {
+    boolean steady = scenario.network().latency() instanceof Distribution.Constant;
+    return NOISE * SettingsShrinker.differences(scenario.network(), defaults.network())
+        - (steady && !isUsualLatency(scenario) ? NOISE - SETTING : 0)
+        + NOISE * scenario.network().links().size()
+        + NOISE * SettingsShrinker.differences(scenario.clocks(), ClockSettings.TRUE)
+        + NOISE * scenario.system().serviceTime().stream().count()
+        + NOISE * scenario.chance().stream().count()
+        + SETTING * SettingsShrinker.differences(scenario.disk(), DiskSettings.DEFAULT)
+        + SETTING
+            * SettingsShrinker.differences(scenario.system().config(), defaults.system().config());
+  }
+
+  /**
+   * Returns the cost points for this number of servers, with a surcharge if the number is even or
+   * not the default.
+   */
+  private long servers(int servers) {
+    return SERVER * servers
+        + (servers == defaults.system().nodes().size() ? 0 : SERVER)
+        + (servers % 2 == 0 ? SERVER : 0);
+  }
+
+  private static long of(FaultAction action) {
+    return FAULT
+        + Traits.of(action.effect()).strangeness(action.effect())
+        + SERVER * NodeRenamer.nodes(action.effect()).size()
+        + (action.anchor() instanceof Anchor.At ? 0 : SERVER);
+  }
+
+  private static long letters(Scenario scenario) {
+    return scenario.operations().stream()
+        .mapToLong(each -> each.operation().toString().length() + each.client().name().length())
+        .sum();
+  }
+
+  private boolean isUsualLatency(Scenario scenario) {
+    return scenario.network().latency().equals(defaults.network().latency());
+  }
+
+  private static long digits(Scenario scenario) {
+    return Stream.concat(
+            ScenarioEdits.actions(scenario).stream()
+                .flatMap(action ->
+                    Stream.concat(Stream.of(ScenarioEdits.time(action)), action.lasts().stream())),
+            Stream.concat(
+                Stream.of(scenario.duration()),
+                scenario.operations().stream().map(PlannedOperation::at)))
+        .mapToLong(ScenarioCostFunction::digits)
+        .sum();
+  }
+
+  private static long digits(Duration time) {
+    return Durations.format(time).chars().filter(Character::isDigit).count();
+  }
+}

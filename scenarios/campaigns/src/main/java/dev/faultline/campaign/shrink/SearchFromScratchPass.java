@@ -1,0 +1,273 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.campaign.shrink.RunTrace.Message;
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.Target;
+import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.service.Service;
+import dev.faultline.simulation.Healing;
+import dev.faultline.values.Hash;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.PlannedOperation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Searches for the same failure from scratch, in a small system with default settings and simple
+ * faults. Many of the faults are triggered by facts that the failing run also reported. A bug that
+ * reproduces there is the easiest to understand. The search starts with few faults and then tries
+ * many, most of which later passes can remove.
+ */
+final class SearchFromScratchPass implements ShrinkPass {
+  private static final long RANDOM_KEY = Hash.of("afresh");
+  private static final long MIN_TRIALS = 2_000;
+  private static final long MAX_TRIALS = 10_000;
+
+  /**
+   * The number of random scenarios that the brief search tries, which is enough for an easily
+   * reproduced bug.
+   */
+  private static final long BRIEF_TRIALS = 300;
+
+  private static final int SEEDS = 1_000;
+  private static final List<Integer> SIZES = List.of(3, 3, 3, 3, 5, 5, 4, 2, 1);
+  private static final Activity QUIET =
+      new Activity(List.of(0, 1, 1, 2, 2, 3), List.of(0, 0, 1, 2, 2, 3), Duration.ofSeconds(1));
+  private static final Activity BUSY =
+      new Activity(List.of(1, 2, 3, 6, 12, 20), List.of(0, 1, 3, 6, 12, 20), Duration.ofSeconds(2));
+
+  /**
+   * The possible numbers of operations in a low-activity candidate if linearizability is checked.
+   * They are higher than usual, so that some operations fall at the right time.
+   */
+  private static final List<Integer> CHECKED_OPERATIONS = List.of(2, 2, 3, 6, 10);
+
+  private static final Duration MILLISECOND = Duration.ofMillis(1);
+  private static final Duration LONGEST = Duration.ofSeconds(1);
+  private static final Duration TAIL = Duration.ofMillis(200);
+  private static final int MAX_OCCURRENCES = 4;
+
+  /**
+   * How many faults and operations a generated scenario has, and when they start.
+   *
+   * @param faults the possible numbers of faults
+   * @param operations the possible numbers of operations
+   * @param last all of them start before this time
+   */
+  private record Activity(List<Integer> faults, List<Integer> operations, Duration last) {
+    Duration moment(KeyedRandom random) {
+      return Duration.ofNanos(random.nextLong(last.toNanos()));
+    }
+  }
+
+  private final CandidateSettingsGenerator environments;
+  private final ScenarioCostFunction cost;
+  private final long enough;
+  private final boolean brief;
+  private long trial;
+
+  private SearchFromScratchPass(
+      SettingsShrinker settings,
+      ScenarioCostFunction cost,
+      long enough,
+      boolean brief,
+      long trial) {
+    this.environments = new CandidateSettingsGenerator(settings);
+    this.cost = cost;
+    this.enough = enough;
+    this.brief = brief;
+    this.trial = trial;
+  }
+
+  /**
+   * Creates a pass that tries thousands of random scenarios, different from those that {@link
+   * #brief} tries.
+   *
+   * @param enough a failing scenario with at most this {@link ScenarioCostFunction} is left
+   *     unchanged
+   * @param trial the number of the first trial, which seeds the random draws
+   */
+  static SearchFromScratchPass thorough(
+      SettingsShrinker settings, ScenarioCostFunction cost, long enough, long trial) {
+    return new SearchFromScratchPass(settings, cost, enough, false, trial + BRIEF_TRIALS);
+  }
+
+  /**
+   * Creates a pass that tries only a few hundred random scenarios, so that it is worth running
+   * however large the failing scenario still is.
+   */
+  static SearchFromScratchPass brief(
+      SettingsShrinker settings, ScenarioCostFunction cost, long trial) {
+    return new SearchFromScratchPass(settings, cost, 0, true, trial);
+  }
+
+  @Override
+  public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
+    long points = cost.of(sample);
+    if (points <= enough) {
+      return sample;
+    }
+    Vocabulary vocabulary = Vocabulary.of(RunTrace.of(sample, runner));
+    Optional<Service> service = runner.protocols().service(sample.scenario());
+    long trials = brief ? BRIEF_TRIALS : Math.min(MAX_TRIALS, MIN_TRIALS + points);
+    for (long i = 0; i < trials && !runner.isExhausted(); i++) {
+      KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, trial++));
+      Optional<ScenarioWithResult> found =
+          runner
+              .attempt(
+                  candidate(
+                      sample.scenario(),
+                      service,
+                      vocabulary,
+                      i < trials / 3 ? QUIET : BUSY,
+                      runner.needsRecovery(),
+                      random))
+              .flatMap(other -> ExplicitScenarioBuilder.makeExplicit(other, runner))
+              .filter(other -> cost.of(other) < points);
+      if (found.isPresent()) {
+        return found.get();
+      }
+    }
+    return sample;
+  }
+
+  /** The kinds of facts and messages that occurred in the failing run. */
+  private record Vocabulary(List<String> facts, List<String> messages) {
+    static Vocabulary of(RunTrace trace) {
+      return new Vocabulary(
+          trace.facts().stream()
+              .map(fact -> fact.fact().getClass().getSimpleName())
+              .distinct()
+              .toList(),
+          trace.messages().stream()
+              .filter(message -> !message.from().equals(message.to()))
+              .map(Message::type)
+              .distinct()
+              .toList());
+    }
+  }
+
+  private Scenario candidate(
+      Scenario scenario,
+      Optional<Service> service,
+      Vocabulary vocabulary,
+      Activity activity,
+      boolean needsRecovery,
+      KeyedRandom random) {
+    int size = Math.min(RandomPicks.of(SIZES, random), scenario.system().firstTier().size());
+    List<NodeId> servers = scenario.system().resized(size, 0).nodes();
+    List<FaultAction> faults =
+        IntStream.range(0, RandomPicks.of(activity.faults(), random))
+            .mapToObj(i -> fault("fault-" + i, servers, vocabulary, activity, random))
+            .toList();
+    Scenario candidate = ScenarioEdits.withActions(scenario, faults);
+    candidate =
+        OperationSimplifier.renumberClients(
+            ScenarioEdits.withOperations(
+                candidate, operations(scenario, service, activity, random)));
+    return environments
+        .drawn(candidate, random)
+        .edited(draft -> {
+          draft.system =
+              draft.system.withServers(servers, List.of()).withServiceTime(Optional.empty());
+          draft.seed = 1L + random.nextInt(SEEDS);
+          draft.duration = activity.last().plus(TAIL);
+          draft.recovery = needsRecovery ? draft.recovery : Healing.NONE;
+        });
+  }
+
+  /** Draws operations of the kinds that the scenario has, on a single key where possible. */
+  private static List<PlannedOperation> operations(
+      Scenario scenario, Optional<Service> service, Activity activity, KeyedRandom random) {
+    List<PlannedOperation> known = scenario.operations();
+    List<PlannedOperation> drawn = new ArrayList<>();
+    if (known.isEmpty() || service.isEmpty()) {
+      return drawn;
+    }
+    boolean checked = scenario.checks().contains(new Check.Linearizable());
+    int count =
+        RandomPicks.of(
+            checked && activity == QUIET ? CHECKED_OPERATIONS : activity.operations(), random);
+    for (int i = 1; i <= count; i++) {
+      PlannedOperation each = RandomPicks.of(known, random);
+      Service.Kind kind = service.get().kind(each.operation());
+      Record operation = kind.draw(new ConflictingKeysChooser(kind, i, random));
+      Duration at = activity.moment(random);
+      drawn.add(new PlannedOperation(at, each.client(), operation));
+    }
+    return drawn;
+  }
+
+  private static FaultAction fault(
+      String id,
+      List<NodeId> servers,
+      Vocabulary vocabulary,
+      Activity activity,
+      KeyedRandom random) {
+    Anchor anchor = anchor(servers, vocabulary, activity, random);
+    Effect effect = effect(servers, vocabulary, random);
+    if (!(anchor instanceof Anchor.At) && random.nextBoolean()) {
+      effect = effect.aimedAt(new Target.Reporter());
+    }
+    Optional<Duration> lasts =
+        effect instanceof Effect.MessageFault
+            ? Optional.empty()
+            : Optional.of(RandomPicks.length(MILLISECOND, LONGEST, random));
+    return new FaultAction(id, anchor, lasts, effect);
+  }
+
+  private static Effect effect(List<NodeId> servers, Vocabulary vocabulary, KeyedRandom random) {
+    List<NodeId> one = List.of(RandomPicks.of(servers, random));
+    Target target = random.nextInt(4) == 0 ? new Target.Leader() : new Target.Named(one);
+    return switch (random.nextInt(vocabulary.messages().isEmpty() ? 3 : 5)) {
+      case 0, 1 -> new Effect.Crash(target, false);
+      case 2 -> new Effect.Partition(new Cut.Isolate(target));
+      default ->
+          new Effect.MessageFault(
+              fate(random),
+              one,
+              List.of(RandomPicks.of(servers, random)),
+              Optional.of(RandomPicks.of(vocabulary.messages(), random)),
+              1);
+    };
+  }
+
+  private static Fate fate(KeyedRandom random) {
+    Duration length = RandomPicks.length(MILLISECOND, LONGEST, random);
+    return switch (random.nextInt(3)) {
+      case 0 -> new Fate.Drop();
+      case 1 -> new Fate.Duplicate(length);
+      default -> new Fate.Delay(length);
+    };
+  }
+
+  private static Anchor anchor(
+      List<NodeId> servers, Vocabulary vocabulary, Activity activity, KeyedRandom random) {
+    Optional<NodeId> node =
+        random.nextBoolean() ? Optional.empty() : Optional.of(RandomPicks.of(servers, random));
+    int nth = random.nextBoolean() ? 1 : 1 + random.nextInt(MAX_OCCURRENCES);
+    return switch (random.nextInt(4)) {
+      case 0 -> new Anchor.At(activity.moment(random));
+      case 1 -> new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, node, nth);
+      default ->
+          vocabulary.facts().isEmpty()
+              ? new Anchor.At(Duration.ZERO)
+              : new Anchor.OnFact(
+                  RandomPicks.of(vocabulary.facts(), random),
+                  node,
+                  nth,
+                  random.nextBoolean()
+                      ? Duration.ZERO
+                      : RandomPicks.length(MILLISECOND, LONGEST, random).dividedBy(10));
+    };
+  }
+}

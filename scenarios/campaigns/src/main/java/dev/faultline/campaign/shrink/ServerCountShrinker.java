@@ -1,0 +1,171 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.simulation.Tier;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Generates shrinking candidates: copies of a scenario with fewer servers. The remaining servers
+ * are renumbered.
+ */
+final class ServerCountShrinker {
+  private ServerCountShrinker() {}
+
+  /** Returns the smaller cluster sizes to try: all odd sizes, and one less than the current. */
+  static List<Integer> fewer(int servers) {
+    return IntStream.range(1, servers)
+        .filter(size -> size % 2 == 1 || size == servers - 1)
+        .boxed()
+        .toList();
+  }
+
+  /**
+   * Returns the scenario reduced to {@code size} randomly chosen servers of its first tier, which
+   * are renumbered in random order.
+   */
+  static Scenario drawn(Scenario scenario, int size, KeyedRandom random) {
+    List<NodeId> left = new ArrayList<>(scenario.system().firstTier());
+    SortedMap<NodeId, NodeId> names = new TreeMap<>();
+    for (NodeId name : scenario.system().resized(size, 0).firstTier()) {
+      names.put(left.remove(random.nextInt(left.size())), name);
+    }
+    return of(scenario, names, scenario.system().spares());
+  }
+
+  /**
+   * Returns a few smaller numbers of servers or clients to try, in the range [least, present),
+   * smallest first.
+   */
+  static Stream<Integer> counts(int least, int present) {
+    return Stream.of(least, 1, 2, present / 10, present / 2, present * 3 / 4)
+        .filter(count -> count >= least && count < present)
+        .distinct()
+        .sorted();
+  }
+
+  /** Returns the tiers after the first, such as load balancers. */
+  static Stream<Tier> otherTiers(Scenario scenario, Protocols protocols) {
+    return protocols.guarded(scenario.system().protocol()).tiers().stream().skip(1);
+  }
+
+  /**
+   * Returns copies of the scenario in which one tier other than the first, such as the load
+   * balancers, has fewer servers, but at least one.
+   */
+  static Stream<Scenario> fewerInOtherTiers(Scenario scenario, Protocols protocols) {
+    return otherTiers(scenario, protocols)
+        .flatMap(tier -> {
+          List<NodeId> members = tier.among(scenario.system().nodes());
+          return counts(Math.max(1, tier.least()), members.size())
+              .map(count -> keeping(scenario, members, count));
+        });
+  }
+
+  /**
+   * Returns a copy in which a tier has only {@code count} servers. Servers that explicit faults
+   * name are kept in preference to others.
+   */
+  static Scenario keeping(Scenario scenario, List<NodeId> tier, int count) {
+    NavigableMap<NodeId, NodeId> names = new TreeMap<>();
+    named(scenario).forEach(node -> names.put(node, node));
+    List<NodeId> staying = tier.stream().filter(names::containsKey).limit(count).toList();
+    tier.forEach(names::remove);
+    IntStream.range(0, staying.size()).forEach(i -> names.put(staying.get(i), tier.get(i)));
+    List<NodeId> members = new ArrayList<>(scenario.system().nodes());
+    members.removeAll(new TreeSet<>(tier.subList(count, tier.size())));
+    return scenario.edited(draft -> {
+      draft.system = draft.system.withServers(members, draft.system.spares());
+      draft.faults =
+          draft.faults.stream()
+              .flatMap(fault ->
+                  fault instanceof Fault.Once(FaultAction action)
+                      ? renamed(action, names).<Fault>map(Fault.Once::new)
+                      : Stream.of(fault))
+              .toList();
+    });
+  }
+
+  private static Set<NodeId> named(Scenario scenario) {
+    Set<NodeId> all = new TreeSet<>();
+    ScenarioEdits.actions(scenario)
+        .forEach(action -> all.addAll(NodeRenamer.nodes(action.effect())));
+    return all;
+  }
+
+  /**
+   * Returns up to two simpler copies of the scenario: one without the spare servers that no fault
+   * names, and one without the upgrade settings if no fault performs an upgrade.
+   */
+  static List<Scenario> withoutIdle(Scenario scenario) {
+    boolean upgrades =
+        ScenarioEdits.actions(scenario).stream()
+            .anyMatch(action -> action.effect() instanceof Effect.Upgrade);
+    Optional<Scenario> withoutUpgrade =
+        Optional.of(scenario)
+            .filter(each -> each.system().upgrade().isPresent() && !upgrades)
+            .map(each ->
+                each.edited(draft -> draft.system = draft.system.withUpgrade(Optional.empty())));
+    return Stream.of(withoutIdleSpares(scenario), withoutUpgrade)
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<Scenario> withoutIdleSpares(Scenario scenario) {
+    SystemSection system = scenario.system();
+    Set<NodeId> named = named(scenario);
+    List<NodeId> needed = system.spares().stream().filter(named::contains).toList();
+    SortedMap<NodeId, NodeId> names = new TreeMap<>();
+    system.firstTier().forEach(member -> names.put(member, member));
+    return needed.size() == system.spares().size()
+        ? Optional.empty()
+        : Optional.of(of(scenario, names, needed));
+  }
+
+  /**
+   * Returns the scenario reduced to some of its servers.
+   *
+   * @param names maps each remaining server of the first tier to its new name: n1, n2, …
+   * @param spares the remaining spares, which are numbered after the members
+   */
+  private static Scenario of(
+      Scenario scenario, SortedMap<NodeId, NodeId> names, List<NodeId> spares) {
+    SystemSection smaller = scenario.system().resized(names.size(), spares.size());
+    List<NodeId> standingBy = smaller.spares();
+    SortedMap<NodeId, NodeId> all = new TreeMap<>(names);
+    smaller.nodes().stream().skip(names.size()).forEach(other -> all.put(other, other));
+    IntStream.range(0, spares.size()).forEach(i -> all.put(spares.get(i), standingBy.get(i)));
+    Stream.iterate(1, i -> i + 1)
+        .limit(scenario.workload().map(load -> load.clients()).orElse(0))
+        .map(i -> NodeId.of("c" + i))
+        .forEach(client -> all.put(client, client));
+    List<FaultAction> actions =
+        ScenarioEdits.actions(scenario).stream().flatMap(action -> renamed(action, all)).toList();
+    return ScenarioEdits.withActions(scenario, actions)
+        .edited(draft -> {
+          draft.system = smaller;
+          draft.network = draft.network.placing(node -> Optional.ofNullable(all.get(node)));
+        });
+  }
+
+  /** Renames the nodes of a fault, and drops the fault if it loses its targets. */
+  private static Stream<FaultAction> renamed(FaultAction action, SortedMap<NodeId, NodeId> names) {
+    return NodeRenamer.renamed(action.effect(), names).stream()
+        .map(effect -> new FaultAction(action.id(), action.anchor(), action.lasts(), effect));
+  }
+}

@@ -1,0 +1,146 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.clock.ClockSettings;
+import dev.faultline.disk.DiskSettings;
+import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.values.RecordShape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Resets settings to their defaults, either a whole section or a single value. */
+final class SettingsShrinker {
+  private static final List<Section> SECTIONS =
+      List.of(
+          new Section(Scenario::network, SettingsShrinker::withNetwork),
+          new Section(Scenario::disk, SettingsShrinker::withDisk),
+          new Section(Scenario::clocks, SettingsShrinker::withClocks),
+          new Section(scenario -> scenario.system().config(), SettingsShrinker::withConfig));
+
+  private final Scenario defaults;
+
+  /**
+   * A getter and a setter for one section of a scenario's settings, such as the network or the
+   * disks.
+   */
+  private record Section(
+      Function<Scenario, Record> get, BiFunction<Scenario, Record, Scenario> set) {}
+
+  /**
+   * Creates a helper that resets settings to those of {@code defaults}.
+   *
+   * @param defaults a scenario with the same protocol and all defaults
+   */
+  SettingsShrinker(Scenario defaults) {
+    this.defaults = defaults;
+  }
+
+  /** Resets the network, disks, clocks, randomness and configuration to their defaults. */
+  Scenario plain(Scenario scenario) {
+    return withoutWorkload(scenario)
+        .edited(draft -> {
+          draft.network = defaults.network();
+          draft.disk = defaults.disk();
+          draft.clocks = defaults.clocks();
+          draft.measure = Optional.empty();
+          draft.chance = Optional.empty();
+          draft.bounds = defaults.bounds();
+          draft.system =
+              draft.system.withConfig(defaults.system().config()).withServiceTime(Optional.empty());
+        });
+  }
+
+  /**
+   * Replaces the workload settings with the defaults, keeping just enough clients for the listed
+   * operations.
+   */
+  private Scenario withoutWorkload(Scenario scenario) {
+    return scenario.edited(draft -> draft.workload = ScenarioEdits.clients(scenario, defaults));
+  }
+
+  /**
+   * Returns copies of the scenario in which a section or a single value is reset to its default,
+   * the largest changes first.
+   */
+  List<Scenario> simpler(Scenario scenario) {
+    List<Scenario> simpler = new ArrayList<>(List.of(plain(scenario), withoutWorkload(scenario)));
+    for (Section section : SECTIONS) {
+      simpler.add(section.set().apply(scenario, section.get().apply(defaults)));
+    }
+    simpler.add(scenario.edited(draft -> draft.chance = Optional.empty()));
+    simpler.add(scenario.edited(draft -> draft.bounds = defaults.bounds()));
+    simpler.add(scenario.edited(draft -> draft.measure = Optional.empty()));
+    simpler.add(withoutServiceTime(scenario));
+    for (Section section : SECTIONS) {
+      simpler.addAll(withOneDefault(scenario, section));
+    }
+    simpler.removeIf(scenario::equals);
+    return simpler.stream().distinct().toList();
+  }
+
+  private List<Scenario> withOneDefault(Scenario scenario, Section section) {
+    Record present = section.get().apply(scenario);
+    Record usual = section.get().apply(defaults);
+    return withOneDefault(present, usual).stream()
+        .map(record -> section.set().apply(scenario, record))
+        .toList();
+  }
+
+  /**
+   * Returns copies of a settings record, each with one non-default value reset to its default. A
+   * nested section is first reset as a whole, then value by value.
+   */
+  private static List<Record> withOneDefault(Record present, Record usual) {
+    RecordShape shape = RecordShape.of(present.getClass());
+    List<Record> simpler = new ArrayList<>();
+    for (int i : shape.differing(present, usual)) {
+      List<Object> values = new ArrayList<>();
+      values.add(Objects.requireNonNull(shape.read(usual, i)));
+      for (Record inner :
+          shape.inSection(present, usual, i, SettingsShrinker::withOneDefault).orElse(List.of())) {
+        values.add(shape.type(i) == Optional.class ? Optional.of(inner) : inner);
+      }
+      values.forEach(
+          value -> shape.with(present, i, value).map(Record.class::cast).ifPresent(simpler::add));
+    }
+    return simpler;
+  }
+
+  /** Counts the settings that differ from the defaults, including those in nested sections. */
+  static long differences(Record present, Record usual) {
+    RecordShape shape = RecordShape.of(present.getClass());
+    return shape.differing(present, usual).stream()
+        .mapToLong(
+            i -> 1 + shape.inSection(present, usual, i, SettingsShrinker::differences).orElse(0L))
+        .sum();
+  }
+
+  static Scenario withoutServiceTime(Scenario scenario) {
+    return withSystem(scenario, scenario.system().withServiceTime(Optional.empty()));
+  }
+
+  private static Scenario withSystem(Scenario scenario, SystemSection system) {
+    return scenario.edited(draft -> draft.system = system);
+  }
+
+  static Scenario withConfig(Scenario scenario, Record config) {
+    return withSystem(scenario, scenario.system().withConfig(config));
+  }
+
+  private static Scenario withNetwork(Scenario scenario, Record network) {
+    return scenario.edited(draft -> draft.network = (NetworkSection) network);
+  }
+
+  private static Scenario withDisk(Scenario scenario, Record disk) {
+    return scenario.edited(draft -> draft.disk = (DiskSettings) disk);
+  }
+
+  private static Scenario withClocks(Scenario scenario, Record clocks) {
+    return scenario.edited(draft -> draft.clocks = (ClockSettings) clocks);
+  }
+}

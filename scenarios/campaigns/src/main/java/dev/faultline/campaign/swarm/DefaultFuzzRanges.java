@@ -1,0 +1,138 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.Possible.Between;
+import dev.faultline.scenario.Possible.OneOf;
+import dev.faultline.values.Drift;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.Rate;
+import dev.faultline.values.RecordShape;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The default ranges from which fuzzing draws the values that a scenario's {@code fuzz} section
+ * does not specify. They favour few servers, short runs and light load, so that a campaign can make
+ * many runs. Times are multiples of the protocol's time scale.
+ *
+ * @param timeScaleNanos the time scale: the longest timeout in the protocol's configuration
+ */
+record DefaultFuzzRanges(double timeScaleNanos) {
+  /**
+   * The time scale (normally the protocol's longest timeout) for a configuration without timeouts.
+   * The next two constants bound the time scale of other configurations.
+   */
+  private static final Duration DEFAULT_TIME_SCALE = Duration.ofMillis(100);
+
+  private static final Duration SHORTEST = Duration.ofMillis(1);
+  private static final Duration LONGEST = Duration.ofSeconds(2);
+
+  /** The number of messages that a server may have to handle for one request. */
+  private static final int MESSAGES_PER_REQUEST = 15;
+
+  /**
+   * The cluster sizes to draw from. Three servers are the most likely, and a single server is
+   * possible.
+   */
+  static final Possible<Integer> NODES = new OneOf<>(List.of(1, 1, 2, 3, 3, 3, 3, 4, 4, 5, 5, 7));
+
+  /** The numbers of spare servers to draw from, for a system that accepts admin commands. */
+  static final Possible<Integer> SPARES = new OneOf<>(List.of(0, 0, 1, 1, 2));
+
+  static final Possible<Integer> LINKS = new Between<>(0, 3);
+  static final Possible<Integer> CLIENTS = new OneOf<>(List.of(1, 2, 2, 3, 3, 4, 6));
+  static final Possible<Integer> KEYS = new OneOf<>(List.of(1, 1, 2, 4));
+
+  static final Possible<Share> LOSS = new Between<>(Share.NONE, new Share(0.3));
+  static final Possible<Share> DUPLICATE = new Between<>(Share.NONE, new Share(0.3));
+  static final Possible<Share> CORRUPT = new Between<>(Share.NONE, new Share(0.03));
+  static final Possible<Share> DAMAGE = new Between<>(Share.NONE, new Share(0.5));
+  static final Possible<Boolean> BURST = new OneOf<>(List.of(false, false, false, true));
+  static final Possible<Boolean> FIFO = new OneOf<>(List.of(false, false, false, true));
+  static final Possible<Boolean> HOLES = new OneOf<>(List.of(false, true));
+  static final Possible<Drift> DRIFT = new Between<>(Drift.NONE, Drift.parse("10%"));
+
+  /** Returns the default ranges, scaled to the longest timeout in a protocol configuration. */
+  static DefaultFuzzRanges of(Record config) {
+    Duration longest = Duration.ZERO;
+    RecordShape shape = RecordShape.of(config.getClass());
+    for (int i = 0; i < shape.size(); i++) {
+      Duration wait = wait(shape.read(config, i));
+      longest = wait.compareTo(longest) > 0 ? wait : longest;
+    }
+    Duration pace = longest.isZero() ? DEFAULT_TIME_SCALE : longest;
+    return new DefaultFuzzRanges(
+        (double) Math.clamp(pace.toNanos(), SHORTEST.toNanos(), LONGEST.toNanos()));
+  }
+
+  private static Duration wait(@Nullable Object setting) {
+    return switch (setting) {
+      case Duration duration -> duration;
+      case DurationRange range -> range.max();
+      case Optional<?> given -> wait(given.orElse(null));
+      case null -> Duration.ZERO;
+      default -> Duration.ZERO;
+    };
+  }
+
+  /** Returns the time scale (the protocol's longest timeout) multiplied by the factor. */
+  Duration times(double factor) {
+    return ValueRangeSampler.duration(timeScaleNanos * factor);
+  }
+
+  /**
+   * Draws a duration between {@code least} and {@code most} times the protocol's longest timeout,
+   * from a log-uniform distribution.
+   */
+  Duration drawn(double least, double most, Luck luck) {
+    return times(luck.magnitude(least, most));
+  }
+
+  Possible<Duration> duration() {
+    return new Between<>(times(20), times(80));
+  }
+
+  /**
+   * Returns the range of the time that a server takes per message. It is short enough that client
+   * retries cannot overload servers forever.
+   *
+   * @param clientTimeout the retry timeout of clients, if they retry
+   */
+  Possible<Duration> serviceTime(Optional<Duration> clientTimeout) {
+    Duration most = times(0.01);
+    return new Between<>(
+        Duration.ZERO,
+        clientTimeout
+            .map(retry -> retry.dividedBy(MESSAGES_PER_REQUEST))
+            .filter(share -> share.compareTo(most) < 0)
+            .orElse(most));
+  }
+
+  Possible<Duration> latency() {
+    return new Between<>(times(0.0005), times(0.4));
+  }
+
+  Possible<Duration> sync() {
+    return new Between<>(times(0.00001), times(0.1));
+  }
+
+  Possible<Duration> offset() {
+    return new Between<>(Duration.ZERO, times(100));
+  }
+
+  Possible<Rate> rate() {
+    return new Between<>(ratePerTimeScale(3), ratePerTimeScale(150));
+  }
+
+  Possible<Duration> timeout() {
+    return new Between<>(times(2), times(8));
+  }
+
+  private Rate ratePerTimeScale(double count) {
+    return new Rate(ValueRangeSampler.rounded(Math.min(1e6, count * 1e9 / timeScaleNanos)));
+  }
+}

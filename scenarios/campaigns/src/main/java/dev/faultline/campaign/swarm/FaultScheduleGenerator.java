@@ -1,0 +1,169 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.fault.Anchor.DiskPoint;
+import dev.faultline.fault.FaultRule.AtRandom;
+import dev.faultline.fault.FaultRule.DiskReached;
+import dev.faultline.fault.FaultRule.Each;
+import dev.faultline.fault.FaultRule.Every;
+import dev.faultline.fault.FaultRule.FactReported;
+import dev.faultline.fault.FaultRule.Schedule;
+import dev.faultline.fault.FaultRule.Trigger;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.Scene;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Draws when a recurring fault is injected and how long it lasts. Short faults are frequent, and
+ * long ones rare.
+ */
+final class FaultScheduleGenerator {
+  private static final double MIN_BRIEF_NANOS = 1e4;
+  private static final double MAX_BRIEF_NANOS = 5e6;
+  private static final List<Integer> WIDTHS = List.of(1, 2, 10);
+
+  /**
+   * The shortest interval between injections of a fault that is drawn: 20 ms, or less for a
+   * protocol with short timeouts. The longest interval exceeds the run.
+   */
+  private static final double MIN_INTERVAL_NANOS = 2e7;
+
+  private static final double MAX_BRIEF_INTERVAL_NANOS = 1e9;
+
+  /**
+   * If a trigger injects its fault with a higher probability than this, a fault-free period between
+   * injections is always enforced.
+   */
+  private static final double NEARLY_ALWAYS = 0.2;
+
+  /**
+   * The maximum number of times that one recurring fault is injected in a run. More injections make
+   * runs slow and find few more bugs.
+   */
+  private static final int MAX_INJECTIONS = 400;
+
+  /**
+   * The upper limit on the number of restarts that one recurring fault causes, multiplied by the
+   * run's length in nanoseconds: 100 restarts in a run of 50 s. Longer runs get fewer restarts,
+   * because each restart replays a log that grows with the run.
+   */
+  private static final double MAX_REPLAY_COST = 5e12;
+
+  private static final int MIN_RESTART_LIMIT = 50;
+
+  private static final Set<FaultKind> RESTARTING =
+      Set.of(FaultKind.CRASH, FaultKind.KILL, FaultKind.STOP, FaultKind.UPGRADE);
+
+  private final Scene scene;
+  private final DefaultFuzzRanges usual;
+  private final Duration from;
+  private final Luck luck;
+  private final boolean brief;
+  private final boolean restarts;
+
+  /**
+   * Creates the generator for the schedule of one recurring fault.
+   *
+   * @param from the earliest start of the fault
+   * @param luck the source of random values for this fault
+   */
+  FaultScheduleGenerator(
+      Scene scene, DefaultFuzzRanges usual, Duration from, FaultKind kind, Luck luck) {
+    this.scene = scene;
+    this.usual = usual;
+    this.from = from;
+    this.luck = luck;
+    this.brief = luck.at("brief").chance(kind.traits().brief());
+    this.restarts = RESTARTING.contains(kind);
+  }
+
+  DurationRange lasts() {
+    double longest = scene.duration().toNanos() / 2.0;
+    Luck own = luck.at("for");
+    double least =
+        brief
+            ? own.magnitude(MIN_BRIEF_NANOS, MAX_BRIEF_NANOS)
+            : own.magnitude(MAX_BRIEF_NANOS, longest);
+    double most = least * luck.at("width").pick(WIDTHS);
+    return new DurationRange(ValueRangeSampler.duration(least), ValueRangeSampler.duration(most));
+  }
+
+  Schedule schedule() {
+    return switch (luck.at("when").whole(0, 9)) {
+      case 0 -> every();
+      case 1, 2, 3 -> random();
+      case 4, 5 -> each(new DiskReached(point(), triggerServer()));
+      default -> scene.facts().isEmpty() ? random() : each(fact());
+    };
+  }
+
+  private Schedule every() {
+    return new Every(ValueRangeSampler.duration(intervalNanos()), from, Optional.empty());
+  }
+
+  private Schedule random() {
+    Rate rate = new Rate(ValueRangeSampler.rounded(1e9 / intervalNanos()));
+    Duration stability = luck.at("stable").chance(0.5) ? stability() : Duration.ZERO;
+    return new AtRandom(rate, stability, from, Optional.empty());
+  }
+
+  private double intervalNanos() {
+    double longest = brief ? MAX_BRIEF_INTERVAL_NANOS : 3.0 * scene.duration().toNanos();
+    double shortest = Math.min(MIN_INTERVAL_NANOS, usual.timeScaleNanos() / 10);
+    return Math.max(minInterval(), luck.at("wait").magnitude(shortest, longest));
+  }
+
+  private Schedule each(Trigger trigger) {
+    double chance = Math.min(1, luck.at("chance").magnitude(0.03, 5));
+    boolean stable = chance > NEARLY_ALWAYS || luck.at("stable").chance(0.5);
+    return new Each(
+        trigger,
+        new Share(ValueRangeSampler.rounded(chance)),
+        ValueRangeSampler.duration(
+            Math.max(minInterval(), stable ? (double) stability().toNanos() : 0)),
+        from,
+        Optional.empty());
+  }
+
+  private double minInterval() {
+    double length = (double) scene.duration().toNanos();
+    return length
+        / (restarts
+            ? Math.clamp(MAX_REPLAY_COST / length, MIN_RESTART_LIMIT, MAX_INJECTIONS)
+            : MAX_INJECTIONS);
+  }
+
+  private Duration stability() {
+    return usual.drawn(0.01, 3, luck.at("stability"));
+  }
+
+  /**
+   * Draws the only server whose events may trigger the fault; half of the time it is empty, which
+   * means any server. A fault that hits every participant of a message exchange would leave no
+   * server with a conflicting view.
+   */
+  private Optional<NodeId> triggerServer() {
+    return luck.at("anyone").chance(0.5)
+        ? Optional.empty()
+        : Optional.of(luck.at("only").pick(scene.servers()));
+  }
+
+  private DiskPoint point() {
+    return luck.at("point").pick(List.of(DiskPoint.values()));
+  }
+
+  private FactReported fact() {
+    Duration most =
+        luck.at("later").chance(0.5) ? usual.drawn(1e-4, 1, luck.at("after")) : Duration.ZERO;
+    Duration least = luck.at("exactly").chance(0.5) ? most : Duration.ZERO;
+    String fact = luck.at("fact").pick(scene.facts());
+    return new FactReported(fact, triggerServer(), new DurationRange(least, most));
+  }
+}

@@ -1,0 +1,288 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.clock.ClockSettings;
+import dev.faultline.fault.Ask;
+import dev.faultline.fault.Effect;
+import dev.faultline.network.Placement;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.CoreRecovery;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Judged;
+import dev.faultline.scenario.LastVoter;
+import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioDraft;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.Vocabulary;
+import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.service.Service;
+import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Healing;
+import dev.faultline.values.Drift;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.WorkloadSettings;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Generates the random scenario for one seed, section by section. */
+final class ScenarioGenerator {
+  /** The probability that clients of a lock-like service work for about as long as a lease. */
+  private static final double LONG_WORK_PROBABILITY = 0.25;
+
+  private final Protocols protocols;
+  private final boolean beyondBudget;
+  private final Scenario base;
+  private final PinnedScenarioSections pinned;
+  private final FuzzSection fuzz;
+  private final DefaultFuzzRanges usual;
+  private final Luck luck;
+
+  /**
+   * Creates the generator for the scenario of one seed.
+   *
+   * @param beyondBudget whether more servers may stop permanently than the protocol tolerates
+   * @param luck the source of random values for the seed
+   */
+  ScenarioGenerator(
+      Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, Luck luck) {
+    this.protocols = protocols;
+    this.beyondBudget = beyondBudget;
+    this.base = pinned.base();
+    this.pinned = pinned;
+    this.fuzz = base.fuzz().orElse(FuzzSection.USUAL);
+    this.usual = DefaultFuzzRanges.of(base.system().config());
+    this.luck = luck;
+  }
+
+  Scenario scenario(long seed) {
+    return base.edited(draft -> {
+      draft.seed = seed;
+      draft.recorded = Optional.empty();
+      draft.fuzz = Optional.empty();
+      draft.expect = new Expectation.Pass();
+      fill(draft);
+    });
+  }
+
+  private void fill(ScenarioDraft draft) {
+    Optional<Service> service = service();
+    if (!pinned.duration()) {
+      draft.duration =
+          ValueRangeSampler.draw(fuzz.duration().orElseGet(usual::duration), luck.at("duration"));
+      draft.measure = Optional.empty();
+    }
+    draft.system = system();
+    // The environment is scaled to the timeouts of the drawn configuration.
+    DefaultFuzzRanges pace = DefaultFuzzRanges.of(draft.system.config());
+    EnvironmentGenerator world = new EnvironmentGenerator(fuzz, pace);
+    if (!pinned.includes(Kept.WORKLOAD)) {
+      draft.workload = service.map(each -> workload(each, draft));
+      draft.operations = List.of();
+    }
+    Deployment<?> deployment = protocols.deploy(draft.system);
+    TimingAssumptionLimiter clamp = new TimingAssumptionLimiter(Budgets.of(deployment));
+    if (!pinned.includes(Kept.SYSTEM)) {
+      draft.system = clamp.system(draft.system);
+    }
+    fillEnvironment(draft, world, deployment.budget(), clamp);
+    if (!pinned.includes(Kept.CHECKS)) {
+      Optional<Service> used = draft.workload.flatMap(clients -> service);
+      draft.checks = Judged.of(draft.system.protocol(), deployment, used).usual();
+    }
+    draft.recovery = recovery(draft.system);
+    draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
+    draft.faults.addAll(clamp.faults(faults(draft, world, deployment)));
+  }
+
+  /**
+   * Chooses what is healed in the recovery phase: nothing, everything, or only a core of the
+   * servers. Where a core is enough for progress, half of the seeds heal only that.
+   */
+  private Healing recovery(SystemSection system) {
+    if (beyondBudget || base.recovery() == Healing.NONE) {
+      return Healing.NONE;
+    }
+    boolean alone = base.recovery() == Healing.CORE || luck.at("core").chance(0.5);
+    boolean uncertain = pinned.includes(Kept.FAULTS) && CoreRecovery.isUncertain(base.faults());
+    return alone && !uncertain && CoreRecovery.suffices(system, protocols)
+        ? Healing.CORE
+        : Healing.ALL;
+  }
+
+  /** Returns the service that clients use; empty if the protocol offers none. */
+  private Optional<Service> service() {
+    List<String> offered = protocols.guarded(base.system().protocol()).services();
+    return base.workload()
+        .map(WorkloadSettings::service)
+        .or(() -> offered.stream().findFirst())
+        .map(protocols::service);
+  }
+
+  private SystemSection system() {
+    return pinned.includes(Kept.SYSTEM)
+        ? base.system()
+        : new SystemConfigGenerator(protocols, fuzz)
+            .draw(base.system(), pinned.nodes(), luck.at("system"));
+  }
+
+  private WorkloadSettings workload(Service service, ScenarioDraft draft) {
+    Luck own = luck.at("workload");
+    WorkloadGenerator draw = new WorkloadGenerator(fuzz, usual);
+    WorkloadSettings drawn = draw.draw(service, base, draft.duration, own);
+    boolean multiplexes = protocols.guarded(draft.system.protocol()).multiplexes();
+    if (multiplexes) {
+      drawn = draw.multiplexed(drawn, own);
+    }
+    if (service.usualWork().isPresent()) {
+      boolean spreads = protocols.deploy(draft.system).spreadsWork();
+      boolean evenly = spreads && !OptionalSettingGenerator.hasWeights(draft.system.config());
+      boolean takesTurns = !spreads && !multiplexes && fuzz.rate().isEmpty();
+      drawn =
+          takesTurns && own.at("longWork").chance(LONG_WORK_PROBABILITY)
+              ? WorkloadGenerator.withLongWork(
+                  drawn, DefaultFuzzRanges.of(draft.system.config()), own.at("work"))
+              : WorkloadGenerator.withWork(
+                  drawn, evenly ? draft.system.firstTier().size() : 1, own.at("work"));
+    }
+    return pinned.clients() ? drawn.withClients(base.workload().orElseThrow().clients()) : drawn;
+  }
+
+  private void fillEnvironment(
+      ScenarioDraft draft,
+      EnvironmentGenerator world,
+      FaultBudget budget,
+      TimingAssumptionLimiter clamp) {
+    if (!pinned.includes(Kept.NETWORK)) {
+      Luck own = luck.at("network");
+      boolean slowest = fuzz.latency().isEmpty() && own.at("slowest").chance(0.5);
+      NetworkSection drawn =
+          world
+              .network(draft.system.servers(), own)
+              .with(base.network().geography(), base.network().bandwidth());
+      draft.network = clamp.network(drawn, slowest);
+    }
+    if (!pinned.includes(Kept.DISK)) {
+      draft.disk = clamp.disk(world.disk(luck.at("disk")));
+    }
+    if (!pinned.includes(Kept.CLOCKS)) {
+      ClockSettings drawn = world.clocks(luck.at("clocks"));
+      draft.clocks = new ClockSettings(budget.clocks().nearest(drawn.drift()), drawn.offset());
+    }
+  }
+
+  private static Scene scene(ScenarioDraft draft, Deployment<?> deployment) {
+    Vocabulary vocabulary = Vocabulary.of(deployment);
+    List<NodeId> clients =
+        Roster.numbered("c", draft.workload.map(WorkloadSettings::clients).orElse(0));
+    Placement placement =
+        new Placement(draft.network.geography().domains(), draft.system.servers(), clients);
+    return new Scene(
+        draft.system.nodes(),
+        draft.system.servers(),
+        clients,
+        List.copyOf(deployment.groups().keySet()),
+        losable(draft.system.servers(), deployment),
+        vocabulary.facts(),
+        vocabulary.messages(),
+        draft.duration,
+        deployment.budget(),
+        placement.sites().stream().filter(site -> !site.servers().isEmpty()).toList());
+  }
+
+  /**
+   * Returns the servers whose disks may be wiped: all except those in a group whose fault budget
+   * allows no lost disk.
+   */
+  private static List<NodeId> losable(List<NodeId> servers, Deployment<?> deployment) {
+    List<NodeId> losable = new ArrayList<>(servers);
+    deployment
+        .groups()
+        .forEach((name, group) -> {
+          if (deployment.budget(name).wiped() == 0) {
+            losable.removeAll(group);
+          }
+        });
+    return losable;
+  }
+
+  private List<Fault> faults(
+      ScenarioDraft draft, EnvironmentGenerator world, Deployment<?> deployment) {
+    Scene scene = scene(draft, deployment);
+    boolean upgradable = draft.system.upgrade().isPresent();
+    FaultGenerator draw =
+        new FaultGenerator(scene, world, DefaultFuzzRanges.of(draft.system.config()));
+    List<Fault> faults = new ArrayList<>();
+    List<FaultKind> kinds = kinds(deployment, upgradable);
+    if (draft.recovery == Healing.CORE) {
+      kinds = kinds.stream().filter(kind -> !kind.traits().changesMembers()).toList();
+      faults.addAll(draw.lastingPartition(kinds, luck.at("remains")));
+    }
+    if (scene.losable().isEmpty()) {
+      kinds = kinds.stream().filter(kind -> kind != FaultKind.WIPE).toList();
+    }
+    if (kinds.contains(FaultKind.CLOCK)) {
+      faults.addAll(worstCaseDrift(draw, deployment.budget().clocks()));
+    }
+    faults.addAll(drawn(draw, kinds, scene));
+    if (beyondBudget) {
+      faults.addAll(draw.permanentCrashes(luck.at("stops")));
+    }
+    return faults;
+  }
+
+  /**
+   * For half of the seeds, returns faults with the worst clock drift that the system tolerates, if
+   * it assumes bounded drift. Returns none if the scenario's clocks or faults are kept as written.
+   */
+  private List<Fault> worstCaseDrift(FaultGenerator draw, ClockAssumption assumed) {
+    Luck own = luck.at("wrongClocks");
+    boolean kept = pinned.includes(Kept.CLOCKS) || pinned.includes(Kept.FAULTS);
+    return !kept && assumed instanceof ClockAssumption.Rates(Drift most) && own.chance(0.5)
+        ? draw.worstCaseDrift(most, own)
+        : List.of();
+  }
+
+  /**
+   * Draws the faults of a run. If they could remove the last voting member of the cluster, it draws
+   * them again without {@code remove} commands.
+   */
+  private List<Fault> drawn(FaultGenerator draw, List<FaultKind> kinds, Scene scene) {
+    List<Fault> drawn = draw.draw(kinds, luck.at("faults"));
+    if (LastVoter.removal(scene.members(), drawn).isEmpty()) {
+      return drawn;
+    }
+    return draw.draw(
+        kinds.stream().filter(kind -> kind != FaultKind.REMOVE).toList(), luck.at("faults"));
+  }
+
+  private List<FaultKind> kinds(Deployment<?> deployment, boolean upgradable) {
+    return Arrays.stream(FaultKind.values())
+        .filter(kind -> fuzz.faults().map(listed -> listed.contains(kind.word())).orElse(true))
+        .filter(kind -> kind.traits().isPossible(deployment, upgradable))
+        .filter(kind -> kind != FaultKind.WIPE || !keepsFaultsThatRemoveMembers())
+        .toList();
+  }
+
+  /**
+   * Returns whether the scenario's own faults are kept and can remove cluster members. Too few
+   * members may then remain to tolerate a lost disk.
+   */
+  private boolean keepsFaultsThatRemoveMembers() {
+    return pinned.includes(Kept.FAULTS)
+        && base.faults().stream()
+            .anyMatch(fault ->
+                fault.effect() instanceof Effect.Order order
+                    && (order.ask() instanceof Ask.Remove || order.ask() instanceof Ask.Members));
+  }
+}

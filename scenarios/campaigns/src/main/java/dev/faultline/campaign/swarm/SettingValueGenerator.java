@@ -1,0 +1,114 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.random.Luck;
+import dev.faultline.values.Drift;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Varied;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Draws a new value for a protocol setting, based only on its type. Integers are biased towards 1
+ * and other small values. All timeouts are scaled by one factor, and timeout ranges are narrowed so
+ * that timers collide. A list of servers gets a random subset, and a type that implements {@code
+ * Varied} supplies its own alternative values.
+ */
+final class SettingValueGenerator {
+  private static final double UNCHANGED_PROBABILITY = 0.5;
+  private static final List<Double> TIME_SCALES = List.of(1.0, 1.0, 0.5, 0.2, 0.1);
+  private static final List<Integer> NARROWINGS = List.of(1, 1, 3, 10, 30, 30);
+  private static final int MAX_COUNT = 8;
+
+  /** The clock error bounds to draw from, for systems that rely on one. */
+  private static final List<Drift> CLOCK_ERRORS =
+      List.of(Drift.parse("1%"), Drift.parse("10%"), Drift.parse("30%"));
+
+  /** The factor by which all timeouts are scaled. */
+  private final double timeScale;
+
+  private final ConfigGenerationMode bias;
+  private final List<NodeId> servers;
+
+  /**
+   * Creates the generator for the protocol settings of one seed.
+   *
+   * @param servers the servers of the system, at least one
+   * @param luck the source of the random choices that all settings share
+   */
+  SettingValueGenerator(List<NodeId> servers, Luck luck) {
+    this.servers = servers;
+    this.bias = ConfigGenerationMode.draw(luck.at("mood"));
+    this.timeScale = luck.at("tempo").pick(TIME_SCALES);
+  }
+
+  /**
+   * Draws a value of the same type, or returns the value itself if the type has no rule.
+   *
+   * @param value the configured value; an integer is passed as a {@code Long}
+   */
+  Object draw(Object value, Luck luck) {
+    boolean unchanged = isUnchanged(luck);
+    return switch (value) {
+      case Duration wait -> scaled(wait, timeScale);
+      case DurationRange range -> range(range, luck.pick(NARROWINGS));
+      case Long count when !unchanged -> count(count, luck);
+      case Boolean truth when bias == ConfigGenerationMode.GUARDED -> true;
+      case Boolean truth when !unchanged -> luck.chance(0.5);
+      case Enum<?> constant when !unchanged ->
+          luck.pick(Arrays.asList(constant.getDeclaringClass().getEnumConstants()));
+      case Drift error when !unchanged -> luck.pick(CLOCK_ERRORS);
+      case Varied varied when !unchanged -> luck.pick(varied.variants(servers));
+      default -> value;
+    };
+  }
+
+  /**
+   * Draws a value for an optional configuration section that the scenario omits. About half of the
+   * time it is one of the alternatives that the section's type offers, and otherwise empty.
+   */
+  Optional<?> drawSection(Varied defaults, Luck luck) {
+    List<? extends Varied> variants = defaults.variants(servers);
+    boolean absent =
+        variants.isEmpty() || (bias != ConfigGenerationMode.GUARDED && isUnchanged(luck));
+    return absent ? Optional.empty() : Optional.of(luck.pick(variants));
+  }
+
+  /**
+   * Draws a value for a setting that lists servers. About half of the time it is a random subset of
+   * all servers, and otherwise the configured list.
+   */
+  Object drawServers(Object listed, Luck luck) {
+    if (isUnchanged(luck)) {
+      return listed;
+    }
+    int first = luck.at("first").whole(0, servers.size() - 1);
+    return IntStream.range(0, luck.at("count").whole(1, servers.size()))
+        .map(place -> (first + place) % servers.size())
+        .sorted()
+        .mapToObj(servers::get)
+        .toList();
+  }
+
+  private boolean isUnchanged(Luck luck) {
+    return bias == ConfigGenerationMode.PLAIN || luck.at("unchanged").chance(UNCHANGED_PROBABILITY);
+  }
+
+  private DurationRange range(DurationRange range, int narrowing) {
+    Duration least = scaled(range.min(), timeScale);
+    Duration width = scaled(range.max(), timeScale).minus(least).dividedBy(narrowing);
+    return new DurationRange(least, least.plus(width));
+  }
+
+  private static Duration scaled(Duration wait, double factor) {
+    return Duration.ofNanos((long) (wait.toNanos() * factor));
+  }
+
+  private static long count(long usual, Luck luck) {
+    long most = usual > 1 ? Math.min(usual, MAX_COUNT) : MAX_COUNT;
+    return luck.at("least").chance(0.5) ? 1 : luck.whole(1, (int) most);
+  }
+}

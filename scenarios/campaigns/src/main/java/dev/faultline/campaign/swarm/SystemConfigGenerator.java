@@ -1,0 +1,243 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.random.Distribution;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Timeout;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
+import dev.faultline.values.Varied;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Draws the number of servers and their protocol settings. If the protocol rejects a value, it is
+ * retried a few times, and then the scenario's own value is kept.
+ */
+final class SystemConfigGenerator {
+  private static final int ATTEMPTS = 8;
+
+  /**
+   * The number of network round trips that a drawn timeout must exceed, so that there is time to
+   * serve the request.
+   */
+  private static final int MIN_ROUND_TRIPS = 2;
+
+  /** The probability that a seed has an upgrade with different settings. */
+  private static final double UPGRADE_PROBABILITY = 0.25;
+
+  /** The probability that a seed draws settings which the scenario omits. */
+  private static final double FILL_PROBABILITY = 0.7;
+
+  private final Protocols protocols;
+  private final FuzzSection fuzz;
+
+  SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
+    this.protocols = protocols;
+    this.fuzz = fuzz;
+  }
+
+  SystemSection draw(SystemSection base, boolean keepsNodes, Luck luck) {
+    SystemSection sized = keepsNodes ? base : withNodes(base, luck.at("nodes"));
+    SystemSection configured = withConfig(sized, luck.at("config"));
+    SystemSection filled =
+        withOmitted(configured, DefaultFuzzRanges.of(base.config()), luck.at("omitted"));
+    return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
+  }
+
+  /**
+   * For most seeds, fills in random values for some optional protocol settings that the scenario
+   * leaves unset.
+   */
+  private SystemSection withOmitted(SystemSection base, DefaultFuzzRanges pace, Luck luck) {
+    if (!luck.chance(FILL_PROBABILITY)) {
+      return base;
+    }
+    OptionalSettingGenerator omitted = new OptionalSettingGenerator(base.firstTier(), pace);
+    RecordShape shape = RecordShape.of(base.config().getClass());
+    RecordComponent[] components = base.config().getClass().getRecordComponents();
+    SystemSection drawn = base;
+    for (int i = 0; i < shape.size(); i++) {
+      int setting = i;
+      SystemSection before = drawn;
+      Object value = shape.read(before.config(), i);
+      if (value != null && !isStated(base, i)) {
+        Object other =
+            omitted.draw(
+                value,
+                components[i].getGenericType(),
+                tried -> with(before, setting, tried).isPresent(),
+                luck.at(shape.name(i)));
+        drawn = other.equals(value) ? before : with(before, i, other).orElse(before);
+      }
+    }
+    return drawn;
+  }
+
+  /**
+   * For some seeds, draws new protocol settings for a rolling upgrade, so that servers temporarily
+   * run with different settings. Timeouts do not change, because the liveness check assumes that
+   * all servers share them. Nested sections do not change either, because they contain timeouts.
+   */
+  private SystemSection withUpgrade(SystemSection base, Luck luck) {
+    if (base.upgrade().isPresent()
+        || fuzz.faults().isPresent()
+        || !luck.chance(UPGRADE_PROBABILITY)) {
+      return base;
+    }
+    SystemSection drawn = base.withUpgrade(Optional.of(base.config()));
+    RecordShape shape = RecordShape.of(base.config().getClass());
+    for (Map.Entry<Integer, Object> setting : proposedValues(base, luck).entrySet()) {
+      Object value = setting.getValue();
+      if (!(value instanceof Duration || value instanceof DurationRange)
+          && shape.sectionDefaults(setting.getKey()).isEmpty()) {
+        drawn = upgraded(drawn, setting.getKey(), value).orElse(drawn);
+      }
+    }
+    return drawn.upgrade().equals(Optional.of(base.config())) ? base : drawn;
+  }
+
+  /**
+   * Returns the system with one setting changed in the configuration that servers get when they are
+   * upgraded; empty if the protocol rejects the value.
+   */
+  private Optional<SystemSection> upgraded(SystemSection system, int setting, Object value) {
+    Record config = system.upgrade().orElseThrow();
+    return RecordShape.of(config.getClass())
+        .with(config, setting, value)
+        .map(changed -> system.withUpgrade(Optional.of((Record) changed)))
+        .filter(this::isValid);
+  }
+
+  private SystemSection withNodes(SystemSection base, Luck luck) {
+    Possible<Integer> nodes = fuzz.nodes().orElse(DefaultFuzzRanges.NODES);
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      int count = ValueRangeSampler.draw(nodes, luck.at("attempt", attempt));
+      int spares = spares(base, luck.at("spares"));
+      SystemSection drawn = base.resized(count, spares);
+      if (isValid(drawn)) {
+        return drawn;
+      }
+    }
+    return base;
+  }
+
+  private int spares(SystemSection base, Luck luck) {
+    boolean orders = protocols.deploy(base).administrator().isPresent();
+    return orders ? ValueRangeSampler.draw(DefaultFuzzRanges.SPARES, luck) : base.spares().size();
+  }
+
+  private boolean isValid(SystemSection system) {
+    try {
+      protocols.check(system);
+      return true;
+    } catch (IllegalArgumentException refused) {
+      return false;
+    }
+  }
+
+  private SystemSection withServiceTime(SystemSection base, Luck luck) {
+    DefaultFuzzRanges usual = DefaultFuzzRanges.of(base.config());
+    Possible<Duration> possible =
+        fuzz.serviceTime().orElseGet(() -> usual.serviceTime(clientTimeout(base)));
+    Duration time = ValueRangeSampler.draw(possible, luck);
+    Optional<Distribution> service =
+        time.isZero()
+            ? Optional.empty()
+            : Optional.of(DistributionGenerator.around(time, luck.at("shape")));
+    return base.withServiceTime(service);
+  }
+
+  /** Returns the shortest retry timeout of clients; empty if they do not retry. */
+  private Optional<Duration> clientTimeout(SystemSection system) {
+    return protocols.deploy(system).timeouts().stream()
+        .filter(timeout -> timeout.waiting() == Timeout.Waiting.CLIENTS)
+        .map(Timeout::longest)
+        .min(Comparator.naturalOrder());
+  }
+
+  private SystemSection withConfig(SystemSection base, Luck luck) {
+    SystemSection drawn = base;
+    SortedMap<Integer, Object> proposedValues = proposedValues(base, luck);
+    // A setting may become valid only after another has changed, so rejected ones are retried.
+    for (int round = 0; round < 2; round++) {
+      SortedMap<Integer, Object> refused = new TreeMap<>();
+      for (Map.Entry<Integer, Object> setting : proposedValues.entrySet()) {
+        Optional<SystemSection> changed = with(drawn, setting.getKey(), setting.getValue());
+        if (setting.getValue() instanceof Duration
+            && !isStated(base, setting.getKey())
+            && hasViableTimeouts(drawn)) {
+          changed = changed.filter(this::hasViableTimeouts);
+        }
+        if (changed.isEmpty()) {
+          refused.put(setting.getKey(), setting.getValue());
+        }
+        drawn = changed.orElse(drawn);
+      }
+      proposedValues = refused;
+    }
+    return drawn;
+  }
+
+  /**
+   * Returns whether every timeout leaves time for a response in the recovery phase. With shorter
+   * timeouts nothing could succeed, which would not be a bug.
+   */
+  private boolean hasViableTimeouts(SystemSection system) {
+    Deployment<?> deployment = protocols.deploy(system);
+    Duration least = deployment.recovery().latency().longest().multipliedBy(2L * MIN_ROUND_TRIPS);
+    return deployment.timeouts().stream()
+        .allMatch(timeout -> timeout.longest().compareTo(least) > 0);
+  }
+
+  /** Returns whether the {@code fuzz} section lists the possible values of a setting. */
+  private boolean isStated(SystemSection system, int setting) {
+    String key = RecordShape.of(system.config().getClass()).key(setting);
+    return fuzz.config().filter(stated -> stated.containsKey(key)).isPresent();
+  }
+
+  private SortedMap<Integer, Object> proposedValues(SystemSection base, Luck luck) {
+    Record config = base.config();
+    RecordShape shape = RecordShape.of(config.getClass());
+    SettingValueGenerator usually = new SettingValueGenerator(base.nodes(), luck);
+    SortedMap<String, Possible<?>> stated = fuzz.config().orElseGet(TreeMap::new);
+    SortedMap<Integer, Object> proposedValues = new TreeMap<>();
+    for (int i = 0; i < shape.size(); i++) {
+      Object value = shape.read(config, i);
+      Luck own = luck.at(shape.name(i));
+      Possible<?> possible = stated.get(shape.key(i));
+      if (possible != null) {
+        Object drawn = ValueRangeSampler.draw(possible, own);
+        boolean bare = value instanceof Optional && !(drawn instanceof Optional);
+        proposedValues.put(i, bare ? Optional.of(drawn) : drawn);
+      } else if (Optional.empty().equals(value)
+          && shape.sectionDefaults(i).orElse(null) instanceof Varied defaults) {
+        proposedValues.put(i, usually.drawSection(defaults, own));
+      } else if (value != null && shape.isListOf(NodeId.class, i)) {
+        proposedValues.put(i, usually.drawServers(value, own));
+      } else if (value != null) {
+        proposedValues.put(i, usually.draw(value, own));
+      }
+    }
+    return proposedValues;
+  }
+
+  /** The system with one setting changed; empty when the protocol refuses it. */
+  private Optional<SystemSection> with(SystemSection system, int setting, Object value) {
+    Record config = system.config();
+    return RecordShape.of(config.getClass())
+        .with(config, setting, value)
+        .map(changed -> system.withConfig((Record) changed))
+        .filter(this::isValid);
+  }
+}

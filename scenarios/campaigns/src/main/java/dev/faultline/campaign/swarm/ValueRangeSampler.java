@@ -1,0 +1,80 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.Possible.Between;
+import dev.faultline.scenario.Possible.OneOf;
+import dev.faultline.scenario.Scale;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+
+/** Draws a value from a list or a range of possible values. */
+final class ValueRangeSampler {
+  /**
+   * The precision to which drawn values are rounded. Two significant digits are easy to read, and
+   * finer differences find no more bugs.
+   */
+  private static final MathContext DIGITS = new MathContext(2);
+
+  /** The probability that a range which starts at zero yields exactly zero. */
+  private static final double ZERO_PROBABILITY = 0.5;
+
+  /**
+   * For a range that starts at zero, the smallest non-zero value that is drawn is its upper bound
+   * divided by this factor.
+   */
+  private static final double RANGE_RATIO = 100;
+
+  private ValueRangeSampler() {}
+
+  static <T> T draw(Possible<T> possible, Luck luck) {
+    return switch (possible) {
+      case OneOf<T> oneOf -> luck.pick(oneOf.values());
+      case Between<T>(T least, T most) -> between(least, most, luck);
+    };
+  }
+
+  private static <T> T between(T least, T most, Luck luck) {
+    Scale<T> scale = Scale.of(least);
+    double low = scale.size(least);
+    double high = scale.size(most);
+    if (least instanceof Integer || least instanceof Long) {
+      return scale.value(drawInteger(low, high, luck));
+    }
+    double size = rounded(size(low, high, luck));
+    return scale.value(Math.max(low, Math.min(high, size)));
+  }
+
+  private static double size(double low, double high, Luck luck) {
+    if (low < 0) {
+      return low + luck.unit() * (high - low);
+    }
+    if (low > 0) {
+      return luck.magnitude(low, high);
+    }
+    return high == 0 || luck.at("nothing").chance(ZERO_PROBABILITY)
+        ? 0
+        : luck.magnitude(high / RANGE_RATIO, high);
+  }
+
+  /**
+   * Draws an integer in [low, high], favouring small values: {@code n} has a weight of about {@code
+   * 1 / n}. A range that starts below 1 is shifted to start at 1 for the weighting.
+   */
+  private static double drawInteger(double low, double high, Luck luck) {
+    double shift = Math.min(0, low - 1);
+    double size = luck.magnitude(low - shift, high - shift + 1);
+    return Math.min(high, Math.floor(size) + shift);
+  }
+
+  /** Rounds to two significant digits. */
+  static double rounded(double size) {
+    return new BigDecimal(size).round(DIGITS).doubleValue();
+  }
+
+  /** Returns a duration rounded to two significant digits, and at least one nanosecond. */
+  static Duration duration(double nanos) {
+    return Duration.ofNanos(Math.max(1, (long) rounded(nanos)));
+  }
+}

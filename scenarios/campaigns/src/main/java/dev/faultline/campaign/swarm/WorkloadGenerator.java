@@ -1,0 +1,177 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.service.Service;
+import dev.faultline.values.Capacity;
+import dev.faultline.values.Rate;
+import dev.faultline.values.Share;
+import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.WorkloadSettings;
+import dev.faultline.workload.WorkloadSettings.Popularity;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Draws the workload. It is always open-loop, so a fast system does not lengthen the run. */
+final class WorkloadGenerator {
+  private static final List<Integer> WEIGHTS = List.of(0, 1, 1, 4);
+
+  private static final List<Double> KEYS_PER_OPERATION = List.of(0.2, 0.5, 1.0, 4.0);
+  private static final int MAX_KEYS = 20_000;
+  private static final List<Capacity> OPEN =
+      List.of(Capacity.UNLIMITED, Capacity.UNLIMITED, new Capacity(4), Capacity.ONE);
+
+  /**
+   * The clients' timeout is divided by this to limit the typical work time of an operation, so that
+   * this many consecutive operations fit into the timeout.
+   */
+  private static final int WORKS_PER_TIMEOUT = 20;
+
+  private final FuzzSection fuzz;
+  private final DefaultFuzzRanges usual;
+
+  WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
+    this.fuzz = fuzz;
+    this.usual = usual;
+  }
+
+  /**
+   * Draws a workload: the number of clients, the request rate, the keys, the operation mix and the
+   * timeout.
+   *
+   * @param duration how long clients issue operations
+   * @param base the scenario whose operation mix limits which kinds of operation may be drawn
+   */
+  WorkloadSettings draw(Service service, Scenario base, Duration duration, Luck luck) {
+    Rate rate = ValueRangeSampler.draw(fuzz.rate().orElseGet(usual::rate), luck.at("rate"));
+    double operations = duration.toNanos() / rate.meanNanos();
+    return new WorkloadSettings(
+        service.name(),
+        ValueRangeSampler.draw(
+            fuzz.clients().orElse(DefaultFuzzRanges.CLIENTS), luck.at("clients")),
+        Optional.of(rate),
+        new WorkloadSettings.Keys(
+            keys(service, operations, luck.at("keys")),
+            luck.at("popularity").pick(List.of(Popularity.values()))),
+        fuzz.mix()
+            .<SortedMap<String, Share>>map(mixes -> ValueRangeSampler.draw(mixes, luck.at("mix")))
+            .orElseGet(() -> mix(service, base, luck.at("mix"))),
+        ValueRangeSampler.draw(fuzz.timeout().orElseGet(usual::timeout), luck.at("timeout")));
+  }
+
+  /** Draws a concurrency limit and an arrival pattern for clients with many open operations. */
+  WorkloadSettings multiplexed(WorkloadSettings drawn, Luck luck) {
+    Arrivals bursts =
+        new Arrivals.Bursts(
+            usual.drawn(0.1, 2, luck.at("on")), usual.drawn(0.1, 2, luck.at("off")));
+    Arrivals arrivals =
+        luck.at("arrivals").pick(List.of(new Arrivals.Poisson(), new Arrivals.Constant(), bursts));
+    return drawn.withOpen(luck.at("open").pick(OPEN)).withArrivals(drawn.rate(), arrivals);
+  }
+
+  /**
+   * Returns the workload with a random processing time per operation. It is short enough that this
+   * many servers with one worker each can normally keep up.
+   */
+  static WorkloadSettings withWork(WorkloadSettings drawn, int servers, Luck luck) {
+    double carried = luck.magnitude(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
+    double awaited = (double) drawn.timeout().toNanos() / WORKS_PER_TIMEOUT;
+    return drawn.withWork(
+        DistributionGenerator.around(
+            ValueRangeSampler.duration(Math.min(carried, awaited)), luck.at("shape")));
+  }
+
+  /**
+   * Draws the number of keys. It is small, so that operations conflict. If each operation uses up a
+   * key, the number is instead scaled to the number of operations in the run.
+   */
+  private int keys(Service service, double operations, Luck luck) {
+    if (fuzz.keys().isPresent() || !service.usesUpKeys()) {
+      return ValueRangeSampler.draw(fuzz.keys().orElse(DefaultFuzzRanges.KEYS), luck);
+    }
+    return (int) Math.clamp(operations * luck.pick(KEYS_PER_OPERATION), 1, MAX_KEYS);
+  }
+
+  /**
+   * Returns the kinds of operation that may be drawn: those in the scenario's operation mix, or all
+   * that the service offers if the scenario uses the default mix.
+   */
+  static List<String> kinds(Service service, Scenario base) {
+    Optional<Map<String, Share>> stated = statedMix(service, base);
+    return service.kinds().stream()
+        .map(Service.Kind::name)
+        .filter(
+            kind -> stated.map(mix -> !mix.getOrDefault(kind, Share.NONE).isNone()).orElse(true))
+        .toList();
+  }
+
+  private static Optional<Map<String, Share>> statedMix(Service service, Scenario base) {
+    return base.workload()
+        .map(WorkloadSettings::mix)
+        .filter(mix -> !mix.equals(service.defaultMix(base.semantics())));
+  }
+
+  /**
+   * Returns the workload with long operations, whose work takes up to the system's longest timeout,
+   * such as a lease. The rate is low enough for most operations to get their turn.
+   */
+  static WorkloadSettings withLongWork(WorkloadSettings drawn, DefaultFuzzRanges pace, Luck luck) {
+    Duration work = pace.times(0.2 + 0.8 * luck.at("length").unit());
+    double load = luck.at("load").magnitude(0.5, 4);
+    Rate rate = new Rate(ValueRangeSampler.rounded(load * 1e9 / (double) work.toNanos()));
+    return new WorkloadSettings(
+            drawn.service(),
+            drawn.clients(),
+            Optional.of(rate),
+            drawn.keys(),
+            drawn.mix(),
+            drawn.timeout())
+        .withWork(DistributionGenerator.around(work, luck.at("shape")));
+  }
+
+  /** Draws an operation mix that omits some kinds and favours others, but always has a write. */
+  private static SortedMap<String, Share> mix(Service service, Scenario base, Luck luck) {
+    List<String> allowed = kinds(service, base);
+    SortedMap<String, Integer> weights = new TreeMap<>();
+    boolean writes = false;
+    for (Service.Kind kind : service.kinds()) {
+      int weight = allowed.contains(kind.name()) ? luck.at(kind.name()).pick(WEIGHTS) : 0;
+      weights.put(kind.name(), weight);
+      writes |= weight > 0 && !kind.readsOnly();
+    }
+    return writes
+        ? percent(weights)
+        : new TreeMap<>(statedMix(service, base).orElseGet(service::defaultMix));
+  }
+
+  /**
+   * Converts weights to shares in whole percent. The last entry gets the remainder of rounding, so
+   * the shares sum to 100 %.
+   */
+  private static SortedMap<String, Share> percent(SortedMap<String, Integer> weights) {
+    int total = weights.values().stream().mapToInt(weight -> weight).sum();
+    List<Map.Entry<String, Integer>> present = new ArrayList<>(weights.entrySet());
+    present.removeIf(kind -> kind.getValue() == 0);
+    SortedMap<String, Share> mix = new TreeMap<>();
+    int left = 100;
+    for (Map.Entry<String, Integer> kind : present) {
+      int share = 100 * kind.getValue() / total;
+      left -= share;
+      mix.put(kind.getKey(), share(share));
+    }
+    String last = present.getLast().getKey();
+    mix.put(last, share(left + 100 * present.getLast().getValue() / total));
+    return mix;
+  }
+
+  private static Share share(int percent) {
+    return new Share(BigDecimal.valueOf(percent, 2).doubleValue());
+  }
+}

@@ -1,0 +1,57 @@
+package dev.faultline.campaign.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.Pool;
+import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.FaultBudget;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A new effect needs a kind, which the scenario language and campaigns know it by. */
+class FaultParameterGeneratorTest {
+  private static final int SEEDS = 100;
+
+  @Test
+  void everyEffectIsDrawnByTheKindThatItIsOf() {
+    Pool pool = pool();
+    Set<Class<?>> drawn = new HashSet<>();
+    for (FaultKind kind : FaultKind.values()) {
+      for (int seed = 1; seed <= SEEDS; seed++) {
+        Effect effect = kind.traits().draw(pool, Luck.of("test", seed));
+        assertThat(FaultKind.of(effect)).isEqualTo(kind);
+        drawn.add(effect.getClass());
+      }
+    }
+    assertThat(drawn).containsExactlyInAnyOrder(Effect.class.getPermittedSubclasses());
+  }
+
+  /** Of five servers that tolerate everything. */
+  private static Pool pool() {
+    List<NodeId> servers = Roster.numbered("n", 5);
+    Scene scene =
+        new Scene(
+            servers,
+            servers,
+            Roster.numbered("c", 2),
+            List.of(),
+            servers,
+            List.of(),
+            List.of(),
+            Duration.ofSeconds(30),
+            new FaultBudget(2, 1, new ClockAssumption.None(), true));
+    DefaultFuzzRanges usual = new DefaultFuzzRanges(1e8);
+    return new FaultParameterGenerator(
+        scene, new EnvironmentGenerator(FuzzSection.USUAL, usual), usual, false);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.faultline.cli.command.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Opens a page in the desktop's default browser. */
+final class BrowserLauncher {
+  private BrowserLauncher() {}
+
+  /** How long to wait for the opener: it fails at once, but may keep running on success. */
+  private static final long TIMEOUT_MILLIS = 2_000;
+
+  /**
+   * Opens the page.
+   *
+   * @throws IOException when no browser can be started
+   */
+  static void open(Path page) throws IOException {
+    List<String> words = new ArrayList<>(opener(System.getProperty("os.name", "")));
+    words.add(page.toAbsolutePath().toUri().toString());
+    Process opener =
+        new ProcessBuilder(words)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    try {
+      if (opener.waitFor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS) && opener.exitValue() != 0) {
+        throw new IOException(words.getFirst() + " ended with " + opener.exitValue());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  static List<String> opener(String system) {
+    String name = system.toLowerCase(Locale.ROOT);
+    if (name.startsWith("mac")) {
+      return List.of("open");
+    }
+    return name.startsWith("windows")
+        ? List.of("rundll32", "url.dll,FileProtocolHandler")
+        : List.of("xdg-open");
+  }
+}

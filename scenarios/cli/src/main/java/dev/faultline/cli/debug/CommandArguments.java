@@ -1,0 +1,92 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.values.Durations;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The words of a debugger command line, consumed one by one. */
+final class CommandArguments {
+  private final List<String> words;
+  private int next;
+
+  CommandArguments(String line) {
+    this.words = Arrays.stream(line.strip().split("\\s+")).filter(word -> !word.isEmpty()).toList();
+  }
+
+  boolean isEmpty() {
+    return next == words.size();
+  }
+
+  /** Consumes the next word, if there is one. */
+  Optional<String> next() {
+    return isEmpty() ? Optional.empty() : Optional.of(words.get(next++));
+  }
+
+  /**
+   * Consumes the next word, which is required.
+   *
+   * @param what describes the expected word, for the error message
+   */
+  String next(String what) {
+    return next().orElseThrow(() -> new CommandException("expected " + what));
+  }
+
+  /** Throws if any word is left. */
+  void end() {
+    next()
+        .ifPresent(word -> {
+          throw new CommandException("'" + word + "' is one word too many");
+        });
+  }
+
+  /** Parses a positive integer. */
+  static long count(String word, String what) {
+    try {
+      long count = Long.parseLong(word);
+      if (count >= 1) {
+        return count;
+      }
+    } catch (NumberFormatException e) {
+      // Fall through to the same error as for a number below 1.
+    }
+    throw new CommandException("expected " + what + ", got '" + word + "'");
+  }
+
+  /** Parses an event number such as {@code #905}. */
+  static long event(String word) {
+    return count(word.replaceFirst("^#", ""), "an event such as #905");
+  }
+
+  /** Resolves a word against the known names, accepting a unique prefix in any case. */
+  static String known(String word, String what, Collection<String> known) {
+    Optional<String> same = known.stream().filter(each -> each.equalsIgnoreCase(word)).findFirst();
+    String begun = word.toLowerCase(Locale.ROOT);
+    List<String> meant =
+        same.map(List::of)
+            .orElseGet(() ->
+                known.stream()
+                    .filter(each -> each.toLowerCase(Locale.ROOT).startsWith(begun))
+                    .toList());
+    return switch (meant.size()) {
+      case 0 ->
+          throw new CommandException(
+              "there is no " + what + " '" + word + "'" + Spelling.hint(word, known));
+      case 1 -> meant.getFirst();
+      default -> throw new CommandException("'" + word + "' may be " + String.join(" or ", meant));
+    };
+  }
+
+  /** Parses a time since the start of the run, in virtual nanoseconds. */
+  static long moment(String word) {
+    try {
+      return Durations.parse(word).toNanos();
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(
+          "expected a time such as 12.4s or an event such as #905, got '" + word + "'");
+    }
+  }
+}

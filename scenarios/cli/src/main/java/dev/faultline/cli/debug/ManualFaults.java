@@ -1,0 +1,147 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.Target;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The user's changes to a run, in order. They are applied as scenario faults, so the scenario alone
+ * reproduces the debugged run.
+ */
+record ManualFaults(List<ManualFault> all) {
+  /** The id prefix of the faults that represent interventions. */
+  private static final String ID = "by-hand-";
+
+  /** The duration of a message fault, short enough to affect no later send. */
+  private static final Duration MOMENT = Duration.ofNanos(1);
+
+  static final ManualFaults NONE = new ManualFaults(List.of());
+
+  ManualFaults {
+    all = List.copyOf(all);
+  }
+
+  /**
+   * Returns a copy with one more intervention. It discards those at later times, which belong to an
+   * abandoned future, and any earlier change to the same messages.
+   */
+  ManualFaults and(ManualFault edit) {
+    Stream<ManualFault> earlier =
+        all.stream()
+            .filter(each -> each.when() <= edit.when())
+            .filter(each -> !replaces(edit, each));
+    return new ManualFaults(Stream.concat(earlier, Stream.of(edit)).toList());
+  }
+
+  private static boolean replaces(ManualFault edit, ManualFault earlier) {
+    return edit instanceof ManualFault.Redirected(MessageBatch now, long when)
+        && earlier instanceof ManualFault.Redirected(MessageBatch before, long then)
+        && now.isSame(before);
+  }
+
+  ManualFaults withoutLast() {
+    return new ManualFaults(all.subList(0, all.size() - 1));
+  }
+
+  /** Returns whether the user crashed this node and has not restarted it. */
+  boolean isDown(NodeId node) {
+    return all.stream()
+        .flatMap(edit ->
+            switch (edit) {
+              case ManualFault.Stopped(NodeId which, long when) when which.equals(node) ->
+                  Stream.of(true);
+              case ManualFault.Started(NodeId which, long when) when which.equals(node) ->
+                  Stream.of(false);
+              default -> Stream.<Boolean>empty();
+            })
+        .reduce(false, (before, after) -> after);
+  }
+
+  /** Returns the earlier change to the same batch of messages, if any. */
+  Optional<MessageBatch> about(MessageBatch batch) {
+    return all.stream()
+        .flatMap(edit ->
+            edit instanceof ManualFault.Redirected(MessageBatch before, long when)
+                ? Stream.of(before)
+                : Stream.of())
+        .filter(batch::isSame)
+        .findFirst();
+  }
+
+  /** Returns the scenario with the interventions added as faults. */
+  Scenario in(Scenario scenario) {
+    List<Fault> faults = new ArrayList<>(scenario.faults());
+    Set<String> taken = faults.stream().map(Fault::id).collect(Collectors.toSet());
+    int number = 0;
+    for (FaultAction action : actions()) {
+      do {
+        number++;
+      } while (taken.contains(ID + number));
+      faults.add(new Fault.Once(action).named(ID + number));
+    }
+    return scenario.edited(draft -> draft.faults = faults);
+  }
+
+  /**
+   * Counts the events that the interventions add to the run up to the given time: one for each
+   * fault's start and one for its end.
+   */
+  long eventsUpTo(long nanos) {
+    return actions().stream()
+        .mapToLong(action -> {
+          long begins = begins(action);
+          Optional<Long> ends = action.lasts().map(length -> begins + length.toNanos());
+          return (begins <= nanos ? 1L : 0L) + (ends.orElse(Long.MAX_VALUE) <= nanos ? 1L : 0L);
+        })
+        .sum();
+  }
+
+  private static long begins(FaultAction action) {
+    return action.anchor() instanceof Anchor.At(Duration time) ? time.toNanos() : 0;
+  }
+
+  private List<FaultAction> actions() {
+    List<FaultAction> actions = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      switch (all.get(i)) {
+        case ManualFault.Stopped stopped -> actions.add(crash(stopped, all.subList(i, all.size())));
+        case ManualFault.Started started -> {}
+        case ManualFault.Redirected(MessageBatch batch, long when) ->
+            batch.effects().forEach(effect -> actions.add(atSendTime(batch, effect)));
+      }
+    }
+    return actions;
+  }
+
+  /** Returns a crash that lasts until the node's next restart, if there is one. */
+  private static FaultAction crash(ManualFault.Stopped stopped, List<ManualFault> later) {
+    Optional<Duration> lasts =
+        later.stream()
+            .filter(edit ->
+                edit instanceof ManualFault.Started started
+                    && started.node().equals(stopped.node()))
+            .findFirst()
+            .map(started -> Duration.ofNanos(started.when() - stopped.when()));
+    return action(
+        stopped.when(), lasts, new Effect.Crash(new Target.Named(List.of(stopped.node())), false));
+  }
+
+  private static FaultAction atSendTime(MessageBatch batch, Effect effect) {
+    return action(batch.at(), effect.isLasting() ? Optional.of(MOMENT) : Optional.empty(), effect);
+  }
+
+  private static FaultAction action(long at, Optional<Duration> lasts, Effect effect) {
+    return new FaultAction("", new Anchor.At(Duration.ofNanos(at)), lasts, effect);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.faultline.cli.debug;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Tab completion, derived from each command's usage string. */
+final class TabCompleter implements Prompt.Choices {
+  private final List<Command> commands;
+  private final DebuggedRun debugged;
+  private final NodeAndFactNames runNames;
+
+  TabCompleter(List<Command> commands, DebuggedRun debugged, NodeAndFactNames runNames) {
+    this.commands = commands;
+    this.debugged = debugged;
+    this.runNames = runNames;
+  }
+
+  @Override
+  public Map<String, String> after(List<String> words) {
+    Map<String, String> choices = new LinkedHashMap<>();
+    if (words.isEmpty()) {
+      commands.forEach(command -> choices.put(command.name(), command.about()));
+      return choices;
+    }
+    commands.stream()
+        .filter(command -> command.name().equals(words.getFirst()))
+        .forEach(command -> add(command.usage(), choices));
+    return choices;
+  }
+
+  private void add(String usage, Map<String, String> choices) {
+    if (usage.contains("when")) {
+      choices.put("when", "");
+    }
+    if (usage.contains("NODE")) {
+      runNames.nodes().forEach(node -> choices.put(node, ""));
+    }
+    if (usage.contains("FACT")) {
+      runNames.facts().forEach(fact -> choices.put(fact, ""));
+    }
+    if (usage.contains(NodeAndFactNames.VIOLATION)) {
+      choices.put(NodeAndFactNames.VIOLATION, "");
+    }
+    if (usage.contains("MESSAGE")) {
+      debugged
+          .inFlight()
+          .forEach(flight -> choices.put(Long.toString(flight.sent()), EventPrinter.text(flight)));
+    }
+  }
+}

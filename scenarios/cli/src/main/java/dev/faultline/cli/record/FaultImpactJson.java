@@ -1,0 +1,62 @@
+package dev.faultline.cli.record;
+
+import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.reports.page.JsonValues;
+import dev.faultline.simulation.RunResult;
+import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
+
+/** Writes the impact of each fault into a run's JSON object. */
+final class FaultImpactJson {
+  private FaultImpactJson() {}
+
+  /**
+   * Writes the impact of each fault. The run's totals of duplicate executions and lost writes are
+   * included only if the system reports them.
+   */
+  static void write(JsonGenerator json, RunResult result) {
+    Symptoms symptoms = result.readings().symptoms();
+    counts(
+        json,
+        symptoms.executedTwice().map(Symptoms.Counts::total),
+        symptoms.writesLost().map(Symptoms.Counts::total));
+    json.writeArrayPropertyStart("faults");
+    result.impacts().forEach(impact -> fault(json, impact));
+    json.writeEndArray();
+  }
+
+  private static void fault(JsonGenerator json, FaultImpact impact) {
+    json.writeStartObject();
+    json.writeStringProperty("id", impact.fault().id());
+    json.writeStringProperty("kind", impact.fault().kind());
+    json.writeStringProperty("fault", impact.fault().label());
+    json.writeNumberProperty("fromMillis", JsonValues.millis(impact.fault().from()));
+    json.writeNumberProperty("toMillis", JsonValues.millis(impact.fault().to()));
+    json.writeNumberProperty("untilMillis", JsonValues.millis(impact.until()));
+    json.writeBooleanProperty("overlaps", impact.overlaps());
+    json.writeNumberProperty("served", impact.served());
+    json.writeNumberProperty("lost", impact.lost());
+    json.writeName("share");
+    impact
+        .share()
+        .ifPresentOrElse(share -> json.writeNumber(JsonText.fine(share)), json::writeNull);
+    ResultJson.outages(json, impact.outages());
+    time(json, "detect", impact.detect());
+    time(json, "recover", impact.recover());
+    counts(json, impact.executedTwice(), impact.writesLost());
+    json.writeEndObject();
+  }
+
+  private static void time(JsonGenerator json, String name, TimeTo time) {
+    json.writeStringProperty(name, time.kind().word());
+    JsonText.millis(json, name + "Millis", time.measured());
+  }
+
+  private static void counts(
+      JsonGenerator json, Optional<Long> executedTwice, Optional<Long> writesLost) {
+    executedTwice.ifPresent(count -> json.writeNumberProperty("executedTwice", count));
+    writesLost.ifPresent(count -> json.writeNumberProperty("writesLost", count));
+  }
+}

@@ -1,0 +1,193 @@
+package dev.faultline.cli.sweep;
+
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.reports.SeedSpread;
+import dev.faultline.reports.SweepView;
+import dev.faultline.reports.WorstSloGateMeasurement;
+import dev.faultline.sweep.Grid;
+import dev.faultline.sweep.Harm;
+import dev.faultline.sweep.PointResult;
+import dev.faultline.sweep.Series;
+import dev.faultline.sweep.SweepResult;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A sweep table with one row per point: its name, its figures over all seeds, and its checks.
+ *
+ * @param rows the cells by row, starting with the headings
+ */
+record SweepSummaryTable(List<List<String>> rows) {
+  /** Stands for a percentile that lies among the operations that did not succeed. */
+  static final String FAILED = "failed";
+
+  private static final List<String> MEASURES =
+      List.of("p50", "p99", "p99.9", "available", "outages");
+  private static final String NONE = "-";
+
+  private static final List<Column> IMPACT =
+      List.of(
+          new Column("served", harm -> harm.share().map(Figures::percent)),
+          new Column("lost", harm -> harm.lost().map(Figures::count)),
+          new Column("twice", harm -> harm.executedTwice().map(Figures::count)),
+          new Column("writes lost", harm -> harm.writesLost().map(Figures::count)),
+          new Column("detect", harm -> Optional.of(harm.detect().inWords(Figures::duration))));
+
+  private record Column(String heading, Function<Harm, Optional<String>> cell) {
+    String of(PointResult point) {
+      return cell.apply(point.harm()).orElse(NONE);
+    }
+  }
+
+  /**
+   * Returns the overview table: a row for each series (a line of the chart), the best first. With
+   * only one series, it has a row for each point.
+   */
+  static SweepSummaryTable overview(SweepResult result) {
+    Grid grid = result.sweep().grid();
+    if (result.sweep().isOneLine()) {
+      return of(result.lines().getFirst(), grid);
+    }
+    String names = grid.across().stream().map(grid::name).collect(Collectors.joining(", "));
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        row(
+            result
+                .focusName()
+                .map(at -> "at " + at)
+                .orElse(grid.axes().isEmpty() ? "scenario" : names),
+            MEASURES,
+            grid.along().isPresent() ? "all checks hold" : "checks"));
+    for (Series line : result.ranking()) {
+      PointResult point = result.focus(line);
+      rows.add(
+          row(
+              line.name(),
+              measures(point),
+              grid.along().map(line::holding).orElseGet(point::checks)));
+    }
+    return new SweepSummaryTable(rows);
+  }
+
+  /**
+   * Returns a table of fault impact for the points in the {@link #overview}, using each point's
+   * worst seed; empty if no impact was measured.
+   */
+  static Optional<SweepSummaryTable> faultImpact(SweepResult result) {
+    SequencedMap<String, PointResult> points = ofOverview(result);
+    if (points.values().stream().noneMatch(point -> point.harm().share().isPresent())) {
+      return Optional.empty();
+    }
+    List<Column> columns =
+        IMPACT.stream()
+            .filter(column -> !points.values().stream().map(column::of).allMatch(NONE::equals))
+            .toList();
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row("worst fault", columns.stream().map(Column::heading).toList(), "recover"));
+    points.forEach((name, point) ->
+        rows.add(
+            row(
+                name,
+                columns.stream().map(column -> column.of(point)).toList(),
+                point.harm().recover().inWords(Figures::duration))));
+    return Optional.of(new SweepSummaryTable(rows));
+  }
+
+  /**
+   * Returns a table with the worst figure of each gate that has {@code window} or {@code during}.
+   * It covers the points in the {@link #overview} and uses each point's worst seed. Empty without
+   * such gates.
+   */
+  static Optional<SweepSummaryTable> worstSpans(SweepResult result) {
+    List<String> gates = result.gates().stream().map(SweepView.Gate::key).toList();
+    if (gates.isEmpty()) {
+      return Optional.empty();
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row("worst span", gates, ""));
+    ofOverview(result)
+        .forEach((name, point) ->
+            rows.add(
+                row(
+                    name,
+                    gates.stream()
+                        .map(gate ->
+                            point.worst(gate).map(WorstSloGateMeasurement::value).orElse(NONE))
+                        .toList(),
+                    "")));
+    return Optional.of(new SweepSummaryTable(rows));
+  }
+
+  private static SequencedMap<String, PointResult> ofOverview(SweepResult result) {
+    SequencedMap<String, PointResult> points = new LinkedHashMap<>();
+    if (result.sweep().isOneLine()) {
+      result
+          .lines()
+          .getFirst()
+          .points()
+          .forEach(point -> points.put(point.point().values().getLast(), point));
+    } else {
+      result.ranking().forEach(line -> points.put(line.name(), result.focus(line)));
+    }
+    return points;
+  }
+
+  /** Returns a row for each point of a series. */
+  static SweepSummaryTable of(Series line, Grid grid) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row(grid.name(grid.along().orElseThrow()), MEASURES, "checks"));
+    for (PointResult point : line.points()) {
+      rows.add(row(point.point().values().getLast(), measures(point), point.checks()));
+    }
+    return new SweepSummaryTable(rows);
+  }
+
+  private static List<String> row(String name, List<String> measures, String last) {
+    return Stream.of(List.of(name), measures, List.of(last))
+        .flatMap(List::stream)
+        .map(cell -> cell.replaceAll("\\p{Cntrl}", " "))
+        .toList();
+  }
+
+  private static List<String> measures(PointResult point) {
+    if (!point.hasTraffic()) {
+      return Collections.nCopies(MEASURES.size(), NONE);
+    }
+    return List.of(
+        time(point.latency(50)),
+        time(point.latency(99)),
+        time(point.latency(99.9)),
+        Figures.percent(point.availability().middle()),
+        point.outage().high() == 0 ? NONE : time(point.outage()));
+  }
+
+  private static String time(SeedSpread nanos) {
+    return Double.isFinite(nanos.middle()) ? Figures.duration(Math.round(nanos.middle())) : FAILED;
+  }
+
+  /** Formats the rows for a terminal, with the figures right-aligned. */
+  List<String> aligned() {
+    int[] widths =
+        IntStream.range(0, rows.getFirst().size() - 1)
+            .map(i -> rows.stream().mapToInt(row -> row.get(i).length()).max().orElseThrow())
+            .toArray();
+    return rows.stream().map(row -> aligned(row, widths)).toList();
+  }
+
+  private static String aligned(List<String> row, int[] widths) {
+    StringBuilder line = new StringBuilder();
+    for (int i = 0; i < widths.length; i++) {
+      String room = " ".repeat(widths[i] - row.get(i).length());
+      line.append(i == 0 ? row.get(i) + room : room + row.get(i)).append("  ");
+    }
+    return (line + row.getLast()).stripTrailing();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.history.LevelCurve.Change;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.workload.SessionPool;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Says how many sessions clients opened to carry their load, and when that was not enough. */
+public final class SessionPoolText {
+  private SessionPoolText() {}
+
+  /**
+   * Returns the summary text about the most sessions that a client opened, or the warning about the
+   * session limit; empty if no client opened a second session.
+   */
+  static Optional<String> of(RunResult result) {
+    return warning(result)
+        .or(() -> largest(result).map(most -> "up to " + Figures.count(most) + " per client"));
+  }
+
+  /** Returns a warning if a client reached the session limit. */
+  public static Optional<String> warning(RunResult result) {
+    return largest(result)
+        .filter(most -> most >= SessionPool.LIMIT)
+        .map(most ->
+            "a client reached the limit of "
+                + Figures.count(most, "session")
+                + ", beyond which operations wait; more clients have more sessions");
+  }
+
+  private static Optional<Long> largest(RunResult result) {
+    return result.levels().stream()
+        .filter(level -> level.name().equals(SessionPool.LEVEL))
+        .flatMap(level -> level.changes().stream())
+        .map(Change::value)
+        .max(Comparator.naturalOrder());
+  }
+}

@@ -1,0 +1,25 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.simulation.RunResult;
+import java.util.Optional;
+
+/** Describes the warm-up period, which the figures of a run exclude. */
+final class WarmUpText {
+  private WarmUpText() {}
+
+  /**
+   * Returns the length of the warm-up and the number of operations measured after it; empty for a
+   * run without a warm-up.
+   */
+  static Optional<String> of(RunResult result) {
+    long nanos = result.readings().period().from();
+    if (nanos == 0) {
+      return Optional.empty();
+    }
+    String rest =
+        result.endedInWarmUp()
+            ? "the run ended before anything was measured"
+            : Figures.count(result.availability().due(), "operation") + " measured after it";
+    return Optional.of(Figures.duration(nanos) + " · " + rest);
+  }
+}

@@ -1,0 +1,69 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.scenario.tree.Tree.Scalar;
+import dev.faultline.scenario.tree.Tree.Sequence;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the protocol settings that a scenario states explicitly. It names them as the fields of the
+ * configuration record do, which can differ from the YAML keys.
+ */
+record ExplicitSettingsFinder(RenamedKeys renamed) {
+
+  /** Returns the path of each value in a configuration, such as {@code steps[1].undo}. */
+  List<String> in(Tree config) {
+    return List.copyOf(values(config).keySet());
+  }
+
+  /**
+   * Like {@link #in}, but if the configuration lists every key, as Faultline writes it, returns
+   * only the paths whose values differ from the defaults.
+   */
+  List<String> chosenIn(Tree config, Tree defaults) {
+    Map<String, String> written = values(config);
+    Map<String, String> usual = values(defaults);
+    if (sections(config).containsAll(sections(defaults))) {
+      written.entrySet().removeAll(usual.entrySet());
+    }
+    return List.copyOf(written.keySet());
+  }
+
+  private List<String> sections(Tree tree) {
+    return tree instanceof Mapping mapping
+        ? mapping.entries().stream().map(Entry::key).map(renamed::former).toList()
+        : List.of();
+  }
+
+  private Map<String, String> values(Tree config) {
+    Map<String, String> values = new LinkedHashMap<>();
+    if (config instanceof Mapping mapping) {
+      mapping
+          .entries()
+          .forEach(entry -> collect(renamed.former(entry.key()), entry.value(), values));
+    }
+    return values;
+  }
+
+  private void collect(String path, Tree tree, Map<String, String> to) {
+    switch (tree) {
+      case Scalar scalar -> to.put(path, scalar.text());
+      case Mapping mapping when !mapping.entries().isEmpty() ->
+          mapping
+              .entries()
+              .forEach(
+                  entry -> collect(path + "." + renamed.former(entry.key()), entry.value(), to));
+      case Sequence list when !list.items().isEmpty() -> {
+        for (int i = 0; i < list.items().size(); i++) {
+          collect(path + "[" + i + "]", list.items().get(i), to);
+        }
+      }
+      default -> to.put(path, "");
+    }
+  }
+}

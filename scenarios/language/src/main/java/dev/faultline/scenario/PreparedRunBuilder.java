@@ -1,0 +1,189 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.check.LinearizabilityValidation;
+import dev.faultline.check.SameRule;
+import dev.faultline.check.Validation;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.random.Chance;
+import dev.faultline.service.Service;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.GuardedDeployment;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Upgradable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the deployment, settings and checkers of one run from a scenario. */
+final class PreparedRunBuilder {
+  private PreparedRunBuilder() {}
+
+  static PreparedRun of(Scenario scenario, Protocols protocols) {
+    Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
+    CoreRecovery.refusal(scenario, protocols)
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why);
+        });
+    Deployment<?> deployment = deploy(protocol, scenario.system());
+    GuardedDeployment.tryOut(deployment);
+    scenario.workload().ifPresent(load -> deployment.isLinearizable(load.service()));
+    RunSettings settings = settings(scenario, upgrade(protocol, scenario.system()));
+    deployment.misfits(settings); // called only to fail early if the protocol throws
+    List<BugPreconditionCheck> witness =
+        scenario.found().map(BugPreconditionCheck::new).stream().toList();
+    return new PreparedRun(
+        deployment,
+        settings,
+        invariants(scenario, deployment.invariants()),
+        Stream.concat(validations(scenario, protocols).stream(), witness.stream()).toList(),
+        List.copyOf(witness),
+        scenario.expect());
+  }
+
+  /** Deploys the system and its upgrade, if any, or throws {@link IllegalArgumentException}. */
+  static Deployment<?> deploy(Protocol<?> protocol, SystemSection system) {
+    Deployment<?> before = version(protocol, system);
+    return upgrade(protocol, system)
+        .<Deployment<?>>map(after -> Upgradable.of(before, after))
+        .orElse(before);
+  }
+
+  /** Validates and deploys the initial version, or throws {@link IllegalArgumentException}. */
+  static <C extends Record> Deployment<?> checkedVersion(
+      Protocol<C> protocol, SystemSection system) {
+    protocol.check(config(protocol, system.config()));
+    return version(protocol, system);
+  }
+
+  /** Deploys the version before the upgrade, without validation. */
+  private static <C extends Record> Deployment<?> version(
+      Protocol<C> protocol, SystemSection system) {
+    return protocol.deploy(config(protocol, system.config()), system.nodes(), system.flaw());
+  }
+
+  /**
+   * Validates and deploys the upgraded version, if any. Throws an {@link IllegalArgumentException}
+   * if it is invalid, or incompatible with the previous version.
+   */
+  static <C extends Record> Optional<Deployment<?>> checkedUpgrade(
+      Protocol<C> protocol, SystemSection system) {
+    Optional<Deployment<?>> after =
+        system.upgraded().map(upgraded -> checkedVersion(protocol, upgraded));
+    system
+        .upgrade()
+        .ifPresent(upgraded ->
+            protocol.checkUpgrade(config(protocol, system.config()), config(protocol, upgraded)));
+    return after;
+  }
+
+  /** Casts a configuration to the protocol's record type, which is what the reader creates. */
+  @SuppressWarnings("unchecked")
+  static <C extends Record> C config(Protocol<C> protocol, Record config) {
+    return (C) protocol.defaults().getClass().cast(config);
+  }
+
+  /**
+   * Selects the invariants to check. A check that asks for all of a protocol's invariants omits
+   * those that need quiescence, if the run has no recovery phase or no clients. An invariant that
+   * is listed by name is always included, and the run reports if it could not be evaluated.
+   */
+  private static List<Invariant> invariants(Scenario scenario, List<Invariant> applicable) {
+    List<Check> checks = scenario.checks();
+    boolean all = checks.stream().anyMatch(Check.Rules.class::isInstance);
+    boolean rests = scenario.recovery() != Healing.NONE && scenario.workload().isPresent();
+    return applicable.stream()
+        .filter(invariant ->
+            isNamed(invariant, checks)
+                || (all
+                    && scenario.semantics().isAtLeast(invariant.since())
+                    && !scenario.expect().isForestalledBy(invariant)
+                    && (rests || !invariant.judgesRest())))
+        .map(invariant ->
+            invariant.mayBeIdle() && isNamed(invariant, checks)
+                ? new SameRule(invariant, false)
+                : invariant)
+        .toList();
+  }
+
+  private static boolean isNamed(Invariant invariant, List<Check> checks) {
+    return checks.contains(new Check.Rule(invariant.name()));
+  }
+
+  /** Deploys the upgraded version, if any. */
+  private static Optional<Deployment<?>> upgrade(Protocol<?> protocol, SystemSection system) {
+    return system.upgraded().map(upgraded -> version(protocol, upgraded));
+  }
+
+  /** Returns the first configuration problem for which the scenario is rejected. */
+  static Optional<Misfit> refusal(Scenario scenario, Protocols protocols) {
+    Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
+    RunSettings run = settings(scenario, upgrade(protocol, scenario.system()));
+    return deploy(protocol, scenario.system()).misfits(run).stream()
+        .filter(Misfit::refused)
+        .findFirst();
+  }
+
+  private static RunSettings settings(Scenario scenario, Optional<Deployment<?>> upgrade) {
+    return new RunSettings(
+        scenario.seed(),
+        scenario.chance().orElse(Chance.PLAIN),
+        scenario.duration(),
+        scenario.system().nodes(),
+        scenario.system().spares(),
+        upgrade,
+        scenario.network().settings(),
+        scenario.disk(),
+        scenario.clocks(),
+        scenario.system().serviceTime(),
+        actions(scenario.faults()),
+        scenario.recorded().isPresent() ? List.of() : rules(scenario.faults()),
+        scenario.workload(),
+        scenario.operations(),
+        scenario.replaysOperations(),
+        scenario.recovery(),
+        scenario.bounds(),
+        scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
+        scenario.retention(),
+        scenario.semantics());
+  }
+
+  private static List<FaultAction> actions(List<Fault> faults) {
+    return faults.stream()
+        .flatMap(fault -> fault instanceof Fault.Once once ? Stream.of(once.action()) : Stream.of())
+        .toList();
+  }
+
+  private static List<FaultRule> rules(List<Fault> faults) {
+    return faults.stream()
+        .flatMap(
+            fault -> fault instanceof Fault.Repeated rule ? Stream.of(rule.rule()) : Stream.of())
+        .toList();
+  }
+
+  private static List<Validation> validations(Scenario scenario, Protocols protocols) {
+    Optional<Service> service = protocols.service(scenario);
+    List<Validation> validations = new ArrayList<>();
+    for (Check check : scenario.checks()) {
+      switch (check) {
+        case Check.Linearizable linearizable ->
+            validations.add(
+                new LinearizabilityValidation(service.flatMap(Service::model).orElseThrow()));
+        case Check.Limit(Validation threshold) -> validations.add(threshold);
+        case Check.Rules rules -> {}
+        case Check.Rule(String name) ->
+            service.stream()
+                .flatMap(used -> used.rules().stream())
+                .filter(rule -> rule.name().equals(name))
+                .forEach(validations::add);
+      }
+    }
+    return validations;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Keys;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.simulation.Tier;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for {@code system.nodes}: the number of servers in the first tier, or in each tier, as in
+ * {@code { servers: 100, balancers: 2 }}.
+ */
+record ServerTiersCodec(List<Tier> tiers) implements Form<List<NodeId>> {
+  /** Returns the servers when every tier has its default size. */
+  List<NodeId> usual() {
+    return servers(Tier::usual);
+  }
+
+  /** Returns the servers when the first tier has this size and the others their defaults. */
+  List<NodeId> sized(int count) {
+    return servers(tier -> tier.equals(tiers.getFirst()) ? count : tier.usual());
+  }
+
+  private List<NodeId> servers(Function<Tier, Integer> count) {
+    return tiers.stream().flatMap(tier -> tier.numbered(count.apply(tier)).stream()).toList();
+  }
+
+  private static Form<Integer> count(Tier tier) {
+    return Forms.count(tier.least(), SystemCodec.MAX_NODES);
+  }
+
+  @Override
+  public String what() {
+    return count(tiers.getFirst()).what();
+  }
+
+  @Override
+  public List<NodeId> read(Value value) {
+    if (tiers.size() == 1 || !(value.tree() instanceof Tree.Mapping)) {
+      return sized(count(tiers.getFirst()).read(value));
+    }
+    Keys keys = Keys.of(value, tiers.stream().map(Tier::name).toList(), this);
+    return servers(tier -> keys.read(tier.name(), count(tier)).orElse(tier.usual()));
+  }
+
+  @Override
+  public Tree write(List<NodeId> servers) {
+    return tiers.size() == 1
+        ? Tree.number(servers.size())
+        : Tree.mapping(
+            tiers.stream()
+                .map(tier -> Tree.entry(tier.name(), Tree.number(tier.among(servers).size())))
+                .toList());
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    ObjectNode first = count(tiers.getFirst()).schema(schemas);
+    if (tiers.size() == 1) {
+      return first;
+    }
+    ObjectNode each = schemas.object();
+    for (Tier tier : tiers) {
+      each.set(
+          tier.name(),
+          schemas.described(
+              "How many, " + tier.letter() + "1 onwards.", count(tier).schema(schemas)));
+    }
+    return schemas.anyOf(List.of(first, schemas.closedObject(each, List.of())));
+  }
+}

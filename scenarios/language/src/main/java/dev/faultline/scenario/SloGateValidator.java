@@ -1,0 +1,84 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.Validation;
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.OperationClass;
+import dev.faultline.metrics.OutcomeThreshold;
+import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.service.Service;
+import dev.faultline.values.Durations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Rejects gates that could never be evaluated in their scenario. */
+final class SloGateValidator {
+  /**
+   * The maximum number of time windows into which a gate may divide a run. Each window costs a
+   * histogram, and smaller windows would hold single operations.
+   */
+  private static final int MAX_WINDOWS = 10_000;
+
+  private SloGateValidator() {}
+
+  /**
+   * @param written the source of each check, in the scenario's order
+   * @param service the service that the workload uses
+   */
+  static void refuse(Scenario scenario, List<Value> written, Optional<Service> service) {
+    for (int i = 0; i < written.size(); i++) {
+      if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)) {
+        Value check = written.get(i);
+        if (gate instanceof OutcomeThreshold outcomes && service.isPresent()) {
+          refuseUnknownOutcomes(outcomes, check.get("outcomes").orElseThrow(), service.get());
+        } else if (gate instanceof ScopedThreshold scoped && scoped.window().isPresent()) {
+          Value keys = check.get("latency").or(() -> check.get("availability")).orElseThrow();
+          refuseWindow(
+              scoped.window().get(), keys.get(SloGateScopeKeys.WINDOW).orElseThrow(), scenario);
+        }
+      }
+    }
+  }
+
+  private static void refuseUnknownOutcomes(OutcomeThreshold gate, Value keys, Service service) {
+    List<String> possible =
+        Stream.concat(
+                Stream.of(OperationClass.values())
+                    .filter(type -> type != OperationClass.REFUSED || service.refuses())
+                    .map(OperationClass::key),
+                service.businessOutcomes().stream().map(BusinessOutcome::key))
+            .distinct()
+            .toList();
+    for (OutcomeThreshold.Bound bound : gate.bounds()) {
+      if (!possible.contains(bound.key())) {
+        throw keys.get(bound.key())
+            .orElseThrow()
+            .error(
+                "no operation of the service "
+                    + service.name()
+                    + " ends in this way; expected one of "
+                    + String.join(", ", possible));
+      }
+    }
+  }
+
+  /**
+   * Rejects a gate's {@code window} if it is too short, or longer than the measured part of the
+   * run. A stored run may have a longer window, because shrinking can truncate the run.
+   */
+  private static void refuseWindow(Duration window, Value value, Scenario scenario) {
+    Duration measured =
+        scenario
+            .duration()
+            .minus(scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO));
+    if (window.compareTo(measured) > 0 && !scenario.isStored()) {
+      throw value.expected("at most the " + Durations.format(measured) + " that are measured");
+    }
+    Duration shortest = measured.dividedBy(MAX_WINDOWS);
+    if (window.compareTo(shortest) < 0) {
+      throw value.expected("at least " + Durations.format(shortest) + " in a run of this length");
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.Validation;
+import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
+import dev.faultline.metrics.ImpactThreshold.RequestsLost;
+import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
+import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
+import dev.faultline.metrics.ImpactThreshold.WritesLost;
+import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.metrics.LevelThreshold;
+import dev.faultline.metrics.MessagesPerOperation;
+import dev.faultline.metrics.OutcomeThreshold;
+import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.values.About;
+import java.util.List;
+
+/**
+ * The table of threshold checks. Each kind is a record that evaluates a run and has a description;
+ * this class assigns its YAML key and its codec.
+ */
+final class ThresholdCheckRegistry {
+  private ThresholdCheckRegistry() {}
+
+  static OneOfForm<Validation> forms() {
+    return forms(List.of());
+  }
+
+  /** Returns the codec that accepts only these operation kinds; any kind if the list is empty. */
+  static OneOfForm<Validation> forms(List<String> kinds) {
+    return OneOfForm.<Validation>of("a limit such as { latency: { p99: \"< 800ms\" } }")
+        .or(
+            "availability",
+            AvailabilityThreshold.class.getAnnotation(About.class).value(),
+            check -> ScopedThreshold.unscoped(check) instanceof AvailabilityThreshold,
+            new AvailabilityCodec(kinds.isEmpty() ? Forms.TEXT : EnumForm.of(kinds)))
+        .or(
+            "latency",
+            LatencyThreshold.class.getAnnotation(About.class).value(),
+            check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold,
+            new LatencyCodec())
+        .or("outcomes", OutcomeThreshold.class, new OutcomesCodec())
+        .or("gauge", LevelThreshold.class, new GaugeThresholdCodec())
+        .or(
+            "messagesPerOperation",
+            MessagesPerOperation.class,
+            ThresholdCodecs.NUMBER.as(MessagesPerOperation::new, MessagesPerOperation::threshold))
+        .or(
+            "timeToDetect",
+            TimeToDetect.class,
+            ThresholdCodecs.DURATION.as(TimeToDetect::new, TimeToDetect::threshold))
+        .or(
+            "timeToRecover",
+            TimeToRecover.class,
+            ThresholdCodecs.DURATION.as(TimeToRecover::new, TimeToRecover::threshold))
+        .or(
+            "requestsLost",
+            RequestsLost.class,
+            ThresholdCodecs.NUMBER.as(RequestsLost::new, RequestsLost::threshold))
+        .or(
+            "executedTwice",
+            ExecutedTwice.class,
+            ThresholdCodecs.NUMBER.as(ExecutedTwice::new, ExecutedTwice::threshold))
+        .or(
+            "writesLost",
+            WritesLost.class,
+            ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold));
+  }
+}

@@ -1,0 +1,199 @@
+package dev.faultline.scenario.budget;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.network.LinkClass;
+import dev.faultline.network.LinkSettings;
+import dev.faultline.random.Distribution;
+import dev.faultline.scenario.fault.Norm;
+import dev.faultline.scenario.fault.Traits;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.TimingAssumption;
+import dev.faultline.values.Durations;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks whether a scenario can violate a system's timing assumptions about the network, pauses and
+ * wall clocks. Each assumption is reported once, with the first cause that violates it.
+ */
+final class TimingAssumptionCheck {
+  private final RunSettings settings;
+  private final Budgets budgets;
+  private final List<FaultWindow> windows;
+  private final FaultStartText startText;
+  private final Norm norm;
+  private final Duration farthest;
+
+  private TimingAssumptionCheck(RunSettings settings, Budgets budgets, List<FaultWindow> windows) {
+    this.settings = settings;
+    this.budgets = budgets;
+    this.windows = windows;
+    this.startText = new FaultStartText(settings, budgets);
+    this.farthest = settings.network().geography().farthest();
+    this.norm =
+        new Norm(
+            settings.network().link().latency().longest(),
+            settings.disk().sync().longest(),
+            settings.service().map(Distribution::longest).orElse(Duration.ZERO));
+  }
+
+  /**
+   * Returns the assumptions that can be violated.
+   *
+   * @param windows the fault windows, sorted by start time
+   * @return empty when all assumptions hold
+   */
+  static List<BrokenAssumption> breaches(
+      RunSettings settings, Budgets budgets, List<FaultWindow> windows) {
+    if (budgets.timing().equals(TimingAssumption.NONE)) {
+      return List.of();
+    }
+    TimingAssumptionCheck check = new TimingAssumptionCheck(settings, budgets, windows);
+    return Stream.of(check.partition(), check.delay(), check.pause(), check.clockJump())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * An assumption that can be violated.
+   *
+   * @param what the cause: {@code the faults can cut links at 3 s}
+   * @param reliedOn the assumption
+   */
+  record BrokenAssumption(String what, String reliedOn) {
+    /** Returns the warning for the protocol with this name. */
+    String of(String protocol) {
+      return what + "; " + protocol + " relies on " + reliedOn;
+    }
+  }
+
+  /** Tests whether a fault violates one kind of timing assumption. */
+  private interface AssumptionTest {
+    Optional<BrokenAssumption> by(FaultWindow window, TimingAssumption reliedOn);
+  }
+
+  private Optional<BrokenAssumption> first(AssumptionTest test) {
+    return windows.stream()
+        .flatMap(window ->
+            test
+                .by(window, budgets.timing(window.effect()))
+                .map(breach ->
+                    new BrokenAssumption(
+                        "the faults can " + breach.what() + startText.of(window),
+                        breach.reliedOn()))
+                .stream())
+        .findFirst();
+  }
+
+  private Optional<BrokenAssumption> partition() {
+    return first((window, reliedOn) ->
+        reliedOn.connected() && window.effect() instanceof Effect.Partition
+            ? Optional.of(new BrokenAssumption("cut links", "a network without partitions"))
+            : Optional.empty());
+  }
+
+  private Optional<BrokenAssumption> clockJump() {
+    return first((window, reliedOn) ->
+        reliedOn.steadyClocks() && window.effect() instanceof Effect.ClockJump
+            ? Optional.of(new BrokenAssumption("move wall clocks", "wall clocks that do not jump"))
+            : Optional.empty());
+  }
+
+  // Checks for messages that arrive too late or are lost.
+
+  private Optional<BrokenAssumption> delay() {
+    Stream<Optional<BrokenAssumption>> links =
+        Stream.concat(
+            Stream.of(late(settings.network().link(), budgets.timing())),
+            settings.network().classes().stream().map(this::late));
+    return links
+        .flatMap(Optional::stream)
+        .findFirst()
+        .or(this::brokenConnection)
+        .or(() ->
+            first((window, reliedOn) ->
+                reliedOn.connected() && window.effect() instanceof Effect.Partition
+                    ? Optional.empty() // Already reported by partition().
+                    : late(
+                        Traits.of(window.effect())
+                            .travel(window.effect(), Duration.ofNanos(window.lasts()), norm),
+                        reliedOn,
+                        "lose messages",
+                        "make messages take ")));
+  }
+
+  /**
+   * Returns the timing assumption, if any, that a fault violates by breaking TCP connections. Data
+   * sent on a broken connection is lost even after the node restarts, or is delayed by backoff.
+   */
+  private Optional<BrokenAssumption> brokenConnection() {
+    return first((window, reliedOn) ->
+        settings.network().tcp().isPresent() && window.effect().keepsDown()
+            ? late(Norm.NEVER, reliedOn, "break TCP connections", "")
+            : Optional.empty());
+  }
+
+  private Optional<BrokenAssumption> late(LinkClass links) {
+    return late(links.settings(), budgets.timing(links.from(), links.to()));
+  }
+
+  private Optional<BrokenAssumption> late(LinkSettings link, TimingAssumption reliedOn) {
+    if (link.bandwidth().or(settings.network().geography()::regionBandwidth).isPresent()) {
+      return late(Norm.NEVER, reliedOn, "messages can wait for bandwidth", "");
+    }
+    boolean loses = loses(link.loss(), link.corrupt()) || link.burst().isPresent();
+    Duration travel = loses ? Norm.NEVER : link.latency().longest();
+    return late(travel, reliedOn, "the network loses messages", "messages can take ");
+  }
+
+  private Optional<BrokenAssumption> late(
+      Duration nearby, TimingAssumption reliedOn, String lost, String late) {
+    Duration travel = nearby.equals(Norm.NEVER) ? nearby : nearby.plus(farthest);
+    return reliedOn
+        .delay()
+        .filter(most -> travel.compareTo(most) > 0)
+        .map(most ->
+            new BrokenAssumption(
+                travel.equals(Norm.NEVER) ? lost : late + Durations.words(travel),
+                "messages that arrive within " + Durations.words(most)));
+  }
+
+  /**
+   * Returns whether these rates of loss and corruption can lose a message. A corrupted message is
+   * detected and dropped, so it counts as lost.
+   */
+  private static boolean loses(Share loss, Share corrupt) {
+    return !(loss.isNone() && corrupt.isNone());
+  }
+
+  // Checks for nodes that pause for too long.
+
+  private Optional<BrokenAssumption> pause() {
+    return pauseViolation(
+            norm.step(), budgets.timing(), "a server can take ", " over a message or a sync")
+        .or(() ->
+            first((window, reliedOn) ->
+                pauseViolation(
+                    Traits.of(window.effect())
+                        .standstill(window.effect(), Duration.ofNanos(window.lasts()), norm),
+                    reliedOn,
+                    window.effect() instanceof Effect.Pause
+                        ? "pause nodes for "
+                        : "slow nodes down by ",
+                    "")));
+  }
+
+  private static Optional<BrokenAssumption> pauseViolation(
+      Duration time, TimingAssumption reliedOn, String before, String after) {
+    return reliedOn
+        .pause()
+        .filter(most -> time.compareTo(most) > 0)
+        .map(most ->
+            new BrokenAssumption(
+                before + Durations.words(time) + after,
+                "pauses of at most " + Durations.words(most)));
+  }
+}

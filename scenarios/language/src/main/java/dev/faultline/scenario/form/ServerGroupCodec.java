@@ -1,0 +1,44 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.fault.Target;
+import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Kind;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for the name of a server group, or {@code clients}. */
+record ServerGroupCodec(Roster roster) implements Form<String> {
+  @Override
+  public String what() {
+    String names = Words.either(roster.groupsAndClients().keySet());
+    return roster.groups().isEmpty()
+        ? (names.isEmpty() ? "no group" : names) + ", for the system has no groups of servers"
+        : names;
+  }
+
+  @Override
+  public String read(Value value) {
+    String name = value.scalar(this, Kind.TEXT);
+    Set<String> known = roster.groupsAndClients().keySet();
+    if (!known.contains(name)) {
+      throw value.error(
+          "expected "
+              + what()
+              + ", got "
+              + value.tree().description()
+              + Spelling.hint(name, known));
+    }
+    return name;
+  }
+
+  @Override
+  public Tree write(String value) {
+    return Tree.text(value);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return schemas.text("^" + Target.Group.NAME + "$");
+  }
+}

@@ -1,0 +1,76 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Spelling;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The columns of a table, which are counted from 0 here and from 1 by users.
+ *
+ * @param headings empty for a file without any
+ */
+record TableColumns(List<String> headings, int count) {
+  private static final int MAX_LISTED = 20;
+
+  static TableColumns of(Table table) {
+    int widest =
+        table.sample().stream()
+            .filter(row -> !row.beginsWithHash())
+            .mapToInt(row -> row.cells().size())
+            .max()
+            .orElse(1);
+    return new TableColumns(
+        table.headings(), table.headings().isEmpty() ? widest : table.headings().size());
+  }
+
+  /** Finds the column with this heading, ignoring case, punctuation and a unit in brackets. */
+  OptionalInt find(String name) {
+    OptionalInt exact = first(name::equals);
+    String key = key(name);
+    return exact.isPresent() || key.isEmpty() ? exact : first(heading -> key(heading).equals(key));
+  }
+
+  private OptionalInt first(Predicate<String> fits) {
+    return IntStream.range(0, headings.size()).filter(i -> fits.test(headings.get(i))).findFirst();
+  }
+
+  private static String key(String heading) {
+    return heading.replaceAll("[(\\[].*|[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the column that a scenario names by heading or number. */
+  int named(Value name) {
+    String text = Forms.TEXT.read(name);
+    if (text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= count) {
+      return Integer.parseInt(text) - 1;
+    }
+    return find(text)
+        .orElseThrow(() ->
+            name.error(
+                "expected a column ("
+                    + all()
+                    + "), got '"
+                    + text
+                    + "'"
+                    + Spelling.hint(text, headings)));
+  }
+
+  /** Returns the name of a column for messages. */
+  String name(int column) {
+    boolean numbered = column >= headings.size() || headings.get(column).matches("[0-9]*");
+    return numbered ? Integer.toString(column + 1) : "'" + headings.get(column) + "'";
+  }
+
+  /** Returns the list of columns for messages. */
+  String all() {
+    if (headings.isEmpty()) {
+      return count == 1 ? "1" : "1 to " + count;
+    }
+    return Words.either(
+            IntStream.range(0, Math.min(count, MAX_LISTED)).mapToObj(this::name).toList())
+        + (count > MAX_LISTED ? ", among others" : "");
+  }
+}

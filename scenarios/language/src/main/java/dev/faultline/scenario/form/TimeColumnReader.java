@@ -1,0 +1,247 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.random.Distribution;
+import dev.faultline.values.Durations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one column of a data file with a row for each request: arrivals, or durations. */
+final class TimeColumnReader {
+  private static final int MEBIBYTES = 128;
+
+  /** The maximum number of arrival times or durations that fit into a recording. */
+  private static final int MAX_TIMES = 1_000_000;
+
+  /** The number of durations that fit into a scenario file, such as a stored failure. */
+  private static final int QUANTILES = 50_000;
+
+  /** A file above this size is parsed only once, and its durations are reduced to quantiles. */
+  private static final int LARGE = 1 << 20;
+
+  /**
+   * The threshold, in nanoseconds, above which arrival times are taken as Unix timestamps. No run
+   * lasts this long.
+   */
+  private static final long TIMESTAMPS_FROM = Duration.ofDays(3650).toNanos();
+
+  private static final long HALF_A_DAY = Duration.ofHours(12).toNanos();
+  private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|average|mean):?");
+
+  /** The times in ascending order, with the notes and warnings about them. */
+  record Result(List<Duration> times, List<DataFileDiagnostic> remarks) {}
+
+  private final FileOptions options;
+  private final TimeColumnKind quantity;
+  private final TableText text;
+  private final Table table;
+  private final ColumnSelection selection;
+  private final NumberParser amounts;
+  private final TimeCells cells;
+  private final AggregateRowDetector shape;
+  private final List<String> details = new ArrayList<>();
+  private long[] nanos = new long[64];
+  private int count;
+  private int rows;
+  private int comments;
+  private @Nullable Row last;
+  private long least = Long.MAX_VALUE;
+  private long greatest = Long.MIN_VALUE;
+  private boolean unordered;
+
+  private TimeColumnReader(Path file, FileOptions options, TimeColumnKind quantity)
+      throws IOException {
+    this.options = options;
+    this.quantity = quantity;
+    this.text = new TableText(() -> Files.newInputStream(file), MEBIBYTES);
+    this.table = Table.of(text);
+    this.selection = ColumnSelection.of(table, options, quantity);
+    this.amounts = new NumberParser(options.decimal(), table.separator());
+    this.cells = new TimeCells(quantity, selection, amounts);
+    this.shape = new AggregateRowDetector(table.headings());
+  }
+
+  /** Reads the file that a scenario names, and reports how. */
+  static List<Duration> read(FileOptions options, TimeColumnKind quantity) {
+    Result result = options.read(MEBIBYTES, file -> cached(file, options, quantity));
+    options.report(result.remarks());
+    return result.times();
+  }
+
+  private static Result cached(Path file, FileOptions options, TimeColumnKind quantity)
+      throws IOException {
+    long size = Files.size(file);
+    Optional<DataFiles> files = options.value().files();
+    if (size <= LARGE || files.isEmpty()) {
+      return new TimeColumnReader(file, options, quantity).parse();
+    }
+    List<?> key = List.of(file, size, Files.getLastModifiedTime(file), quantity, options.choices());
+    Result result = files.get().parsed().get(key);
+    if (result == null) {
+      result = new TimeColumnReader(file, options, quantity).parse();
+      files.get().parsed().put(key, result);
+    }
+    return result;
+  }
+
+  private Result parse() throws IOException {
+    table.read(this::scan);
+    table.read(this::add);
+    if (count == 0) {
+      throw new IllegalArgumentException(
+          rows == 0
+              ? "expected at least one time, got none"
+              : selection.filter().unmatched().stream()
+                  .findFirst()
+                  .orElse("there is no row where " + selection.filter().description()));
+    }
+    if (last != null && TOTAL.matcher(last.cell(0)).matches()) {
+      throw last.error("expected a row for each request, got '" + last.cell(0) + "'; remove it");
+    }
+    Arrays.sort(nanos, 0, count);
+    List<Duration> times = quantity == TimeColumnKind.ARRIVALS ? arrivals() : durations();
+    return new Result(times, remarks());
+  }
+
+  /** Scans a row for the decimal separator, and returns whether to continue. */
+  private boolean scan(Row row) {
+    String cell = selection.cell(row);
+    return row.isComment(selection.column()) || (!cell.contains(":") && amounts.scan(cell));
+  }
+
+  private boolean add(Row row) {
+    if (row.isComment(selection.column())) {
+      comments++;
+      return true;
+    }
+    rows++;
+    // An extra cell may be half of a number with a comma, and would shift the other cells.
+    if (row.cells().size() > selection.columns().count()) {
+      throw new IllegalArgumentException(
+          "expected at most "
+              + selection.columns().count()
+              + " cells, got "
+              + row.cells().size()
+              + "; a cell that contains the separator needs quotes");
+    }
+    if (!selection.filter().accepts(row)) {
+      return true;
+    }
+    shape.requireOneRequest(row.cells());
+    if (count == MAX_TIMES) {
+      throw new IllegalArgumentException("expected at most a million times, got more");
+    }
+    String cell = selection.cell(row);
+    long time = cells.nanos(cell);
+    unordered |= time < greatest;
+    least = Math.min(least, time);
+    greatest = Math.max(greatest, time);
+    requireInRange(cell);
+    nanos = count == nanos.length ? Arrays.copyOf(nanos, 2 * count) : nanos;
+    nanos[count++] = time;
+    last = row;
+    return true;
+  }
+
+  private long origin() {
+    return quantity == TimeColumnKind.ARRIVALS && least > TIMESTAMPS_FROM ? least : 0;
+  }
+
+  private void requireInRange(String cell) {
+    if (least < 0 || greatest - origin() > Distribution.MAX_NANOS) {
+      throw new IllegalArgumentException(
+          (quantity == TimeColumnKind.ARRIVALS
+                  ? "expected a time within 1000h of the start"
+                  : "expected a duration of at most 1000h")
+              + ", got '"
+              + cell
+              + "' in "
+              + selection.columnName()
+              + ", read "
+              + cells.description());
+    }
+    if (cells.lackDates() && greatest - least > HALF_A_DAY) {
+      throw new IllegalArgumentException(
+          "expected a date with '" + cell + "', because the times may pass midnight");
+    }
+  }
+
+  private List<Duration> arrivals() {
+    long origin = origin();
+    if (origin > 0) {
+      details.add("counted from the earliest");
+    }
+    if (unordered) {
+      details.add("sorted");
+    }
+    details.add("the last at " + Durations.format(greatest - origin));
+    return Arrays.stream(nanos, 0, count).mapToObj(at -> Duration.ofNanos(at - origin)).toList();
+  }
+
+  private List<Duration> durations() {
+    details.add("median " + Durations.format(nanos[(count - 1) / 2]));
+    int kept = text.length() > LARGE ? Math.min(count, QUANTILES) : count;
+    if (kept < count) {
+      details.add("reduced to " + kept + " quantiles");
+    }
+    return IntStream.range(0, kept)
+        .mapToObj(i -> Duration.ofNanos(nanos[(int) ((2L * i + 1) * count / (2L * kept))]))
+        .toList();
+  }
+
+  private List<DataFileDiagnostic> remarks() {
+    List<DataFileDiagnostic> remarks = new ArrayList<>(List.of(DataFileDiagnostic.note(note())));
+    if (!selection.alternatives().isEmpty()) {
+      remarks.add(
+          DataFileDiagnostic.warning(
+              selection.columnName()
+                  + " is read, not "
+                  + Words.either(
+                      selection.alternatives().stream().map(selection.columns()::name).toList())
+                  + "; to choose, put column beside file"));
+    }
+    if (options.unit().isPresent() && !cells.hadPlainNumbers()) {
+      remarks.add(
+          DataFileDiagnostic.warning(
+              "unit has no effect, because the column has no plain numbers"));
+    }
+    amounts.ambiguity().map(DataFileDiagnostic::warning).ifPresent(remarks::add);
+    selection.filter().unmatched().stream().map(DataFileDiagnostic::warning).forEach(remarks::add);
+    return List.copyOf(remarks);
+  }
+
+  private String note() {
+    List<String> parts = new ArrayList<>();
+    parts.add(selection.columnName() + " " + cells.description());
+    if (!selection.filter().isEmpty()) {
+      parts.add("of " + rows + " rows those where " + selection.filter().description());
+    }
+    if (amounts.hasDecimalCommas()) {
+      parts.add("decimal commas");
+    }
+    if (text.isWindows1252()) {
+      parts.add("Windows-1252");
+    }
+    int skipped = comments + table.titles().size();
+    if (skipped > 0) {
+      parts.add(skipped + (skipped == 1 ? " line" : " lines") + " of titles or comments skipped");
+    }
+    parts.addAll(details);
+    return count
+        + " "
+        + (count == 1 ? quantity.plural().replaceFirst("s$", "") : quantity.plural())
+        + " from "
+        + options.name()
+        + selection.tool().map(tool -> " (" + tool + ")").orElse("")
+        + ": "
+        + String.join(", ", parts);
+  }
+}

@@ -1,0 +1,133 @@
+package dev.faultline.check;
+
+import dev.faultline.check.Linearizability.Counterexample;
+import dev.faultline.check.NonLinearizableSubset.Kind;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks one partition of a history for linearizability, cheapest method first: a short heuristic
+ * search, a short exhaustive one, a scan for contradictions, then both searches again with the
+ * remaining budget.
+ */
+final class HistoryPartitionChecker {
+  // The step limit of the quick check: a base amount plus an amount per operation.
+  private static final long QUICK_STEPS = 20_000;
+  private static final long QUICK_STEPS_EACH = 20;
+
+  private final SubHistory<?, ?, ?> part;
+  private Verdict verdict = Verdict.UNDECIDED;
+  private Optional<Counterexample> counterexample = Optional.empty();
+
+  HistoryPartitionChecker(SubHistory<?, ?, ?> part) {
+    this.part = part;
+  }
+
+  Verdict verdict() {
+    return verdict;
+  }
+
+  /** Returns the number of operations that are checked. */
+  int operations() {
+    return part.effective().size();
+  }
+
+  Optional<Counterexample> counterexample() {
+    return counterexample;
+  }
+
+  /**
+   * Searches for a linearization with a small step limit and, if none is found, scans for a
+   * contradiction.
+   */
+  void checkQuickly(SearchBudget budget) {
+    HistoryPartition<?, ?, ?> partition = part.number(true, budget.maxWords());
+    LinearizationSearch.End end = searchQuickly(partition, true, budget);
+    if (end != LinearizationSearch.End.FOUND && hasUnknown(partition)) {
+      end = searchQuickly(partition, false, budget);
+    }
+    if (end != LinearizationSearch.End.FOUND) {
+      Optional<NonLinearizableSubset> contradiction =
+          new ContradictionFinder(part.number(false, budget.maxWords())).find();
+      if (contradiction.isPresent() || end == LinearizationSearch.End.EXHAUSTED) {
+        reportViolation(partition, contradiction);
+      }
+    }
+  }
+
+  /** Searches with the remaining budget if the quick check was inconclusive. */
+  void checkThoroughly(SearchBudget budget) {
+    if (verdict != Verdict.UNDECIDED) {
+      return;
+    }
+    HistoryPartition<?, ?, ?> partition = part.number(true, budget.maxWords());
+    if (hasUnknown(partition)) {
+      search(partition, true, budget, budget.left() / 2);
+    }
+    if (verdict == Verdict.UNDECIDED
+        && search(partition, false, budget, budget.left()) == LinearizationSearch.End.EXHAUSTED) {
+      reportViolation(partition, Optional.empty());
+    }
+  }
+
+  /**
+   * Returns whether any operation has an unknown outcome. If none has, the heuristic and the
+   * exhaustive search are identical.
+   */
+  private static boolean hasUnknown(HistoryPartition<?, ?, ?> partition) {
+    return partition.completed() < partition.size();
+  }
+
+  private LinearizationSearch.End searchQuickly(
+      HistoryPartition<?, ?, ?> partition, boolean heuristic, SearchBudget budget) {
+    return search(partition, heuristic, budget, QUICK_STEPS + QUICK_STEPS_EACH * partition.size());
+  }
+
+  private LinearizationSearch.End search(
+      HistoryPartition<?, ?, ?> partition, boolean heuristic, SearchBudget budget, long steps) {
+    SearchBudget slice = budget.slice(steps);
+    LinearizationSearch.End end = new LinearizationSearch(partition, heuristic, slice).run();
+    budget.join(slice);
+    if (end == LinearizationSearch.End.FOUND) {
+      verdict = Verdict.PASS;
+    }
+    return end;
+  }
+
+  private void reportViolation(
+      HistoryPartition<?, ?, ?> partition, Optional<NonLinearizableSubset> contradiction) {
+    LongestLinearizablePrefix prefix =
+        LongestLinearizablePrefix.of(
+            part, contradiction.map(NonLinearizableSubset::detectionTime).orElse(Long.MAX_VALUE));
+    NonLinearizableSubset reason = contradiction.orElseGet(() -> noOrder(partition, prefix));
+    verdict = Verdict.VIOLATION;
+    counterexample =
+        Optional.of(
+            new Counterexample(
+                prefix.order(),
+                prefix.next(),
+                reason.operations(),
+                reason.message(),
+                Optional.of(new AnomalyClassifier<>(part).of(reason, prefix))));
+  }
+
+  /** Builds the fallback explanation when no small contradiction was found. */
+  private NonLinearizableSubset noOrder(
+      HistoryPartition<?, ?, ?> partition, LongestLinearizablePrefix prefix) {
+    String what =
+        prefix.certain()
+            ? "no order explains that " + partition.describe(prefix.next())
+            : "no order explains all " + partition.size() + " operations";
+    return prefix.order().isEmpty()
+        ? new NonLinearizableSubset(Kind.NO_ORDER, List.of(prefix.next()), List.of(), what)
+        : new NonLinearizableSubset(
+            Kind.NO_ORDER,
+            List.of(prefix.order().getLast(), prefix.next()),
+            List.of(),
+            what
+                + "; one that explains the "
+                + prefix.order().size()
+                + " before ends with "
+                + partition.describe(prefix.order().getLast()));
+  }
+}

@@ -1,0 +1,57 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Slots;
+import dev.faultline.history.Tally;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The traffic statistics of a run that only counted its operations. */
+record CounterBasedTrafficStats(Tally tally, Readings readings) implements Traffic {
+  @Override
+  public Tally.Breakdown breakdown() {
+    return tally.breakdown();
+  }
+
+  @Override
+  public List<Map<BusinessOutcome, Long>> businessPerWindow() {
+    return tally.breakdown().business();
+  }
+
+  @Override
+  public Slots slots() {
+    return tally.slots();
+  }
+
+  @Override
+  public SortedMap<String, Tally.Served> byKind() {
+    return OperationKindCounter.named(tally.byClass(), readings);
+  }
+
+  @Override
+  public Availability availability() {
+    return new Availability(
+        tally.asked(),
+        tally.latencies().count(),
+        new Windows(readings.period().window(), tally.windows().size()),
+        tally.windows().stream().map(CounterBasedTrafficStats::counts).toList(),
+        Availability.outagesAfter(readings.period().from(), disruptions()));
+  }
+
+  private static Availability.Counts counts(Tally.Window window) {
+    return new Availability.Counts(window.due(), window.latencies().count(), window.completed());
+  }
+
+  @Override
+  public List<Optional<Latency>> latencyPerWindow() {
+    return tally.windows().stream().map(window -> Latency.of(window.latencies())).toList();
+  }
+
+  @Override
+  public long neverStarted() {
+    return tally.neverStarted();
+  }
+}

@@ -1,0 +1,97 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.FaultTimes;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Slots;
+import dev.faultline.history.Tally;
+import dev.faultline.work.Period;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** The traffic statistics of a run that kept its history. Times are virtual nanoseconds. */
+record HistoryBasedTrafficStats(
+    List<Operation> history, Readings readings, long until, long planned) implements Traffic {
+
+  /** Returns the ledger entries of the fault phase's operations, in order of invocation. */
+  Stream<LedgerEntry> entries() {
+    // An operation scheduled at the instant at which a violation stops the run counts too.
+    long end = Math.max(planned, readings.period().until());
+    return history.stream()
+        .filter(operation -> operation.intended() < end && operation.intended() <= until)
+        .map(readings.ledger()::entryOf);
+  }
+
+  private Stream<LedgerEntry> afterWarmUp() {
+    return entries().filter(entry -> entry.operation().intended() >= readings.period().from());
+  }
+
+  /**
+   * Returns the operation totals counted during the run. For a history without its run they are
+   * computed, assuming no faults.
+   */
+  @Override
+  public Tally.Breakdown breakdown() {
+    return readings.ledger().totals().orElseGet(this::countTotals);
+  }
+
+  private Tally.Breakdown countTotals() {
+    Period period = new Period(readings.period().from(), planned, 1);
+    OperationStatsAccumulator totals = new OperationStatsAccumulator(period, new FaultTimes());
+    entries()
+        .sorted(Comparator.comparingLong(entry -> entry.operation().completed()))
+        .forEachOrdered(totals::add);
+    return totals.breakdown(until, FaultTimes.NEVER, List.of());
+  }
+
+  @Override
+  public Slots slots() {
+    Slots slots = new Slots(new Period(0, planned, Windows.of(planned).length()));
+    entries().forEach(slots::add);
+    return slots;
+  }
+
+  @Override
+  public SortedMap<String, Tally.Served> byKind() {
+    OperationKindCounter kinds = new OperationKindCounter();
+    afterWarmUp().forEach(kinds::add);
+    return OperationKindCounter.named(kinds.counts(), readings);
+  }
+
+  @Override
+  public Availability availability() {
+    Tally.Breakdown totals = breakdown();
+    return Availability.of(
+        totals.measured().counts(),
+        Windows.of(until),
+        windows().counts(),
+        totals.disruptions(),
+        readings.period().from());
+  }
+
+  @Override
+  public List<Map<BusinessOutcome, Long>> businessPerWindow() {
+    return windows().business();
+  }
+
+  private WindowedOperationCounter windows() {
+    WindowedOperationCounter counter = new WindowedOperationCounter(Windows.of(until), until);
+    if (until > 0) {
+      entries().forEach(counter::add);
+    }
+    return counter;
+  }
+
+  @Override
+  public List<Optional<Latency>> latencyPerWindow() {
+    return Latency.perWindow(
+        entries().filter(LedgerEntry::succeeded).map(LedgerEntry::operation).toList(),
+        Windows.of(until));
+  }
+}

@@ -1,0 +1,46 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Tally;
+import dev.faultline.values.ClassTable;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Counts the operations of each kind, such as get or put, and how many of them succeeded. */
+final class OperationKindCounter {
+  private final SortedMap<String, Count> byName = new TreeMap<>();
+  private final ClassTable<Count> byClass =
+      new ClassTable<>(type -> byName.computeIfAbsent(type.getName(), name -> new Count()));
+
+  private static final class Count {
+    private long due;
+    private long succeeded;
+  }
+
+  void add(LedgerEntry entry) {
+    if (entry.counted()) {
+      Count count = byClass.get(entry.operation().operation().getClass());
+      count.due++;
+      count.succeeded += entry.succeeded() ? 1 : 0;
+    }
+  }
+
+  /**
+   * Returns the numbers of scheduled and successful operations, by the name of the operation's Java
+   * class.
+   */
+  SortedMap<String, Tally.Served> counts() {
+    SortedMap<String, Tally.Served> counts = new TreeMap<>();
+    byName.forEach((name, count) -> counts.put(name, new Tally.Served(count.due, count.succeeded)));
+    return counts;
+  }
+
+  /** Re-keys counts from Java class names to the service's names for the operation kinds. */
+  static SortedMap<String, Tally.Served> named(
+      SortedMap<String, Tally.Served> counts, Readings readings) {
+    SortedMap<String, Tally.Served> named = new TreeMap<>();
+    counts.forEach((type, served) -> named.put(readings.kinds().getOrDefault(type, type), served));
+    return named;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Tally.Span;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Evaluates a gate on any time interval of a run that kept its history. Times are virtual
+ * nanoseconds.
+ */
+final class SloGateIntervalEvaluator {
+  private final NavigableMap<Long, List<LedgerEntry>> byDue;
+  private final SloGate gate;
+  private final CoordinatedOmission omitted;
+  private final long longest;
+
+  SloGateIntervalEvaluator(SloGate gate, CoordinatedOmission omitted, Ending ending) {
+    Readings readings = ending.readings();
+    this.gate = gate;
+    this.omitted = omitted;
+    this.byDue =
+        ending.history().stream()
+            .filter(operation -> readings.period().contains(operation.intended()))
+            .collect(
+                Collectors.groupingBy(
+                    operation -> operation.intended(),
+                    TreeMap::new,
+                    Collectors.mapping(readings.ledger()::entryOf, Collectors.toList())));
+    this.longest = dueIn(0, Long.MAX_VALUE).mapToLong(LedgerEntry::latency).max().orElse(0);
+  }
+
+  /**
+   * Returns the ledger entries of the operations scheduled in {@code [from, to)} and after the
+   * warm-up.
+   */
+  Stream<LedgerEntry> dueIn(long from, long to) {
+    return byDue.subMap(from, to).values().stream().flatMap(List::stream);
+  }
+
+  /**
+   * Evaluates the gate on the operations scheduled in a time interval; empty if there is nothing to
+   * measure.
+   */
+  Optional<SloGateMeasurement> read(Span span) {
+    return read(span, dueIn(span.from(), span.to()));
+  }
+
+  /** Like {@link #read(Span)}, but includes the operations that were open at the span's start. */
+  Optional<SloGateMeasurement> readWithOpen(Span span) {
+    return read(
+        span,
+        dueIn(span.from() - longest, span.to())
+            .filter(entry -> entry.operation().completed() >= span.from()));
+  }
+
+  private Optional<SloGateMeasurement> read(Span span, Stream<LedgerEntry> entries) {
+    OperationStats stats = OperationStats.empty();
+    entries.filter(gate.covers()).forEach(stats::add);
+    String where = "in " + ThresholdResults.span(span.from(), span.to()) + ", ";
+    return gate.read(stats, span, omitted)
+        .map(reading -> reading.withText(where + reading.words()));
+  }
+}

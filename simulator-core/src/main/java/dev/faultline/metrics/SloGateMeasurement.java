@@ -1,0 +1,75 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Readings;
+
+/**
+ * The availability or latency that a gate measured on a set of operations.
+ *
+ * @param figure the measured value: a share in [0, 1], or nanoseconds
+ * @param severity ranks measurements with the same verdict; greater is worse
+ * @param isLowerBound whether unanswered operations could have made the value greater
+ */
+record SloGateMeasurement(
+    Verdict verdict,
+    long operations,
+    double figure,
+    double severity,
+    String words,
+    boolean isLowerBound) {
+  /** Creates a measurement with a verdict and a description, but no numeric value. */
+  SloGateMeasurement(Verdict verdict, long operations, String words) {
+    this(verdict, operations, 0, 0, words, false);
+  }
+
+  SloGateMeasurement withText(String other) {
+    return with(verdict, other);
+  }
+
+  SloGateMeasurement undecided(String why) {
+    return with(Verdict.UNDECIDED, words + ", but " + why);
+  }
+
+  private SloGateMeasurement with(Verdict otherVerdict, String otherWords) {
+    return new SloGateMeasurement(
+        otherVerdict, operations, figure, severity, otherWords, isLowerBound);
+  }
+
+  /**
+   * Turns a pass into undecided if the intended load was not applied: some operations never
+   * started, or most were lost because their clients crashed.
+   */
+  SloGateMeasurement onAppliedLoad(OperationStats stats, Readings readings) {
+    return onStartedLoad(stats, readings).onLiveClients(stats);
+  }
+
+  SloGateMeasurement onLiveClients(OperationStats stats) {
+    long died = stats.counts().of(OperationClass.CLIENT_DIED);
+    return verdict == Verdict.PASS && died > stats.counts().counted()
+        ? undecided(died + " more were lost with their clients")
+        : this;
+  }
+
+  SloGateMeasurement onStartedLoad(OperationStats stats, Readings readings) {
+    long neverStarted = stats.counts().of(OperationClass.NEVER_STARTED);
+    if (neverStarted == 0) {
+      return this;
+    }
+    String cause =
+        readings.saturated().isPresent() ? "the system is saturated" : "their clients were busy";
+    return with(
+        verdict == Verdict.PASS ? Verdict.UNDECIDED : verdict,
+        words + ", " + neverStarted + " never started because " + cause);
+  }
+
+  Validation.Judgement judgement(String check, String expected, Ending ending) {
+    return verdict == Verdict.UNDECIDED
+        ? ThresholdResults.undecided(words)
+        : ThresholdResults.judgement(
+            check, verdict == Verdict.PASS, operations, words, expected, ending);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.faultline.node;
+
+import dev.faultline.disk.Disk;
+import dev.faultline.disk.NamedDisk;
+import dev.faultline.network.Topology;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+import dev.faultline.work.Jobs;
+import dev.faultline.work.WorkerSettings;
+import dev.faultline.work.Workers;
+import java.time.InstantSource;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/** The context of an embedded protocol. It wraps the messages that the inner protocol sends. */
+final class EmbeddedProtocolContext<N, M> implements Context<N> {
+  private final Context<M> outer;
+  private final Function<N, M> wrap;
+  private final String name;
+
+  EmbeddedProtocolContext(Context<M> outer, Function<N, M> wrap) {
+    this(outer, wrap, "");
+  }
+
+  /**
+   * Creates the context of an inner protocol.
+   *
+   * @param name the prefix for the names of timers, cells and journals; empty to share the outer
+   *     protocol's namespace
+   */
+  EmbeddedProtocolContext(Context<M> outer, Function<N, M> wrap, String name) {
+    this.outer = outer;
+    this.wrap = wrap;
+    this.name = name;
+  }
+
+  @Override
+  public NodeId self() {
+    return outer.self();
+  }
+
+  @Override
+  public Semantics semantics() {
+    return outer.semantics();
+  }
+
+  @Override
+  public Topology topology() {
+    return outer.topology();
+  }
+
+  @Override
+  public long nanoTime() {
+    return outer.nanoTime();
+  }
+
+  @Override
+  public InstantSource clock() {
+    return outer.clock();
+  }
+
+  @Override
+  public void send(NodeId to, N message) {
+    outer.send(to, wrap.apply(message));
+  }
+
+  @Override
+  public Timer timer(String timer, Runnable action) {
+    return outer.timer(name.isEmpty() ? timer : name + "/" + timer, action);
+  }
+
+  @Override
+  public void defer(Runnable action) {
+    outer.defer(action);
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return outer.random();
+  }
+
+  @Override
+  public Disk disk() {
+    return name.isEmpty() ? outer.disk() : new NamedDisk(name, outer.disk());
+  }
+
+  @Override
+  public <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
+    return outer.workers(settings, jobs);
+  }
+
+  @Override
+  public void report(Fact fact) {
+    outer.report(fact);
+  }
+
+  @Override
+  public <I> Context<I> embed(Function<I, N> inner) {
+    return new EmbeddedProtocolContext<>(this, inner);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.faultline.recording;
+
+import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Diffs successive state views of each node, and keeps the fields that changed. */
+final class NodeStateDiffTracker {
+  private final Map<NodeId, Record> last = new HashMap<>();
+  private final List<StateChange> changes = new ArrayList<>();
+
+  private final Map<NodeId, Supplier<Optional<Record>>> skipped = new LinkedHashMap<>();
+
+  /**
+   * Postpones taking a snapshot of a node's state. When {@link #catchUp} is called, only the latest
+   * postponed snapshot of each node is taken.
+   */
+  void skip(NodeId node, Supplier<Optional<Record>> view) {
+    skipped.put(node, view);
+  }
+
+  void catchUp(long event) {
+    skipped.forEach((node, view) -> view.get().ifPresent(snapshot -> on(event, node, snapshot)));
+    skipped.clear();
+  }
+
+  void on(long event, NodeId node, Record view) {
+    Record before = last.put(node, view);
+    compare(event, node, before, view);
+  }
+
+  /**
+   * Records the fields that differ between two snapshots of a node's state. The fields of nested
+   * snapshots are flattened.
+   */
+  private void compare(long event, NodeId node, @Nullable Record before, Record now) {
+    if (now.equals(before)) {
+      return;
+    }
+    RecordShape shape = RecordShape.of(now.getClass());
+    Record same = before != null && before.getClass() == now.getClass() ? before : null;
+    for (int i = 0; i < shape.size(); i++) {
+      Object value = shape.read(now, i);
+      Object earlier = same == null ? null : shape.read(same, i);
+      if (value instanceof Record part && Views.isView(part)) {
+        compare(event, node, earlier instanceof Record one ? one : null, part);
+      } else if (same == null || !Objects.equals(value, earlier)) {
+        changes.add(new StateChange(event, node, shape.name(i), value));
+      }
+    }
+  }
+
+  void stopped(long event, NodeId node) {
+    skipped.remove(node);
+    if (last.remove(node) != null) {
+      changes.add(StateChange.stopped(event, node));
+    }
+  }
+
+  List<StateChange> changes() {
+    return changes;
+  }
+}

@@ -1,0 +1,193 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.Standstill;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+import dev.faultline.workload.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Checks recovery without load: after the faults, every client must complete a probe write. */
+final class ProbeWriteRecoveryCheck {
+  /**
+   * Leadership counts as unstable if the leader changes in each of this many consecutive
+   * observation periods.
+   */
+  private static final int UNSTABLE_PERIODS = 3;
+
+  /**
+   * The maximum clock drift at which leader stability is checked, in parts per billion. With more,
+   * a follower may time out on a healthy leader.
+   */
+  private static final long MAX_DRIFT_PPB = 50_000_000;
+
+  /** With at most this many clients, all send their probe writes at the same time. */
+  private static final int FEW_CLIENTS = 50;
+
+  /**
+   * With more clients than this, probe writes are always sent a few clients at a time, because they
+   * all write to one key.
+   */
+  private static final int MANY_CLIENTS = 1000;
+
+  /**
+   * The longest time that a server may need for one message from every client. Beyond it clients
+   * would time out and retry, so they probe a few at a time.
+   */
+  private static final long CONGESTION_NANOS = Duration.ofMillis(20).toNanos();
+
+  /** The value to pass as random bits to a distribution to get its 75th percentile. */
+  private static final long UPPER_QUARTILE = 3L << 62;
+
+  /**
+   * The number of clients that send probe writes together when not all can at once. Each such wave
+   * gets the whole time limit.
+   */
+  private static final int WAVE = 4;
+
+  private final Simulation simulation;
+  private final RecoveryBounds bounds;
+
+  /** The healed quorum under {@link Healing#CORE}; otherwise empty. */
+  private final List<NodeId> core;
+
+  ProbeWriteRecoveryCheck(Simulation simulation, List<NodeId> core) {
+    this.simulation = simulation;
+    this.bounds = new RecoveryBounds(simulation);
+    this.core = core;
+  }
+
+  /**
+   * Runs until every client's probe write has succeeded or the time limit has passed, and returns
+   * the liveness result; empty if the run was stopped first.
+   */
+  Optional<LivenessResult> check(Workload workload, Recovery recovery) {
+    long bound = bounds.forProbes(recovery, workload.ledger().begun());
+    StallObserver last = probe(workload, recovery, bound);
+    return simulation.isStopped()
+        ? Optional.empty()
+        : Optional.of(checkProgress(workload, bound, recovery, last));
+  }
+
+  private StallObserver probe(Workload workload, Recovery recovery, long bound) {
+    int clients = simulation.settings().workload().orElseThrow().clients();
+    int wave = needsWaves(clients) ? WAVE : clients;
+    RecoveryPhaseLatencies.of(simulation, recovery).begin(simulation);
+    workload.rest();
+    StallObserver last = probeWave(workload, bound, 0, wave);
+    for (int first = wave; first < clients && !workload.awaitsProgress(); first += wave) {
+      last = probeWave(workload, bound, first, wave);
+    }
+    return last;
+  }
+
+  /**
+   * Returns whether probes also fail in a fresh system without faults or load. This distinguishes
+   * an unworkable configuration from a failed recovery, for any protocol.
+   */
+  private boolean failsWithoutFaults(Recovery recovery, long bound) {
+    if (!simulation.settings().semantics().isAtLeast(Semantics.V3)) {
+      return false;
+    }
+    Simulation fresh = simulation.withoutFaults();
+    Workload workload = Objects.requireNonNull(fresh.workload());
+    new ProbeWriteRecoveryCheck(fresh, List.of()).probe(workload, recovery, bound);
+    return !fresh.isStopped() && workload.awaitsProgress();
+  }
+
+  /** Returns whether this many simultaneous probes would themselves overload the system. */
+  private boolean needsWaves(int clients) {
+    long each = simulation.settings().service().map(time -> time.sample(UPPER_QUARTILE)).orElse(0L);
+    return clients > MANY_CLIENTS || (clients > FEW_CLIENTS && each > CONGESTION_NANOS / clients);
+  }
+
+  private StallObserver probeWave(Workload workload, long bound, int first, int clients) {
+    long begin = simulation.engine().now();
+    workload.probe(bound + 1, first, clients);
+    awaitProgress(workload, begin + bound / 2, () -> {});
+    StallObserver last =
+        new StallObserver(simulation, core.isEmpty() ? simulation.settings().servers() : core);
+    awaitProgress(workload, begin + bound, last::observe);
+    return last;
+  }
+
+  private void awaitProgress(Workload workload, long until, Runnable beforeEach) {
+    while (workload.awaitsProgress()
+        && !simulation.isStopped()
+        && simulation.engine().nextTime() <= until) {
+      beforeEach.run();
+      simulation.step();
+    }
+  }
+
+  /** Returns the liveness verdict based on the clients' probes. */
+  private LivenessResult checkProgress(
+      Workload workload, long bound, Recovery recovery, StallObserver last) {
+    List<NodeId> stuck = workload.withoutProgress();
+    if (!workload.hasProgressed() && stuck.isEmpty()) {
+      return new LivenessResult(Verdict.UNDECIDED, "no client is up to show progress");
+    }
+    if (!stuck.isEmpty()) {
+      Standstill standstill = last.standstill();
+      String words = standstill.inWords();
+      return new LivenessResult(
+          Verdict.VIOLATION,
+          "no write of "
+              + names(stuck)
+              + " succeeded within "
+              + Durations.format(bound)
+              + ended()
+              + OverloadDiagnosis.suffix(simulation, OverloadDiagnosis.backlog(simulation))
+              + (words.isEmpty() ? "" : ": " + words)
+              + (failsWithoutFaults(recovery, bound) ? Violation.WITHOUT_FAULTS : ""),
+          Optional.of(standstill));
+    }
+    String progress = "progress " + Durations.format(sinceHeal()) + ended();
+    Optional<String> leaderChurn =
+        core.isEmpty() ? Optional.empty() : recovery.settling().flatMap(this::leaderChurn);
+    return leaderChurn
+        .map(why -> new LivenessResult(Verdict.VIOLATION, why, Optional.of(Standstill.UNREST)))
+        .orElse(new LivenessResult(Verdict.PASS, progress));
+  }
+
+  /**
+   * Describes the leader churn if leaders keep changing after the settling time. It waits for that
+   * time, then for further periods of the same length until one has no leader change. A single
+   * change is no violation, because a briefly slow leader may be replaced.
+   */
+  private Optional<String> leaderChurn(Duration settling) {
+    if (simulation.settings().clock().drift().partsPerBillion() > MAX_DRIFT_PPB) {
+      return Optional.empty();
+    }
+    long pause = bounds.onSlowClock(settling.toNanos());
+    simulation.runTo(simulation.engine().now() + pause);
+    for (int observe = 0; observe < UNSTABLE_PERIODS; observe++) {
+      long settled = simulation.faults().leaderships();
+      simulation.runTo(simulation.engine().now() + pause);
+      if (simulation.faults().leaderships() == settled || simulation.isStopped()) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of("leaders still changed " + Durations.format(sinceHeal()) + ended());
+  }
+
+  private String ended() {
+    return core.isEmpty()
+        ? " after the faults ended"
+        : " after the faults ended for " + names(core);
+  }
+
+  private static String names(List<NodeId> nodes) {
+    return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
+  }
+
+  private long sinceHeal() {
+    return simulation.engine().now() - simulation.settings().duration().toNanos();
+  }
+}

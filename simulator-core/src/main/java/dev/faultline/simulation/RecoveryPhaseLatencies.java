@@ -1,0 +1,77 @@
+package dev.faultline.simulation;
+
+import dev.faultline.network.BurstLoss;
+import dev.faultline.network.Noise;
+import dev.faultline.node.Machine;
+import dev.faultline.random.Distribution;
+import dev.faultline.random.Sampler;
+import dev.faultline.values.Semantics;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The network latency and disk speed that apply while clients send their probe writes in the
+ * recovery phase.
+ *
+ * @param latency one way; nothing is lost, duplicated or corrupted
+ * @param sync how long a disk takes to sync
+ */
+record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
+  /** The value to pass as random bits to a distribution to get its median. */
+  private static final long MEDIAN = 1L << 63;
+
+  /**
+   * Returns the environment that the protocol declares. If the system's timeouts are too short for
+   * it, the scenario's faster network or disks are kept, so that the recovery is not itself a
+   * fault.
+   */
+  static RecoveryPhaseLatencies of(Simulation simulation, Recovery recovery) {
+    RecoveryPhaseLatencies declared =
+        new RecoveryPhaseLatencies(recovery.latency(), recovery.sync());
+    RunSettings settings = simulation.settings();
+    if (!settings.semantics().isAtLeast(Semantics.V3)
+        || simulation.deployment().timeouts().stream().allMatch(declared::suits)) {
+      return declared;
+    }
+    return new RecoveryPhaseLatencies(
+        faster(declared.latency, settings.network().link().latency()),
+        faster(declared.sync, settings.disk().sync()));
+  }
+
+  /**
+   * Returns whether a timeout is longer than a median round trip plus two median disk syncs, since
+   * one sync may queue behind another.
+   */
+  private boolean suits(Timeout timeout) {
+    return timeout.longest().toNanos() > 2 * (latency.sample(MEDIAN) + sync.sample(MEDIAN));
+  }
+
+  private static Distribution faster(Distribution declared, Distribution own) {
+    long median = own.sample(MEDIAN);
+    return median < declared.sample(MEDIAN)
+        ? new Distribution.Constant(Duration.ofNanos(median))
+        : declared;
+  }
+
+  /** Applies these settings to the network and the servers' disks. */
+  void begin(Simulation simulation) {
+    simulation.network().addNoise(noise());
+    Sampler syncs = sync.sampler();
+    for (Machine<?> machine : simulation.cluster().servers()) {
+      machine.disk().syncsTake(syncs);
+      machine.hasten();
+    }
+  }
+
+  private Noise noise() {
+    BurstLoss none = new BurstLoss(Duration.ofSeconds(1), Duration.ofSeconds(1), Share.NONE);
+    return new Noise(
+        (from, to) -> true,
+        Optional.of(latency),
+        Optional.of(Share.NONE),
+        Optional.of(Share.NONE),
+        Optional.of(Share.NONE),
+        Optional.of(none));
+  }
+}

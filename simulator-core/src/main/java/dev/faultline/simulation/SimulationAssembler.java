@@ -1,0 +1,266 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.FactObserver;
+import dev.faultline.check.Judges;
+import dev.faultline.check.Violation;
+import dev.faultline.engine.Engine;
+import dev.faultline.fault.Cluster;
+import dev.faultline.fault.FaultInjector;
+import dev.faultline.fault.RuleExpander;
+import dev.faultline.network.LinkClass;
+import dev.faultline.network.Network;
+import dev.faultline.node.Machine;
+import dev.faultline.node.World;
+import dev.faultline.random.Choices;
+import dev.faultline.random.Ordinals;
+import dev.faultline.service.Service;
+import dev.faultline.service.Services;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.Level;
+import dev.faultline.trace.Recorder;
+import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceEntry;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.SessionPool;
+import dev.faultline.workload.Workload;
+import dev.faultline.workload.WorkloadSettings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the components of one run, connects them and starts the nodes. */
+final class SimulationAssembler {
+  final Engine engine = new Engine();
+  final Cluster cluster = new Cluster();
+  final Gauges gauges = new Gauges();
+  final Recorder recorder;
+  final Network network;
+  final FaultInjector faults;
+  final Judges judges;
+  final ContractChecker contract;
+  final RunMetrics metrics;
+  final @Nullable Workload workload;
+  private final Deployment<?> deployment;
+  private final RunSettings settings;
+  private final FactObserver[] observers;
+  private final Consumer<Fact> listener;
+
+  /** Whether clients use session pools to keep several operations open. */
+  private final boolean pooled;
+
+  /** Builds the run; the listener receives each fact after the invariants and observers. */
+  SimulationAssembler(
+      Deployment<?> deployment, RunSettings settings, Options options, Consumer<Fact> listener) {
+    this.deployment = deployment;
+    this.settings = settings;
+    this.listener = listener;
+    this.judges = new Judges(options.invariants().orElseGet(deployment::invariants));
+    this.pooled =
+        settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
+            && !GuardedDeployment.multiplexes(deployment);
+    this.contract = new ContractChecker(deployment);
+    this.recorder =
+        new Recorder(
+            options.withContents(),
+            settings.bounds().events(),
+            settings.bounds().eventsPerInstant(),
+            new FactRouter(),
+            options.tape().orElse(null));
+    recorder.watch(judges.watched(), node -> cluster.get(node).disk().unsynced());
+    Choices choices =
+        options
+            .choices()
+            .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration()));
+    Ordinals ordinals = new Ordinals();
+    this.network =
+        new Network(engine, recorder, choices, ordinals, settings.network(), settings.placement());
+    World world =
+        new World(
+            engine,
+            network,
+            recorder,
+            choices,
+            ordinals,
+            settings.disk(),
+            settings.clock(),
+            new Hooks(),
+            contract.thread());
+    world.follow(settings.semantics());
+    this.faults =
+        new FaultInjector(
+            cluster, engine, network, recorder, choices, settings.duration().toNanos());
+    this.metrics = new RunMetrics(deployment, settings, options, faults);
+    this.observers = options.observing(metrics.watch()).observers().toArray(FactObserver[]::new);
+    world.measure(metrics.period());
+    contract.thread().tell(new DeterminismViolations(world, judges));
+    addServers(deployment, world);
+    addAdministrator(deployment, world);
+    this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
+    requireKnown(settings.network().classes());
+    faults.plan(settings.actions());
+    if (!settings.replayed()) {
+      new RuleExpander(faults, engine, choices).plan(settings.rules());
+    }
+    if (workload != null && settings.recovery() != Healing.NONE) {
+      GoodputRecoveryCheck.prepare(deployment, workload.ledger());
+    }
+    contract.checkSetUp(judges);
+    if (!contract.setUpFailed()) {
+      contract.thread().during(this::begin);
+    }
+  }
+
+  private boolean begin() {
+    cluster.all().forEach(machine -> machine.start(0));
+    if (workload != null) {
+      workload.begin();
+    }
+    return true;
+  }
+
+  private final class FactRouter implements Recorder.FactListener {
+    @Override
+    public void on(Fact fact, NodeId node, long time, long event) {
+      dispatch(fact, node, time, event);
+    }
+
+    @Override
+    public void onSilent(Fact fact, NodeId node, long time, long event) {
+      int before = judges.violationCount();
+      judges.on(fact, node, time, event);
+      Tape tape = recorder.tape();
+      // Traces and explanations have to show the step that violated an invariant.
+      if (tape != null && judges.violationCount() > before) {
+        tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));
+      }
+    }
+  }
+
+  private final class Hooks implements World.Hooks {
+    @Override
+    public void atSyncPoint(NodeId node, boolean complete) {
+      faults.atSyncPoint(node, complete);
+    }
+
+    @Override
+    public void threw(NodeId node, String handler, Throwable thrown) {
+      String what = node + " threw " + thrown + " while handling " + handler;
+      judges.add(Violation.thrown(what, thrown, engine.now(), recorder.current()));
+    }
+
+    @Override
+    public void stopped(NodeId node) {
+      judges.on(new Crashed(), node, engine.now(), recorder.events());
+      gauges.stopped(node, engine.now());
+      network.stopped(node);
+      if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
+        workload.crashed(node);
+      }
+    }
+  }
+
+  private <M> void addServers(Deployment<M> system, World world) {
+    Set<NodeId> members = new HashSet<>(settings.nodes());
+    for (NodeId id : settings.servers()) {
+      boolean member = members.contains(id);
+      Machine<M> machine =
+          new Machine<>(world, id, network.size(), system::node, settings.service());
+      settings
+          .upgrade()
+          .ifPresent(
+              upgrade -> machine.offerUpgrade(SimulationAssembler.<M>castMessages(upgrade)::node));
+      if (member) {
+        machine.format(disk -> system.format(id, disk));
+      }
+      network.connect(machine);
+      cluster.addServer(machine, member);
+    }
+    ServerGroups.checked(system.groups(), settings.nodes())
+        .forEach((name, servers) ->
+            cluster.addGroup(name, servers, servers.size() - system.budget(name).stopped()));
+  }
+
+  @SuppressWarnings("unchecked") // One protocol deployed twice has the same messages.
+  private static <M> Deployment<M> castMessages(Deployment<?> upgrade) {
+    return (Deployment<M>) upgrade;
+  }
+
+  private <M> void addAdministrator(Deployment<M> system, World world) {
+    if (system.administrator().isPresent()) {
+      Machine<M> machine =
+          new Machine<>(
+              world,
+              Simulation.ADMINISTRATOR,
+              network.size(),
+              system.administrator().get(),
+              Optional.empty());
+      network.connect(machine);
+      cluster.addAdministrator(machine);
+    } else if (!settings.spares().isEmpty()) {
+      throw new IllegalArgumentException("spares are of no use: the system takes no orders");
+    }
+  }
+
+  private Workload addClients(WorkloadSettings load, World world) {
+    Service service = Services.named(load.service(), GuardedDeployment.originOf(deployment));
+    List<Machine<?>> machines = new ArrayList<>();
+    for (int i = 1; i <= load.clients(); i++) {
+      machines.add(addClient(deployment, NodeId.of("c" + i), load.service(), world));
+    }
+    boolean explicit = settings.replayed() || !settings.operations().isEmpty();
+    Optional<List<PlannedOperation>> operations =
+        explicit ? Optional.of(settings.operations()) : Optional.empty();
+    return new Workload(
+        engine,
+        recorder,
+        world.choices(),
+        service,
+        pooled ? SessionPool.limit(load) : load,
+        machines,
+        operations,
+        metrics.ledger());
+  }
+
+  private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {
+    Machine<M> machine =
+        new Machine<>(
+            world,
+            id,
+            network.size(),
+            context ->
+                pooled
+                    ? new SessionPool<>(context, own -> system.client(service, own), engine::now)
+                    : system.client(service, context),
+            Optional.empty());
+    network.connect(machine);
+    cluster.addClient(machine);
+    return machine;
+  }
+
+  private void requireKnown(List<LinkClass> classes) {
+    for (LinkClass each : classes) {
+      each.from().forEach(cluster::get);
+      each.to().forEach(cluster::get);
+    }
+  }
+
+  private void dispatch(Fact fact, NodeId reporter, long time, long event) {
+    judges.on(fact, reporter, time, event);
+    NodeId node = pooled ? reporter.machine() : reporter;
+    for (FactObserver observer : observers) {
+      observer.on(fact, node, time, event);
+    }
+    faults.on(fact, node, time);
+    if (fact instanceof Level level && cluster.get(node).isUp()) {
+      gauges.on(level, reporter, node, time);
+    }
+    listener.accept(fact);
+  }
+}

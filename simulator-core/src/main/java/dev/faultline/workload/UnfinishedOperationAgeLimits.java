@@ -1,0 +1,84 @@
+package dev.faultline.workload;
+
+import dev.faultline.history.Latencies;
+import dev.faultline.history.Operation;
+
+/**
+ * Decides how long an operation must have waited, when the end of the load or run cuts it off, to
+ * count against availability. The limits are learned from early successes, because later latencies
+ * grow with the very backlog that is to be detected. Times are virtual nanoseconds.
+ */
+final class UnfinishedOperationAgeLimits {
+
+  /**
+   * Caps the fixed part of the grace period for operations that are in progress when the run ends.
+   * Every run has such operations, and they should not count as lost.
+   */
+  private static final long LONGEST_GRACE = 100_000_000;
+
+  /** The minimum wait that counts as a backlog or a hang, however fast the system was. */
+  private static final long LONG_WAIT = 1_000_000_000;
+
+  private static final int USUAL_MEANS = 3;
+
+  private final long end;
+  private final Latencies firstQuarter = Latencies.fine();
+  private long firstTenth;
+  private double firstTenthNanos;
+  private long fastest = Long.MAX_VALUE;
+
+  UnfinishedOperationAgeLimits(long end) {
+    this.end = end;
+  }
+
+  /** Records the latency of an operation that has just succeeded. */
+  void learn(Operation success, long firstFault) {
+    long now = success.completed();
+    long took = now - success.invoked();
+    if (now < end && now < firstFault) {
+      fastest = Math.min(fastest, took);
+    }
+    if (now < end / 4 && now < firstFault) {
+      // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
+      firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
+    }
+    if (now < end / 10) {
+      firstTenth++;
+      firstTenthNanos += (double) took;
+    }
+  }
+
+  /**
+   * Returns the waiting time below which an operation that is cut off at the end counts as merely
+   * in progress, instead of lost.
+   */
+  long grace(boolean started) {
+    return Math.max(usual(), Math.min(started ? LONGEST_GRACE : LONG_WAIT, end / 100));
+  }
+
+  /**
+   * Returns how long a client's oldest operation must have waited for the client's queue to count
+   * as a backlog.
+   */
+  long backlog() {
+    return Math.max(LONG_WAIT, usual());
+  }
+
+  /** Returns the waiting time from which an operation counts as overdue: far longer than normal. */
+  long overdue() {
+    return Math.max(LONG_WAIT, Math.max(2 * firstQuarter.percentile(99), least()));
+  }
+
+  private long usual() {
+    long early = (long) (USUAL_MEANS * firstTenthNanos / (double) Math.max(1, firstTenth));
+    return Math.max(least(), Math.min(early, end / 10));
+  }
+
+  /**
+   * Returns a lower bound for the waiting-time limits, based on the fastest successful operation.
+   * It matters in runs that are too slow to have early successes.
+   */
+  private long least() {
+    return fastest == Long.MAX_VALUE ? 0 : fastest + Math.min(fastest, end / 10);
+  }
+}
