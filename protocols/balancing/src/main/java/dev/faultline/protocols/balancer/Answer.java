@@ -10,7 +10,7 @@ public enum Answer {
   BREAKER_OPEN(Status.REJECTED),
   NO_HOST(Status.REJECTED),
   ERROR(Status.ERROR),
-  /** An attempt got no response and is not retried. The request may have been executed. */
+  /** An attempt timed out and is not retried. The request may have been executed. */
   GAVE_UP(Status.TIMED_OUT),
   /** The deadline has passed, so no response is sent. */
   NONE(Status.TIMED_OUT),
@@ -25,15 +25,11 @@ public enum Answer {
     this.status = status;
   }
 
-  /** Returns the request status that is passed to load balancing policies for this result code. */
   Status status() {
     return status;
   }
 
-  /**
-   * Returns this result as the kind of failure that retry settings list; throws for {@link
-   * #SERVED}.
-   */
+  /** Maps this result to a failure that retry settings can list; throws for {@link #SERVED}. */
   Failure failure() {
     return switch (this) {
       case SERVED -> throw new IllegalStateException("a served call has not failed");

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the deadlines of all attempts with one timer, which is rearmed when it fires early.
- * Deadlines arrive almost in order, so a linked list keeps them sorted in constant time.
+ * Tracks the deadlines of all attempts with a single timer. Deadlines are added almost in order, so
+ * inserting into a sorted linked list takes constant time.
  */
 final class AttemptDeadlineTracker {
   private static final int MAX_SEARCH_STEPS = 32;
@@ -18,16 +18,13 @@ final class AttemptDeadlineTracker {
   private final Consumer<RequestAttempt> expired;
   private final Timer timer;
 
-  /** The deadlines that arrived far out of order, such as retries with little time left. */
+  /** Holds deadlines that belong far from the list's end, such as those of late retries. */
   private final Alarms<RequestAttempt> outOfOrder;
 
   private long firesNanos;
   private @Nullable RequestAttempt first;
   private @Nullable RequestAttempt last;
 
-  /**
-   * @param expired receives each attempt whose deadline has passed, after its removal
-   */
   AttemptDeadlineTracker(Context<?> context, Consumer<RequestAttempt> expired) {
     this.context = context;
     this.expired = expired;

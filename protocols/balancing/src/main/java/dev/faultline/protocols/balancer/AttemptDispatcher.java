@@ -25,15 +25,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends each attempt to the host that the policy picks, and passes the result to the policy. Each
- * balancer has one, and so does each client, whose hosts are the balancers or the servers.
- */
+/** Sends a client's or balancer's attempts to the hosts that its policy picks, and tracks them. */
 final class AttemptDispatcher {
-  /**
-   * The maximum number of hosts listed in a {@link View}. A recording stores a view for every
-   * event, and there may be thousands of hosts.
-   */
+  /** Bounds the size of a {@link View}, because a recording stores one for every event. */
   private static final int HOSTS_IN_VIEW = 16;
 
   private final Context<BalancerMessage> context;
@@ -49,10 +43,7 @@ final class AttemptDispatcher {
   private final HostSet hostSet;
   private final HostPicker picker;
 
-  /**
-   * The dispatcher's state for display: its number of active requests, and the first few hosts that
-   * have active requests.
-   */
+  /** For display: the number of active requests, and the first few hosts that have any. */
   record View(int requests, List<Active> active) {}
 
   record Active(NodeId at, int requests) {}
@@ -86,7 +77,7 @@ final class AttemptDispatcher {
     }
   }
 
-  /** Returns the random id of this incarnation of the node. */
+  /** Returns the random id that tells this incarnation of the node from earlier ones. */
   int session() {
     return session;
   }
@@ -110,17 +101,17 @@ final class AttemptDispatcher {
     if (upstream == null) {
       return null;
     }
-    long patienceNanos = calls.patienceNanos(leftNanos);
-    RequestAttempt attempt = upstream.begin(context.nanoTime(), patienceNanos, done, earlier);
+    long timeoutNanos = calls.patienceNanos(leftNanos);
+    RequestAttempt attempt = upstream.begin(context.nanoTime(), timeoutNanos, done, earlier);
     deadlines.add(attempt);
     hostSet.sent(upstream, attempt.sentNanos);
     context.send(
         upstream.id(),
-        new Call(demand, session, attempt.sequence, number, calls.toldNanos(patienceNanos)));
+        new Call(demand, session, attempt.sequence, number, calls.toldNanos(timeoutNanos)));
     return attempt;
   }
 
-  /** Cancels an open attempt. This is not the host's fault, so policy and health ignore it. */
+  /** Cancels an open attempt, without counting it against the host in policy or health state. */
   void cancel(RequestAttempt attempt) {
     long now = context.nanoTime();
     deadlines.remove(attempt);
@@ -140,7 +131,7 @@ final class AttemptDispatcher {
     }
   }
 
-  /** Handles a connection refused by a process that is down. */
+  /** Handles a call or probe whose connection was refused because the peer is down. */
   void refused(NodeId peer, BalancerMessage message) {
     if (message instanceof Call call) {
       onReply(Objects.requireNonNull(upstreams.get(peer)), call.reply(Answer.REFUSED));

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The settings of servers and balancing. Settings that the policy ignores cause a warning. */
+/** The settings of the protocol {@code balancer}. Those that have no effect cause a warning. */
 public record BalancerConfig(
     @About(
             "The load balancing policy: random, round-robin, weighted-random, "
@@ -159,7 +159,6 @@ public record BalancerConfig(
     }
   }
 
-  /** Creates a configuration without {@code probeErrors} and {@code attemptWork}. */
   public BalancerConfig(
       PolicyName policy,
       SortedMap<NodeId, Integer> weights,

@@ -6,11 +6,9 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 
-/** The facts of load balancing. They are few and small, since runs have millions of requests. */
+/** The events that load balancing reports. They are small, as runs have millions of requests. */
 public sealed interface BalancerFact extends Fact {
-  /**
-   * A round-robin policy picked a server. The session identifies the picking node's incarnation.
-   */
+  /** A round-robin policy picked a server; {@code session} is the picker's incarnation id. */
   record Picked(NodeId server, int session) implements BalancerFact {
     @Override
     public String inWords() {
@@ -18,11 +16,7 @@ public sealed interface BalancerFact extends Fact {
     }
   }
 
-  /**
-   * A request was sent again as a retry or a hedge.
-   *
-   * @param attempt the attempt number on this hop, from 2
-   */
+  /** A request was sent again, as a retry or a hedge; attempts on this hop count from 1. */
   record Repeated(RequestId request, int attempt) implements BalancerFact {
     @Override
     public String inWords() {
@@ -33,8 +27,8 @@ public sealed interface BalancerFact extends Fact {
   /**
    * A server has executed a request.
    *
-   * @param senderSession the sender's session plus the attempt number
-   * @param serverSession identifies the server's incarnation
+   * @param senderSession the sender's incarnation id plus the attempt number
+   * @param serverSession the server's incarnation id
    */
   record Executed(RequestId request, int senderSession, int serverSession)
       implements BalancerFact, Effectuation {
@@ -51,12 +45,11 @@ public sealed interface BalancerFact extends Fact {
   }
 
   /**
-   * The counts of the requests that this incarnation of a node sent to one host, or received as a
-   * server.
+   * The request counters of one incarnation: a caller's for one host, or a server's for itself.
    *
    * @param at the receiver of the requests
-   * @param failed the number of failed requests, including timeouts
-   * @param inFlight the number of open requests, as counted for the policy or by a server's workers
+   * @param failed includes timeouts
+   * @param inFlight counted separately: by the policy's active count, or by the server's workers
    */
   record CountedRequests(NodeId at, long sent, long succeeded, long failed, int inFlight)
       implements BalancerFact {

@@ -6,7 +6,6 @@ import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.health.HealthMessage;
 import dev.faultline.values.NodeId;
 
-/** The messages between clients, balancers and servers. */
 public sealed interface BalancerMessage {
   /**
    * One attempt of a request on one hop.
@@ -27,12 +26,12 @@ public sealed interface BalancerMessage {
       return new CallId(sender, session, sequence);
     }
 
-    /** Returns the number of the first attempt that a balancer makes for this call. */
+    /** Returns the attempt number with which a balancer starts when it forwards this call. */
     int nextHop() {
       return attempt * CallSettings.MOST_ATTEMPTS;
     }
 
-    /** Returns how many attempts the client and the balancer made before the given one. */
+    /** Decodes an attempt number into the count of earlier attempts by client and balancer. */
     static int attemptsBefore(int attempt) {
       return attempt / CallSettings.MOST_ATTEMPTS + attempt % CallSettings.MOST_ATTEMPTS;
     }
@@ -43,7 +42,6 @@ public sealed interface BalancerMessage {
     }
   }
 
-  /** The response to a call. */
   record Reply(int session, long sequence, Answer answer, long bytes)
       implements BalancerMessage, Sized {}
 

@@ -2,12 +2,9 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.protocols.balancer.policy.Status;
 
-/** The rules of request accounting, one per method. Each flaw overrides one of them. */
+/** The rules by which nodes count and time requests. A flaw overrides one method. */
 public class BalancerRules {
-  /**
-   * Returns whether a request that ended with this status is removed from its host's count of
-   * active requests. The correct rule always removes it.
-   */
+  /** Returns whether a request that ended with this status stops counting as active. */
   protected boolean releases(Status status) {
     return true;
   }
@@ -17,10 +14,7 @@ public class BalancerRules {
     return waitedNanos;
   }
 
-  /**
-   * Returns whether a received call is accepted. Only the first copy is, because a network
-   * duplicate could be executed after the first copy has failed.
-   */
+  /** Accepts only a call's first copy, or a duplicate could execute after a reported failure. */
   protected boolean takes(boolean firstCopy) {
     return firstCopy;
   }

@@ -8,15 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tracks a node's open calls so that their senders can cancel them. Only hedging cancels calls, so
- * nothing is stored without it.
- *
- * @param <T> the node's state for each call
+ * Tracks a node's open calls, each with a state {@code T}, so that senders can cancel them. Only
+ * hedging cancels calls, so nothing is stored if hedging is off.
  */
 final class CancellableCalls<T> {
   private final boolean isNeeded;
 
-  /** The state of each open call. The map is never iterated, so its order cannot affect a run. */
+  /** The state of each open call; never iterated. */
   private final Map<CallId, T> calls = new HashMap<>();
 
   CancellableCalls(BalancerConfig config) {
@@ -41,7 +39,7 @@ final class CancellableCalls<T> {
     return Optional.ofNullable(calls.remove(cancel.id(from)));
   }
 
-  /** Returns whether a call was cancelled. It must have been added and not removed. */
+  /** Returns whether a call was cancelled; valid only between {@link #add} and {@link #remove}. */
   boolean wasCancelled(NodeId from, Call call) {
     return isNeeded && !calls.containsKey(call.id(from));
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Detects calls that the network duplicated, within one incarnation of the receiver. */
 final class DuplicateFilter {
-  /** A call that is overtaken by half this many later calls may be dropped as a duplicate. */
+  /** The window size. A call that half as many later calls overtake may count as a duplicate. */
   static final int WINDOW = 1 << 20;
 
   private static final int SLIDE_EVERY = 1024;
@@ -38,10 +38,7 @@ final class DuplicateFilter {
     return window.add(call.sequence());
   }
 
-  /**
-   * The sequence numbers received in one session of a sender. All numbers below {@code base} count
-   * as received; a bit set tracks the higher ones.
-   */
+  /** The received sequence numbers of one session: all below {@code base}, and a bit set above. */
   private static final class Window {
     private final int session;
     private final @Nullable Window earlier;

@@ -45,12 +45,7 @@ final class HostPicker implements Pick {
     this.session = session;
   }
 
-  /**
-   * Returns the host for an attempt, or null if no host is eligible.
-   *
-   * @param number the attempt number, 0 for the first
-   * @param earlier the previous attempt of the same request
-   */
+  /** Picks a host for an attempt, numbered from 0; returns null if no host is eligible. */
   @Nullable Upstream pick(long requestKey, int number, @Nullable RequestAttempt earlier) {
     key = requestKey;
     for (int repicks = 0; ; repicks++) {
@@ -65,10 +60,7 @@ final class HostPicker implements Pick {
     }
   }
 
-  /**
-   * Picks a host that the request has not tried, without asking the policy. A policy may keep
-   * picking the same host, as least-requests does if that host fails fast.
-   */
+  /** Bypasses the policy, which may insist on a tried host, as least-requests on a failing one. */
   private Upstream pickUntried(RequestAttempt earlier, Upstream otherwise) {
     int first = random().nextInt(offered.size());
     for (int i = 0; i < offered.size(); i++) {

@@ -70,7 +70,7 @@ final class LoadReporter {
     }
   }
 
-  /** Sends an idle notice, and repeats it periodically because it may be lost or forgotten. */
+  /** Sends an idle notice if a worker is free. It is repeated, because it may get lost. */
   void noticeIfIdle() {
     if (feedback == Feedback.IDLE_NOTICES
         && workers.busy() < config.workers()

@@ -14,7 +14,7 @@ final class RequestAttempt {
   /** The previous attempt of the same request. */
   final @Nullable RequestAttempt earlier;
 
-  // Whether the attempt is in the linked list of {@link AttemptDeadlineTracker}.
+  // The attempt's place in the linked list of AttemptDeadlineTracker.
   boolean isListed;
   @Nullable RequestAttempt previous;
   @Nullable RequestAttempt next;
@@ -34,7 +34,6 @@ final class RequestAttempt {
     this.earlier = earlier;
   }
 
-  /** Returns whether the attempt still awaits its response. */
   boolean isOpen() {
     return upstream.find(sequence) != null;
   }

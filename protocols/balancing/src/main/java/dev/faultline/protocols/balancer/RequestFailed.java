@@ -2,11 +2,7 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.trace.SilentFact;
 
-/**
- * A client reported a request as failed, which promises that it had no effect.
- *
- * @param ageNanos the time since the request started, on the client's clock
- */
+/** A client reported a request as failed, so it must have no effect; the age is by its clock. */
 public record RequestFailed(RequestId request, long ageNanos) implements SilentFact {
   @Override
   public String inWords() {

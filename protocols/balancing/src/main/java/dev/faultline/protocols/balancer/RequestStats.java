@@ -7,8 +7,8 @@ import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
 
 /**
- * Counts and times the requests to one node, and reports the totals periodically. A counting bug
- * stays in the totals, so invariants detect it without a report for every request.
+ * Counts and times the requests to one node, and reports the totals periodically. That is enough
+ * for the invariants, because a miscounted request stays visible in all later totals.
  */
 final class RequestStats {
   /** Each of the first 64 successes and failures is reported, and then every 64th. */
@@ -22,10 +22,7 @@ final class RequestStats {
   private long latencyNanos;
   private boolean reportPending;
 
-  /**
-   * The sum of the start times of open requests. It may overflow: the overflow cancels out when
-   * their total age is computed.
-   */
+  /** The sum of the open requests' start times. An overflow cancels out in their total age. */
   private long startTimeSum;
 
   private int inFlight;
@@ -49,10 +46,7 @@ final class RequestStats {
     latencyNanos += latency;
   }
 
-  /**
-   * Records the current number of requests in flight. The caller counts them independently of this
-   * class's counters.
-   */
+  /** Records the number of requests in flight, which the caller must count independently. */
   void gauge(int reading, long now) {
     inFlightNanos += inFlight * (now - inFlightSince);
     inFlightSince = now;
@@ -60,7 +54,7 @@ final class RequestStats {
   }
 
   /** Reports the totals as of the last call of {@link #gauge}, if a report is pending. */
-  void reportIfDue() {
+  void reportIfPending() {
     if (reportPending) {
       reportPending = false;
       long ageNanos = (sent - succeeded - failed) * inFlightSince - startTimeSum;

@@ -29,7 +29,6 @@ public final class RequestsService implements Service {
           Kind.writing(
               "background", Background.class, Share.NONE, choose -> new Background(choose.work())));
 
-  /** A request that a client can send. */
   public sealed interface Operation {
     Duration work();
   }
@@ -72,7 +71,6 @@ public final class RequestsService implements Service {
     }
   }
 
-  /** The result of every successful request. */
   public record Served() {}
 
   @Override

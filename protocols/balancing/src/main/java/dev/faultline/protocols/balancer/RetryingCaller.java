@@ -41,26 +41,18 @@ final class RetryingCaller {
         new Alarms<>(context, hedging == null ? "backoff" : "hedge", Exchange::onAttemptTimer);
   }
 
-  /**
-   * Creates a request that has not started yet.
-   *
-   * @param firstNumber the number of its first attempt
-   * @param done receives the result once, by the deadline, unless the request is cancelled
-   */
+  /** Creates a request. Unless it is cancelled, {@code done} runs once, by the deadline. */
   Exchange exchange(Demand demand, int firstNumber, long timeoutNanos, Consumer<Answer> done) {
     return new Exchange(demand, firstNumber, context.nanoTime() + timeoutNanos, done);
   }
 
-  /**
-   * Returns whether the retry throttle and the retry budget both allow a retry. The throttle is
-   * checked first, because checking the budget spends a token.
-   */
+  /** Asks the throttle and then the budget, in that order because the budget spends a token. */
   private boolean acquireRetryPermit() {
     return (throttle == null || throttle.allowsRetry())
         && (budget == null || budget.withdraw(context.nanoTime()));
   }
 
-  /** The state of one request on this hop. It receives the result of each attempt. */
+  /** One request with all its attempts from this node. It receives the result of each attempt. */
   final class Exchange implements Consumer<Answer> {
     private final Demand demand;
     private final int firstNumber;
@@ -68,12 +60,12 @@ final class RetryingCaller {
     private final Consumer<Answer> done;
     private @Nullable RequestAttempt last;
     private int attempts;
-    private int open;
-    private int admittedIn;
+    private int openAttempts;
+    private int breakerPeriod;
     private long pauseNanos;
     private boolean isScheduled;
     private boolean isRetrying;
-    private boolean mayBeExecuted;
+    private boolean mayHaveExecuted;
 
     private Exchange(Demand demand, int firstNumber, long deadlineNanos, Consumer<Answer> done) {
       this.demand = demand;
@@ -94,7 +86,7 @@ final class RetryingCaller {
           done.accept(Answer.BREAKER_OPEN);
           return;
         }
-        admittedIn = breaker.period();
+        breakerPeriod = breaker.period();
       }
       if (budget != null) {
         budget.deposit(context.nanoTime());
@@ -110,7 +102,7 @@ final class RetryingCaller {
         return;
       }
       last = sent;
-      open++;
+      openAttempts++;
       if (attempts > 1) {
         context.report(new BalancerFact.Repeated(demand.request(), attempts));
       }
@@ -121,7 +113,7 @@ final class RetryingCaller {
 
     @Override
     public void accept(Answer answer) {
-      open--;
+      openAttempts--;
       if (answer != Answer.SERVED) {
         failed(answer);
         return;
@@ -133,15 +125,15 @@ final class RetryingCaller {
     }
 
     private void failed(Answer answer) {
-      mayBeExecuted |= answer.status() == Status.TIMED_OUT;
+      mayHaveExecuted |= answer.status() == Status.TIMED_OUT;
       boolean retryable = retries == null || answer.failure().isAmong(retries.on());
       if (retryable && throttle != null) {
         throttle.failed();
       }
       boolean continues = retryable && (backOff() || hedge());
-      if (!continues && open == 0) {
+      if (!continues && openAttempts == 0) {
         // A definite failure promises the caller that the request was not executed.
-        end(mayBeExecuted ? indeterminateAnswer(answer) : answer);
+        end(mayHaveExecuted ? indeterminateAnswer(answer) : answer);
       }
     }
 
@@ -205,7 +197,7 @@ final class RetryingCaller {
     private void end(Answer answer) {
       cancel();
       if (breaker != null) {
-        breaker.ended(admittedIn, answer == Answer.SERVED);
+        breaker.ended(breakerPeriod, answer == Answer.SERVED);
       }
       done.accept(answer);
     }
@@ -219,10 +211,12 @@ final class RetryingCaller {
       if (isScheduled) {
         nextAttempts.cancel(this);
       }
-      for (RequestAttempt attempt = last; open > 0 && attempt != null; attempt = attempt.earlier) {
+      for (RequestAttempt attempt = last;
+          openAttempts > 0 && attempt != null;
+          attempt = attempt.earlier) {
         if (attempt.isOpen()) {
           dispatcher.cancel(attempt);
-          open--;
+          openAttempts--;
         }
       }
     }

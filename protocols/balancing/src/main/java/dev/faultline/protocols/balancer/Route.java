@@ -39,8 +39,8 @@ public record Route(
   }
 
   /**
-   * Returns the route that clients use: this one if there are no balancers, otherwise a route to
-   * the balancers. Clients pick a balancer at random, which keeps Poisson arrivals Poisson.
+   * Returns the clients' route: to the balancers, or this route if there are none. Clients pick a
+   * balancer at random, so that each balancer sees Poisson arrivals if the clients send them.
    */
   public Route ofClients() {
     return balancers.isEmpty()
@@ -52,28 +52,23 @@ public record Route(
     return hosts.equals(balancers);
   }
 
-  /** Returns the health settings that apply to these hosts. */
   public HealthSettings health() {
     HealthSettings configured = config.health().orElse(HealthSettings.DEFAULT);
     return leadsToBalancers() ? configured.ofBalancers() : configured;
   }
 
-  /** Returns the routing settings that apply to these hosts. */
   public RoutingSettings routing() {
     RoutingSettings configured = config.routing().orElse(RoutingSettings.DEFAULT);
     return leadsToBalancers() ? configured.ofBalancers() : configured;
   }
 
-  /**
-   * Returns whether all hosts are always eligible: either health and routing are not configured, or
-   * the only host is a single balancer, which has no other to fail over to.
-   */
+  /** Returns whether health and routing are off, or the only host is a single balancer. */
   private boolean offersAllHosts() {
     return (config.health().isEmpty() && config.routing().isEmpty())
         || (leadsToBalancers() && hosts.size() == 1);
   }
 
-  /** Returns the subset of hosts that a node uses. */
+  /** Returns the hosts that a caller uses under {@code routing.subset}. */
   List<NodeId> hostsOf(NodeId node) {
     return Subsets.of(node, hosts, routing());
   }
@@ -98,7 +93,7 @@ public record Route(
     return policy.turnsPerCycle(config.weight(host));
   }
 
-  /** Returns whether picks follow exact cycles, which requires a fixed set of hosts. */
+  /** Returns whether picks follow exact round-robin cycles, which needs a fixed set of hosts. */
   public boolean hasCycles() {
     return offersAllHosts() && turnsPerCycle(hosts.getFirst()) > 0;
   }

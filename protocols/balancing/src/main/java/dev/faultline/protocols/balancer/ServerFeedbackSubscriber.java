@@ -21,7 +21,7 @@ final class ServerFeedbackSubscriber {
     this.context = context;
     this.hosts = hosts;
     this.period = period;
-    this.timer = context.timer("subscribe", () -> renew(period));
+    this.timer = context.timer("subscribe", () -> resubscribe(period));
   }
 
   void heard(Host host) {
@@ -29,10 +29,10 @@ final class ServerFeedbackSubscriber {
   }
 
   void start() {
-    renew(TimerPhase.firstDelay(context, period));
+    resubscribe(TimerPhase.firstDelay(context, period));
   }
 
-  private void renew(Duration untilNext) {
+  private void resubscribe(Duration untilNext) {
     for (Host host : hosts) {
       if (!heard.get(host.index())) {
         context.send(host.id(), new Subscribe());

@@ -110,7 +110,7 @@ public final class ServerNode implements Node<BalancerMessage> {
 
   private void loadChanged(long now) {
     stats.gauge(workers.busy() + workers.waiting(), now);
-    stats.reportIfDue();
+    stats.reportIfPending();
     reporter.noticeIfIdle();
     endpoint.loadChanged(workers.busy() + workers.waiting());
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An upstream host of a dispatcher, with its open attempts. */
+/** A caller's state for one host that it sends requests to, including the open attempts. */
 final class Upstream implements Host {
   private final NodeId id;
   private final int index;
@@ -18,10 +18,7 @@ final class Upstream implements Host {
   private final BalancerRules rules;
   private final RequestStats stats;
 
-  /**
-   * The open attempts, indexed by the low bits of their sequence numbers. The table doubles on a
-   * collision.
-   */
+  /** The open attempts, indexed by the low bits of their sequence numbers; grows on collision. */
   private @Nullable RequestAttempt[] open = new RequestAttempt[4];
 
   private long sequence;
@@ -74,7 +71,7 @@ final class Upstream implements Host {
     }
     stats.ended(status, attempt.sentNanos, latencyNanos);
     stats.gauge(active, now);
-    stats.reportIfDue();
+    stats.reportIfPending();
   }
 
   private int slot(long number) {

@@ -1,7 +1,7 @@
 /**
  * Load balancing: servers process requests, and a policy in a balancer or client picks the server
- * for each. A {@code RetryingCaller} retries or hedges a request, a {@code AttemptDispatcher} sends
- * each attempt, and a {@code HostPicker} offers the policy the hosts that health and routing allow.
+ * for each. {@code RetryingCaller} retries or hedges a request, {@code AttemptDispatcher} sends
+ * each attempt, and {@code HostPicker} offers the policy the hosts that health and routing allow.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A candidate for control of the fleet. The winner of the leader election is in control. */
+/** A node that runs for leader and, while it is the leader, sends commands to the workers. */
 final class Controller implements Node<ControllerMessage>, Contender.Listener {
   private final Context<ControllerMessage> context;
   private final Connection connection;
@@ -89,9 +89,7 @@ final class Controller implements Node<ControllerMessage>, Contender.Listener {
     }
   }
 
-  /**
-   * @param epoch its epoch, while it believes that it is the leader
-   */
+  /** The epoch is present while the controller believes that it is the leader. */
   private record View(Optional<Long> epoch, Record connection) {}
 
   @Override

@@ -13,7 +13,7 @@ public sealed interface ControllerFact extends Fact {
     }
   }
 
-  /** A worker runs a release from now on, or again after a restart. */
+  /** A worker has started a release, on a command or after a restart. */
   record Obeyed(long epoch, String release) implements ControllerFact {
     @Override
     public String inWords() {

@@ -4,7 +4,7 @@ import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The flaws of the protocol {@code controller}. Each replaces the workers' fencing check. */
+/** The injectable bugs of the protocol {@code controller}, which replace the fencing check. */
 public enum ControllerFlaw implements KnownFlaw<Fence> {
   F20;
 

@@ -5,15 +5,9 @@ import dev.faultline.protocols.coordination.CoordinationMessage;
 
 /** The messages between operators, controllers and workers. */
 public sealed interface ControllerMessage {
-  /** Wraps a message of the coordination service. */
   record OfService(CoordinationMessage content) implements ControllerMessage, Envelope {}
 
-  /**
-   * Commands a worker to run a release.
-   *
-   * @param epoch the fencing token with which the controller was elected
-   * @param number orders the commands of that epoch
-   */
+  /** Commands a worker to run a release, ordered by the controller's epoch and then by number. */
   record RunRelease(long epoch, long number, String release) implements ControllerMessage {}
 
   /** The worker has persisted this command, or a later one of the same epoch. */

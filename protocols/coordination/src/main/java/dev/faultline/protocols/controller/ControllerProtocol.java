@@ -5,25 +5,21 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
 import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.coordination.system.EnsembleProtocol;
 import dev.faultline.protocols.coordination.system.EnsembleSpec;
 import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.protocols.kit.DeclaredDeployment;
-import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** The protocol {@code controller}: an elected controller manages a fleet of workers. */
-public final class ControllerProtocol extends DeclaredProtocol<EnsembleConfig>
-    implements Protocol<EnsembleConfig> {
+public final class ControllerProtocol extends EnsembleProtocol {
   static final String NAME = "controller";
   static final Tier CONTROLLERS = new Tier("controllers", 'm', 2, 1);
   static final Tier WORKERS = new Tier("workers", 'w', 3, 1);
@@ -36,31 +32,6 @@ public final class ControllerProtocol extends DeclaredProtocol<EnsembleConfig>
             .services(FleetService.NAME)
             .tiers(Tier.SERVERS, CONTROLLERS, WORKERS)
             .flaws(ControllerFlaw.values(), ControllerFlaw::flaw, ControllerFlaw::rules));
-  }
-
-  @Override
-  public EnsembleConfig defaults() {
-    return EnsembleConfig.DEFAULT;
-  }
-
-  @Override
-  public EnsembleConfig defaults(Duration roundTrip) {
-    return EnsembleConfig.fitting(roundTrip);
-  }
-
-  @Override
-  public EnsembleConfig adaptDefaults(EnsembleConfig config, Set<String> stated) {
-    return config.withFittingLease(config, stated);
-  }
-
-  @Override
-  public void check(EnsembleConfig config) {
-    config.check();
-  }
-
-  @Override
-  public void checkUpgrade(EnsembleConfig config, EnsembleConfig upgraded) {
-    config.checkUpgrade(upgraded);
   }
 
   @Override

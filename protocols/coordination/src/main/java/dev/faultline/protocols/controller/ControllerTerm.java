@@ -37,10 +37,7 @@ final class ControllerTerm {
 
   private @Nullable Found desired;
 
-  /**
-   * The latest version of the desired release that was written to {@link
-   * FleetDataTreePaths#APPLIED}, or is being written.
-   */
+  /** The highest release version that was sent to {@link FleetDataTreePaths#APPLIED}. */
   private long published = -1;
 
   /** The number of workers that have acknowledged a version above {@link #published}. */
@@ -49,10 +46,7 @@ final class ControllerTerm {
   private boolean publishing;
   private boolean ended;
 
-  /**
-   * @param entry the election entry with which the controller won
-   * @param retry a timer that calls {@link #sendCommands}
-   */
+  /** {@code entry} has won the election; {@code retry} must call {@link #sendCommands}. */
   ControllerTerm(
       Context<ControllerMessage> context,
       Connection connection,

@@ -16,7 +16,7 @@ import dev.faultline.protocols.coordination.Watch;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** A client of the service {@code fleet}. It uses only the tree, and never calls a controller. */
+/** An operator's client: it writes the desired release to the tree, and waits for the rollout. */
 final class FleetClient extends ErrandClient<ControllerMessage, Deploy, Deployed> {
   private final Connection connection;
 

@@ -17,16 +17,11 @@ public final class FleetService implements Service {
           Kind.writing(
               "deploy", Deploy.class, new Share(1), choose -> new Deploy(choose.unique())));
 
-  /** The only operation. */
   @About(
       "Sets the release for the fleet, and waits until a majority of workers runs it or a later one.")
   public record Deploy(@About("the name of the release, any text") String release) {}
 
-  /**
-   * The only result.
-   *
-   * @param version the number of releases that were requested before this one
-   */
+  /** A completed rollout; {@code version} counts the releases that were requested before it. */
   public record Deployed(long version) {}
 
   @Override

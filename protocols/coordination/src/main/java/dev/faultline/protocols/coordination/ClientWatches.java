@@ -43,7 +43,7 @@ final class ClientWatches {
     }
   }
 
-  /** Delivers the notifications that must precede a response. */
+  /** Delivers the notifications that the application must see before a response. */
   void catchUp(TreeAnswer.News news) {
     news.notices().forEach(this::receive);
     deliverUpTo(news.revision());

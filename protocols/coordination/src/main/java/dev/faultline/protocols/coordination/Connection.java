@@ -52,7 +52,7 @@ public final class Connection implements Node<CoordinationMessage> {
   private final Map<EntryPath, Runnable> expiryCallbacks = new LinkedHashMap<>();
 
   private long session = NO_SESSION;
-  private ClientWatches watchers;
+  private ClientWatches watches;
 
   /** Whether a response is pending or being delivered. */
   private boolean busy;
@@ -71,20 +71,19 @@ public final class Connection implements Node<CoordinationMessage> {
     this.rules = rules;
     calls = log.client(context.embed(OfLog::new), TreeAnswer.class);
     heartbeats = log.client(context.embed("heartbeat", OfLog::new), TreeAnswer.class);
-    watchers = new ClientWatches(context, rules, NO_SESSION);
+    watches = new ClientWatches(context, rules, NO_SESSION);
     heartbeat =
         new Heartbeat(
-            context, heartbeats, interval, () -> watchers.delivered(), this::onHeartbeatResponse);
+            context, heartbeats, interval, () -> watches.delivered(), this::onHeartbeatResponse);
   }
 
-  /** Sends a request that sets no watch. */
   public void call(Request request, Consumer<Response> then) {
     queue.add(new Pending(request, then));
     sendNext();
   }
 
   /**
-   * Reads and sets a watch atomically.
+   * Reads an entry or its children, and sets a watch atomically.
    *
    * @param changed runs once, when the watch fires or the session expires. It replaces the callback
    *     of an earlier call for the same watch
@@ -93,33 +92,30 @@ public final class Connection implements Node<CoordinationMessage> {
     call(
         new Look(watch, true),
         response -> {
-          watchers.add(watch, changed);
+          watches.add(watch, changed);
           then.accept(response);
         });
   }
 
   /**
-   * Finds and watches the predecessor of an entry among its siblings.
-   *
-   * @param changed runs once if there is a predecessor: when it changes, or the session expires
+   * Finds an entry's preceding sibling. If there is one, {@code changed} runs once: when the
+   * sibling changes or the session expires.
    */
   public void findAhead(EntryPath entry, Consumer<Standing> then, Runnable changed) {
     call(
         new FindAhead(entry),
         response -> {
           Standing standing = (Standing) response;
-          standing.ahead().ifPresent(ahead -> watchers.add(Watch.entry(ahead), changed));
+          standing.ahead().ifPresent(ahead -> watches.add(Watch.entry(ahead), changed));
           then.accept(standing);
         });
   }
 
   /**
-   * Creates an ephemeral, sequential entry that contains the name of this node. Entries of earlier
-   * incarnations do not conflict with it.
+   * Creates an ephemeral, sequential entry that contains the name of this node.
    *
    * @param directory a path below {@link EntryPath#RECIPES}, where creation cannot fail
-   * @param lost runs if the client learns that the session has expired before it calls {@link
-   *     #leave}
+   * @param lost runs if the client learns of the session's expiry before {@link #leave}
    */
   public void enter(EntryPath directory, Consumer<Made> then, Runnable lost) {
     call(
@@ -151,7 +147,7 @@ public final class Connection implements Node<CoordinationMessage> {
     TreeCommand command =
         session == NO_SESSION
             ? new Open(context.self())
-            : new Call(session, watchers.delivered(), queue.element().request());
+            : new Call(session, watches.delivered(), queue.element().request());
     calls.invoke(
         command, outcome -> onResponse(((Outcome.Ok<TreeAnswer>) outcome).result(), sentAt));
   }
@@ -160,11 +156,11 @@ public final class Connection implements Node<CoordinationMessage> {
     switch (answer) {
       case Opened(long opened) -> {
         session = opened;
-        watchers = new ClientWatches(context, rules, opened);
+        watches = new ClientWatches(context, rules, opened);
         heartbeat.begin(opened, sentAt);
       }
       case Served(News news, Response response) -> {
-        watchers.catchUp(news);
+        watches.catchUp(news);
         queue.remove().then().accept(response);
       }
       case Expired ended -> expired = true;
@@ -173,24 +169,23 @@ public final class Connection implements Node<CoordinationMessage> {
     deliverAndContinue();
   }
 
-  /** Handles the response to a heartbeat. */
   private void onHeartbeatResponse(TreeAnswer answer) {
     expired |= answer instanceof Expired;
     if (answer instanceof Renewed(News news)) {
-      news.notices().forEach(watchers::receive);
+      news.notices().forEach(watches::receive);
     }
     if (!busy) {
       busy = true;
       if (answer instanceof Renewed(News news)) {
-        watchers.catchUp(news);
+        watches.catchUp(news);
       }
       deliverAndContinue();
     }
   }
 
-  /** Delivers the notifications and any expiry that waited for a call, then sends the next call. */
+  /** Delivers the notifications and session expiry held back by a call, then sends the next one. */
   private void deliverAndContinue() {
-    watchers.deliverUpTo(Long.MAX_VALUE);
+    watches.deliverUpTo(Long.MAX_VALUE);
     if (expired) {
       onSessionExpired();
     }
@@ -206,8 +201,8 @@ public final class Connection implements Node<CoordinationMessage> {
     List<Runnable> callbacks = List.copyOf(expiryCallbacks.values());
     expiryCallbacks.clear();
     callbacks.forEach(Runnable::run);
-    watchers.wakeAll();
-    watchers = new ClientWatches(context, rules, NO_SESSION);
+    watches.wakeAll();
+    watches = new ClientWatches(context, rules, NO_SESSION);
   }
 
   @Override
@@ -229,7 +224,7 @@ public final class Connection implements Node<CoordinationMessage> {
 
   private void receive(Notify notify) {
     if (notify.session() == session) {
-      watchers.receive(notify.notice());
+      watches.receive(notify.notice());
       if (!busy) {
         busy = true;
         deliverAndContinue();
@@ -237,16 +232,11 @@ public final class Connection implements Node<CoordinationMessage> {
     }
   }
 
-  /**
-   * @param session 0 if there is no session
-   * @param calls the number of pending and queued calls
-   * @param notices the number of notifications delivered in this session
-   * @param server the presumed leader
-   */
+  /** For display: session id or 0, unfinished calls, delivered notifications, presumed leader. */
   private record View(long session, int calls, long notices, NodeId server) {}
 
   @Override
   public Record view() {
-    return new View(session, queue.size(), watchers.delivered(), calls.view().server());
+    return new View(session, queue.size(), watches.delivered(), calls.view().server());
   }
 }

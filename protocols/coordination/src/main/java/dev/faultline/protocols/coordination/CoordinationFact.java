@@ -7,10 +7,7 @@ import dev.faultline.values.NodeId;
 
 /** The facts that the leader of the coordination service and its clients report. */
 public sealed interface CoordinationFact extends Fact {
-  /**
-   * A change of the replicated state, reported by the leader. A later leader may apply the same
-   * change and report it again.
-   */
+  /** A change of the replicated state. Leaders report it, so a later leader may repeat it. */
   sealed interface Step extends CoordinationFact {
     /** Returns the revision, which increases with every change. */
     long revision();
@@ -32,9 +29,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /**
-   * @param owner the session that owns the ephemeral entry; 0 for a persistent entry
-   */
+  /** An entry was created; {@code owner} is its session if it is ephemeral, otherwise 0. */
   record EntryCreated(long revision, EntryPath path, String data, long owner) implements Step {
     @Override
     public String inWords() {
@@ -42,7 +37,6 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** The data of an entry were replaced. */
   record EntryChanged(long revision, EntryPath path, String data) implements Step {
     @Override
     public String inWords() {
@@ -50,9 +44,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /**
-   * @param owner the session that owned the ephemeral entry; 0 for a persistent entry
-   */
+  /** An entry was deleted; {@code owner} was its session if it was ephemeral, otherwise 0. */
   record EntryDeleted(long revision, EntryPath path, String data, long owner) implements Step {
     @Override
     public String inWords() {
@@ -98,10 +90,8 @@ public sealed interface CoordinationFact extends Fact {
   }
 
   /**
-   * A client believes that it holds a lock or has won an election.
-   *
-   * @param line the parent of the contenders' entries
-   * @param token the fencing token: the revision at which the client's entry was created
+   * A client believes that it holds a lock or has won an election. {@code line} is the queue's
+   * path, and the fencing token is the revision at which the client's entry was created.
    */
   record CameFirst(EntryPath line, long token) implements CoordinationFact {
     @Override

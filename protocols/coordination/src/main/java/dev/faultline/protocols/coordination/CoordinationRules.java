@@ -1,32 +1,21 @@
 package dev.faultline.protocols.coordination;
 
 /**
- * The decisions of watches and recipes, one method each, after "Watches" in ZooKeeper's
- * programmer's guide and its "Recipes and Solutions". A flaw overrides the one rule that it breaks.
+ * The safety rules of watches and recipes, from "Watches" and "Recipes and Solutions" in
+ * ZooKeeper's documentation. A flaw overrides one method.
  */
 public class CoordinationRules {
-  /**
-   * Returns whether servers retain a watch notification until the client has delivered it. They
-   * must, so that it survives message loss and failover.
-   */
+  /** Servers keep a notification until the client has it, to survive message loss and failover. */
   public boolean keepsNotices() {
     return true;
   }
 
-  /**
-   * Returns whether the notification with this number is the next to deliver. A client delivers
-   * notifications in the order of the changes (ZooKeeper's guide).
-   *
-   * @param delivered the number of the last notification that the client delivered
-   */
+  /** Clients deliver notifications in order (ZooKeeper's guide), so only the successor is next. */
   public boolean isNext(long number, long delivered) {
     return number == delivered + 1;
   }
 
-  /**
-   * Returns whether a contender is still queued. It is not if its entry was deleted with its
-   * session, even if it has no predecessor (etcd issue 9921).
-   */
+  /** A contender whose entry is gone must not win, even if none precedes it (etcd issue 9921). */
   public boolean isInLine(boolean entryIsThere) {
     return entryIsThere;
   }

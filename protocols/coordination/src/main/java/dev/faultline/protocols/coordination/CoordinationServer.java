@@ -36,13 +36,10 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
   private final LogServer<LogMessage> log;
 
   /** The random id of this leader's {@link TakeOffice} command; 0 while it is not the leader. */
-  private long claim;
+  private long takeoverId;
 
   private boolean tracksLeases;
 
-  /**
-   * @param logServer creates this server's replica of the log
-   */
   CoordinationServer(
       Context<CoordinationMessage> context,
       BiFunction<StateMachine<?, ?>, LeaderProgram, LogServer<LogMessage>> logServer,
@@ -56,7 +53,7 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
   }
 
   private void proposeTakeover() {
-    log.propose(new TakeOffice(claim));
+    log.propose(new TakeOffice(takeoverId));
   }
 
   private void expire(long session) {
@@ -66,25 +63,22 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
   private final class LeaderCallbacks implements LeaderProgram {
     @Override
     public void begin() {
-      claim = context.random().nextLong() | 1;
+      takeoverId = context.random().nextLong() | 1;
       proposeTakeover();
     }
 
     @Override
     public void end() {
-      claim = 0;
+      takeoverId = 0;
       stopTrackingLeases();
     }
   }
 
-  /**
-   * Reports state changes as facts and sends watch notifications, on the leader only. A leader is
-   * always the first to execute a command.
-   */
+  /** Reports changes and sends watch notifications on the leader, which applies commands first. */
   private final class ChangeNotifier implements DataTreeMutator.Listener {
     @Override
     public void changed(Step step) {
-      if (claim != 0) {
+      if (takeoverId != 0) {
         context.report(step);
       }
       if (tracksLeases && (step instanceof SessionBegan || step instanceof SessionEnded)) {
@@ -125,10 +119,7 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
       return machine.snapshot();
     }
 
-    /**
-     * Restores a snapshot and stops tracking leases, because the snapshot may include another
-     * leader's takeover.
-     */
+    /** Stops tracking leases, because the snapshot may include another leader's takeover. */
     @Override
     public void restore(List<Item> snapshot) {
       stopTrackingLeases();
@@ -137,14 +128,14 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
   }
 
   /**
-   * Applies a takeover: this server tracks leases only if the takeover is its own. If an old
-   * leader's delayed takeover displaces it, it proposes another; otherwise no server would expire
+   * Starts to track leases if the takeover is this server's own, and stops otherwise. If an old
+   * leader's delayed takeover displaces this server, it proposes again, or no server would expire
    * sessions.
    */
   private void applyTakeover(TakeOffice takeover) {
     boolean displaced = tracksLeases;
     stopTrackingLeases();
-    if (takeover.claim() == claim) {
+    if (takeover.claim() == takeoverId) {
       tracksLeases = true;
       machine.sessions().forEach(expiry::grant);
       reportSessions();
@@ -178,10 +169,7 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
     }
   }
 
-  /**
-   * @param log the view of the replicated log
-   * @param inOffice whether this server tracks the leases of sessions
-   */
+  /** {@code inOffice} is whether this server tracks the leases of sessions. */
   private record View(Record log, boolean inOffice, long revision, int sessions, int entries) {}
 
   @Override

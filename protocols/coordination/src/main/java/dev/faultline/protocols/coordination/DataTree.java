@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The tree of entries, without sessions or watches. Callers must validate each change. */
 final class DataTree {
-  /** The owner of persistent entries. */
   static final long NO_OWNER = 0;
 
   private static final Pattern INITIAL_PATH = Pattern.compile("/k[1-9][0-9]{0,8}");
@@ -27,9 +26,8 @@ final class DataTree {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   /**
-   * For the initial entries ({@code /k1} onwards) that still exist, the numbers in their names.
-   * There may be a million on each server, so their objects are created lazily. They precede all
-   * other entries.
+   * The numbers of the initial entries ({@code /k1} onwards) that still exist. There may be a
+   * million, so their objects are created lazily. In creation order they precede all other entries.
    */
   private final BitSet initial = new BitSet();
 
@@ -38,7 +36,6 @@ final class DataTree {
   /** The initial entries whose objects have been created, by number; never iterated. */
   private final Map<Integer, Entry> initialEntries = new HashMap<>();
 
-  /** One node of the tree. */
   final class Entry {
     private final EntryPath path;
     private final long owner;
@@ -105,12 +102,9 @@ final class DataTree {
     }
   }
 
-  /** An entry in a snapshot. */
   record Saved(EntryPath path, String data, long version, long owner) {}
 
-  /**
-   * @param count the initial number of entries, {@code /k1} onwards
-   */
+  /** Creates a tree with {@code count} initial entries, {@code /k1} onwards. */
   DataTree(int count) {
     clear();
     initial.set(1, count + 1);

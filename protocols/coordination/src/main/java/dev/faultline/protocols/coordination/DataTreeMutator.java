@@ -34,12 +34,10 @@ final class DataTreeMutator {
     this.listener = listener;
   }
 
-  /** Returns the revision of the latest change. */
   long revision() {
     return revision;
   }
 
-  /** Continues from the revision of a snapshot. */
   void restoreRevision(long saved) {
     revision = saved;
   }
@@ -90,7 +88,6 @@ final class DataTreeMutator {
     }
   }
 
-  /** Triggers the watches that the creation or deletion of an entry affects. */
   private void fireCreatedOrDeleted(EntryPath path) {
     fire(Watch.entry(path));
     fire(Watch.children(path));

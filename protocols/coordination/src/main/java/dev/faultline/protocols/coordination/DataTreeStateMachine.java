@@ -35,11 +35,9 @@ final class DataTreeStateMachine implements StateMachine<TreeCommand, TreeAnswer
   /** The first item of a snapshot: the current revision and the number of leader takeovers. */
   private record Counts(long revision, long office) {}
 
-  /**
-   * @param entries the initial number of entries, {@code /k1} onwards
-   */
-  DataTreeStateMachine(int entries, CoordinationRules rules, DataTreeMutator.Listener listener) {
-    tree = new DataTree(entries);
+  DataTreeStateMachine(
+      int initialEntries, CoordinationRules rules, DataTreeMutator.Listener listener) {
+    tree = new DataTree(initialEntries);
     mutator = new DataTreeMutator(tree, sessions, rules, listener);
     requests = new RequestProcessor(tree, mutator);
   }
@@ -86,8 +84,8 @@ final class DataTreeStateMachine implements StateMachine<TreeCommand, TreeAnswer
   }
 
   /**
-   * Ignores stale expiries: Multi-Paxos may choose a deposed leader's proposal after the new leader
-   * has taken over and renewed the session.
+   * Ignores an expiry by a deposed leader, which Multi-Paxos may choose after the new leader has
+   * renewed the session.
    */
   private TreeAnswer expire(Expire expiry) {
     State session = sessions.get(expiry.session());

@@ -13,9 +13,7 @@ public final class Ensemble {
   private final CoordinationRules rules;
   private final InnerLog log;
 
-  /**
-   * @param entries the initial number of entries in the tree, {@code /k1} onwards
-   */
+  /** {@code entries} is the initial number of entries in the tree, {@code /k1} onwards. */
   public Ensemble(
       EnsembleConfig config, List<NodeId> servers, int entries, CoordinationRules rules) {
     this.config = config;
@@ -42,12 +40,10 @@ public final class Ensemble {
     return rules;
   }
 
-  /** Returns the replicated log of the servers. */
   public InnerLog log() {
     return log;
   }
 
-  /** Creates the node for a new incarnation of a server. */
   public CoordinationServer server(Context<CoordinationMessage> context) {
     return new CoordinationServer(
         context,

@@ -22,10 +22,7 @@ public record EnsembleConfig(
     @About(HEARTBEAT) Duration heartbeat,
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
-  /**
-   * The help text of the setting {@code lease}. Other configurations reuse it and the next two
-   * texts.
-   */
+  /** The help text of the setting {@code lease}, which several configurations share. */
   public static final String LEASE =
       "The session timeout: how long a session lasts after the last heartbeat that a leader received; at least two heartbeats. On a slow network the default is eight round trips; if that is too short, four heartbeats.";
 
@@ -37,7 +34,6 @@ public record EnsembleConfig(
 
   private static final Drift MAX_CLOCK_ERROR = Drift.parse("30%");
 
-  /** Creates a configuration without compaction. */
   public EnsembleConfig(
       LogKind log,
       DurationRange electionTimeout,
@@ -59,20 +55,13 @@ public record EnsembleConfig(
         Waits.fitting(Duration.ofMillis(50), 3, roundTrip));
   }
 
-  /**
-   * Returns {@code config} with a longer lease if its lease is the default and is too short for
-   * this heartbeat interval.
-   */
+  /** Lengthens the lease in {@code config} if it is the default and too short for the heartbeat. */
   public <C extends Record> C withFittingLease(C config, Set<String> stated) {
     return Waits.lengthened(
         config, "lease", stated, heartbeat.multipliedBy(2), heartbeat.multipliedBy(4));
   }
 
-  /**
-   * Validates the settings.
-   *
-   * @throws IllegalArgumentException if one is invalid; the message begins with its name
-   */
+  /** Throws an {@link IllegalArgumentException} that begins with the name of an invalid setting. */
   public void check() {
     logSettings().check();
     SharedSettings.checkCompactEvery(compactEvery);
@@ -88,12 +77,7 @@ public record EnsembleConfig(
     }
   }
 
-  /**
-   * Validates the maximum clock drift. It is limited so that a lease of two heartbeat intervals
-   * still outlasts one interval.
-   *
-   * @throws IllegalArgumentException if the drift is out of range
-   */
+  /** Rejects a clock drift so high that a lease of two heartbeats could end within one. */
   public static void checkClocks(Drift clockError) {
     if (clockError.partsPerBillion() < 0
         || clockError.partsPerBillion() > MAX_CLOCK_ERROR.partsPerBillion()) {
@@ -102,11 +86,7 @@ public record EnsembleConfig(
     }
   }
 
-  /**
-   * Checks that servers with these settings and with the upgraded ones can run together.
-   *
-   * @throws IllegalArgumentException if they cannot
-   */
+  /** Rejects an upgrade after which old and new servers could not run together. */
   public void checkUpgrade(EnsembleConfig upgraded) {
     if (log != upgraded.log || !lease.equals(upgraded.lease)) {
       throw new IllegalArgumentException(

@@ -4,11 +4,7 @@ import dev.faultline.values.AsText;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The path of an entry (a znode in ZooKeeper), such as {@code /config/database}.
- *
- * @param text {@code /}, or names that each follow a slash
- */
+/** The absolute path of an entry (a znode in ZooKeeper), such as {@code /config/database}. */
 @AsText(what = "a path such as /config/database", pattern = "^(/|(/[^/]+)+)$")
 public record EntryPath(String text) implements Comparable<EntryPath> {
   public static final EntryPath ROOT = new EntryPath("/");
@@ -18,11 +14,7 @@ public record EntryPath(String text) implements Comparable<EntryPath> {
 
   private static final int MAX_LENGTH = 1_000;
 
-  /**
-   * Parses a path. As in ZooKeeper, it must be absolute and in canonical form.
-   *
-   * @throws IllegalArgumentException if the path is invalid
-   */
+  /** Parses a path, and rejects it unless it is absolute and canonical, as ZooKeeper does. */
   public static EntryPath parse(String text) {
     if (text.length() > MAX_LENGTH) {
       throw new IllegalArgumentException(
@@ -65,7 +57,6 @@ public record EntryPath(String text) implements Comparable<EntryPath> {
     return slash == 0 ? ROOT : new EntryPath(text.substring(0, slash));
   }
 
-  /** Returns the last segment of the path. */
   public String name() {
     return text.substring(text.lastIndexOf('/') + 1);
   }

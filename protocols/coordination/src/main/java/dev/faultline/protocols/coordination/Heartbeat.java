@@ -27,13 +27,10 @@ final class Heartbeat {
   /** The session id; 0 if there is no session. */
   private long session;
 
-  /** When the last heartbeat that renewed the lease was first sent. */
+  /** The time at which the last successful heartbeat was first sent. */
   private long renewedAt;
 
-  /**
-   * @param delivered returns the number of the last delivered notification
-   * @param onResponse receives the responses for the current session
-   */
+  /** {@code delivered} supplies the number of the last delivered notification. */
   Heartbeat(
       Context<?> context,
       LogClient<LogMessage, TreeCommand, TreeAnswer> log,
@@ -48,11 +45,7 @@ final class Heartbeat {
     this.timer = context.timer("heartbeat", this::send);
   }
 
-  /**
-   * Starts heartbeats for a new session.
-   *
-   * @param requestedAt when the client first requested the session
-   */
+  /** Starts heartbeats for a new session, whose lease counts from {@code requestedAt}. */
   void begin(long opened, long requestedAt) {
     session = opened;
     renewedAt = requestedAt;
@@ -64,12 +57,11 @@ final class Heartbeat {
     timer.cancel();
   }
 
-  /** Returns whether the lease was renewed within the given time. */
   boolean isRenewedWithin(Duration time) {
     return session != 0 && context.nanoTime() - renewedAt < time.toNanos();
   }
 
-  /** Sends one heartbeat at a time; on a slow network, each would otherwise cancel the last. */
+  /** Sends one heartbeat at a time, because a new one would cancel the one still in flight. */
   private void send() {
     long sentAt = context.nanoTime();
     long renewing = session;

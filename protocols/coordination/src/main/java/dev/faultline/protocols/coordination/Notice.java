@@ -1,9 +1,4 @@
 package dev.faultline.protocols.coordination;
 
-/**
- * A watch notification: one of a session's watches has fired.
- *
- * @param number the sequence number within the session, from 1
- * @param revision the revision of the change
- */
+/** A watch notification for the change at a revision, numbered from 1 within its session. */
 public record Notice(long number, Watch watch, long revision) {}

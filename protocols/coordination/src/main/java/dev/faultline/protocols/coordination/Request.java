@@ -10,36 +10,22 @@ public sealed interface Request {
   }
 
   /**
-   * Creates an entry and any missing ancestors.
-   *
-   * @param ephemeral whether it is deleted when the session ends; it then cannot have children
-   * @param sequential whether the creation revision is appended to its name
+   * Creates an entry and any missing ancestors. An ephemeral entry ends with its session and has no
+   * children; a sequential one gets its creation revision appended to its name.
    */
   record Create(EntryPath path, String data, boolean ephemeral, boolean sequential)
       implements Request {}
 
-  /**
-   * Replaces the data of an entry.
-   *
-   * @param version the version that the entry must have, for a conditional update
-   */
+  /** Replaces the data of an entry, only if it has the expected {@code version} if one is given. */
   record Update(EntryPath path, String data, Optional<Long> version) implements Request {}
 
-  /**
-   * Replaces the data of an entry, or creates the entry.
-   *
-   * @param guard an entry that must exist; a leader fences its writes with its election entry
-   */
+  /** Creates or replaces an entry if the {@code guard} entry exists, which fences old leaders. */
   record Put(EntryPath path, String data, Optional<EntryPath> guard) implements Request {}
 
   /** Removes an entry without children. */
   record Delete(EntryPath path) implements Request {}
 
-  /**
-   * Reads an entry or its children.
-   *
-   * @param watching whether to set a watch atomically, even if the entry does not exist
-   */
+  /** Reads an entry or its children, and optionally sets a watch, even on a missing entry. */
   record Look(Watch at, boolean watching) implements Request {}
 
   /** Finds and watches the predecessor of an entry: the previous sibling in name order. */

@@ -19,15 +19,7 @@ import dev.faultline.protocols.coordination.SessionTable.State;
 import java.util.Optional;
 
 /** Validates and executes the requests of sessions, and builds the responses. */
-final class RequestProcessor {
-  private final DataTree tree;
-  private final DataTreeMutator mutator;
-
-  RequestProcessor(DataTree tree, DataTreeMutator mutator) {
-    this.tree = tree;
-    this.mutator = mutator;
-  }
-
+record RequestProcessor(DataTree tree, DataTreeMutator mutator) {
   Response serve(State session, Request request) {
     return switch (request) {
       case Create create ->

@@ -5,15 +5,10 @@ import java.util.Optional;
 
 /** The response to a {@link Request}. */
 public sealed interface Response {
-  /**
-   * @param path the actual path, with any sequence number
-   * @param revision the creation revision, which is greater than that of every earlier entry
-   */
+  /** An entry was created at this path, sequence number included, and at this revision. */
   record Made(EntryPath path, long revision) implements Response {}
 
-  /**
-   * @param version how often the entry was changed since it was made
-   */
+  /** An entry was written; {@code version} counts its changes since it was created. */
   record Written(long version) implements Response {}
 
   record Removed() implements Response {}
@@ -27,19 +22,14 @@ public sealed interface Response {
     }
   }
 
-  /**
-   * @param present whether the entry itself exists
-   * @param ahead its predecessor, which is now watched
-   */
+  /** Whether an entry exists, and its predecessor, which is now watched. */
   record Standing(boolean present, Optional<EntryPath> ahead) implements Response {}
 
   /** The request was rejected, and nothing was changed. */
   record Refused(Reason reason) implements Response {}
 
-  /** The name and data of a child entry. */
   record Child(String name, String data) {}
 
-  /** Why a request is refused. */
   enum Reason {
     NO_ENTRY,
     EXISTS,

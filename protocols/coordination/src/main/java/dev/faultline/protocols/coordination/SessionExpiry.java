@@ -20,9 +20,7 @@ final class SessionExpiry {
   /** The time of each session's last renewal, oldest first. */
   private final SequencedMap<Long, Long> renewedAt = new LinkedHashMap<>();
 
-  /**
-   * @param expire is called once for each session that was not renewed within its lease
-   */
+  /** {@code expire} is called once for each session that was not renewed within its lease. */
   SessionExpiry(Context<?> context, Duration lease, LongConsumer expire) {
     this.context = context;
     this.leaseNanos = lease.toNanos();
@@ -47,7 +45,6 @@ final class SessionExpiry {
     return running;
   }
 
-  /** Stops tracking all leases. */
   void stop() {
     renewedAt.clear();
     timer.cancel();

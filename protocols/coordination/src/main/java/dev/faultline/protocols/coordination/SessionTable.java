@@ -26,7 +26,6 @@ final class SessionTable {
   /** For each watch, the sessions that have set it, by id; never iterated. */
   private final Map<Watch, SortedMap<Long, State>> watchers = new HashMap<>();
 
-  /** One session. */
   static final class State {
     private final long number;
     private final NodeId client;
@@ -51,7 +50,7 @@ final class SessionTable {
       return client;
     }
 
-    /** Returns its ephemeral entries. Callers that create or delete one must update the set. */
+    /** Returns the session's ephemeral entries, as a live set that callers must keep up to date. */
     SortedSet<EntryPath> owned() {
       return owned;
     }

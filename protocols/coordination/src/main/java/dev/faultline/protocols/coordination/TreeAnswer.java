@@ -9,26 +9,19 @@ public sealed interface TreeAnswer {
   /** The response to a call. */
   record Served(News news, Response response) implements TreeAnswer {}
 
-  /**
-   * The response to a heartbeat that renewed the session. The session lasts for one lease from when
-   * the heartbeat was sent.
-   */
+  /** A heartbeat has renewed the session, for one lease from when the heartbeat was sent. */
   record Renewed(News news) implements TreeAnswer {}
 
-  /** The response to a heartbeat that the leader could not use to renew the lease. */
+  /** A heartbeat did not renew the lease: the server tracks none, or has proposed the expiry. */
   record NotRenewed() implements TreeAnswer {}
 
   /** The session has expired, and the command had no effect. */
   record Expired() implements TreeAnswer {}
 
-  /** The response to a leader's own command. */
+  /** The empty result of {@code TakeOffice} and {@code Expire}. */
   record Noted() implements TreeAnswer {}
 
-  /**
-   * The notifications that a client must deliver before it observes the tree at a revision.
-   *
-   * @param notices all undelivered notifications, in order
-   */
+  /** The undelivered notifications, in order, that a client must see before this revision. */
   record News(long revision, List<Notice> notices) {
     public News {
       notices = List.copyOf(notices);

@@ -8,30 +8,20 @@ public sealed interface TreeCommand {
   record Open(NodeId client) implements TreeCommand {}
 
   /**
-   * A heartbeat. It does not change the tree, so it is served like a linearizable read: by a server
-   * that has confirmed its leadership.
-   *
-   * @param delivered the number of the last notification that the client has delivered
+   * A heartbeat, served like a linearizable read: by a server that has confirmed its leadership.
+   * {@code delivered} is the number of the client's last delivered notification.
    */
   record KeepAlive(long session, long delivered) implements TreeCommand {}
 
-  /**
-   * @param delivered the number of the last notification that the client has delivered
-   */
+  /** A session's request; {@code delivered} acknowledges the notifications up to that number. */
   record Call(long session, long delivered, Request request) implements TreeCommand {}
 
-  /**
-   * A new leader takes over session expiry from all earlier leaders.
-   *
-   * @param claim a random id by which the leader recognizes its own command
-   */
+  /** A new leader takes over session expiry. It recognizes its command by the random claim. */
   record TakeOffice(long claim) implements TreeCommand {}
 
   /**
-   * Expires a session that was not renewed within its lease.
-   *
-   * @param office the number of leader takeovers when the expiry was proposed; the command is
-   *     ignored if there has been another since
+   * Expires a session that was not renewed in time. {@code office} is the number of leader
+   * takeovers when this was proposed; the command is ignored if there has been another since.
    */
   record Expire(long office, long session) implements TreeCommand {}
 }

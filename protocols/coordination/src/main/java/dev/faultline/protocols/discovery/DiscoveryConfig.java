@@ -62,12 +62,10 @@ public record DiscoveryConfig(
         Waits.fitting(Duration.ofMillis(200), 3, roundTrip));
   }
 
-  /** Returns the settings of servers and sessions. */
   public EnsembleConfig ensemble() {
     return new EnsembleConfig(log, electionTimeout, snapshotEvery, lease, heartbeat, clientRetry);
   }
 
-  /** Returns whether clients cache endpoints. */
   boolean caches() {
     return !ttl.isZero();
   }

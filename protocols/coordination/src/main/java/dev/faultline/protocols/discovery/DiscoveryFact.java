@@ -24,7 +24,7 @@ public sealed interface DiscoveryFact extends Fact {
     }
   }
 
-  /** A client without a cache began an operation, which must not use endpoints from before now. */
+  /** A client without a cache began an operation, which must use endpoints read after this time. */
   record Resolving() implements DiscoveryFact {
     @Override
     public String inWords() {

@@ -4,7 +4,7 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The flaws of the protocol {@code discovery}, by id. */
+/** The injectable bugs of the protocol {@code discovery}, by id. */
 public enum DiscoveryFlaw implements KnownFlaw<CoordinationRules> {
   D20;
 

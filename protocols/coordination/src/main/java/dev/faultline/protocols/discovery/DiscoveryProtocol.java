@@ -1,19 +1,27 @@
 package dev.faultline.protocols.discovery;
 
+import static dev.faultline.simulation.Timeout.Waiting.CLIENTS;
+
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
+import dev.faultline.protocols.coordination.system.EnsembleSpec;
+import dev.faultline.protocols.discovery.DiscoveryMessage.OfService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
+import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The protocol {@code discovery}: a service registry with health checks and client caches. */
 public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
@@ -64,10 +72,30 @@ public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
 
   @Override
   public Deployment<?> deploy(DiscoveryConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    CoordinationRules rules = rules(flaw, CoordinationRules::new);
-    return DiscoveryDeployment.of(
-        new Ensemble(config.ensemble(), Tier.SERVERS.among(nodes), 0, rules),
-        INSTANCES.among(nodes),
-        config);
+    List<NodeId> servers = Tier.SERVERS.among(nodes);
+    List<NodeId> instances = INSTANCES.among(nodes);
+    Ensemble ensemble =
+        new Ensemble(config.ensemble(), servers, 0, rules(flaw, CoordinationRules::new));
+    Timeout ttl =
+        new Timeout(
+            "ttl", config.ttl(), CLIENTS, 1, "endpoints are too old by the time that they arrive");
+    Timeout call =
+        new Timeout(
+            "callTimeout", config.callTimeout(), CLIENTS, 1, "no instance can answer in time");
+    Consumer<DeploymentSpec<DiscoveryMessage>> own =
+        spec ->
+            spec.role(
+                    INSTANCES.name(),
+                    instances,
+                    instances.size() - 1,
+                    context -> new ServiceInstance(context, ensemble, config.checkEvery()))
+                .client(context -> new DiscoveryClient(context, ensemble, config))
+                .clocks(new ClockAssumption.Rates(config.clockError()))
+                .invariants(() -> List.of(new EndpointTtlInvariant(config.ttl())))
+                .mustSee("resolved", DiscoveryFact.Resolved.class)
+                .maySee("check-failed", DiscoveryFact.CheckFailed.class)
+                .timeouts(config.caches() ? List.of(ttl, call) : List.of(call));
+    return new DiscoveryDeployment(
+        servers, config, EnsembleSpec.of(NAME, ensemble, OfService::new, own));
   }
 }

@@ -24,13 +24,10 @@ import java.util.Optional;
 final class EndpointTtlInvariant extends TreeRule {
   private final Duration ttl;
 
-  /**
-   * For each instance, its number of registry entries. The next map holds its latest removal.
-   * Neither is iterated.
-   */
+  /** The number of registry entries of each instance; never iterated. */
   private final Map<String, Integer> entries = new HashMap<>();
 
-  private final Map<String, Sighting> removals = new HashMap<>();
+  private final Map<String, Sighting> lastRemovals = new HashMap<>();
 
   /** When each client without a cache began its operation; never iterated. */
   private final Map<NodeId, Long> begun = new HashMap<>();
@@ -62,7 +59,7 @@ final class EndpointTtlInvariant extends TreeRule {
           entries.merge(created.data(), 1, Integer::sum);
       case EntryDeleted deleted when deleted.owner() != 0 -> {
         entries.merge(deleted.data(), -1, Integer::sum);
-        removals.put(deleted.data(), verdicts.sighting());
+        lastRemovals.put(deleted.data(), verdicts.sighting());
       }
       case Resolving resolving -> begun.put(node, verdicts.sighting().time());
       case Resolved resolved ->
@@ -76,7 +73,7 @@ final class EndpointTtlInvariant extends TreeRule {
       return;
     }
     Sighting now = verdicts.sighting();
-    Sighting removal = removals.get(instance.name());
+    Sighting removal = lastRemovals.get(instance.name());
     if (removal == null) {
       verdicts.violated(List.of(now), "%s served %s, which never registered", client, instance);
     } else if (begun.getOrDefault(client, now.time()) - removal.time() > ttl.toNanos()) {

@@ -18,7 +18,6 @@ public final class EndpointsService implements Service {
           Kind.writing("call", Call.class, new Share(0.9), choose -> new Call()),
           Kind.reading("resolve", Resolve.class, new Share(0.1), choose -> new Resolve()));
 
-  /** The operations of this service. */
   public sealed interface Operation {}
 
   @About("Finds the instances and calls one of them at random, once.")
@@ -27,7 +26,7 @@ public final class EndpointsService implements Service {
   @About("Finds the instances.")
   public record Resolve() implements Operation {}
 
-  /** The only result: the instance that answered a call, or all that were found. */
+  /** The result of an operation: the instance that answered a call, or all that were found. */
   public record Endpoints(List<NodeId> instances) {
     public Endpoints {
       instances = List.copyOf(instances);

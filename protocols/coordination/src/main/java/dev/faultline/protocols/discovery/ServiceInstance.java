@@ -36,15 +36,11 @@ final class ServiceInstance implements Node<DiscoveryMessage> {
   private long writes;
   private boolean healthy;
 
-  /** Whether a health check is in progress, and whether it has timed out. */
-  private boolean checking;
+  private boolean checkInProgress;
 
-  private boolean timedOut;
+  private boolean checkTimedOut;
 
-  /**
-   * Whether this is the first health check interval. It is shorter than the others, so a check that
-   * is still running at its end has not timed out.
-   */
+  /** Set during the first interval, which is too short to serve as the timeout of a check. */
   private boolean firstInterval;
 
   ServiceInstance(Context<DiscoveryMessage> context, Ensemble ensemble, Duration interval) {
@@ -65,19 +61,19 @@ final class ServiceInstance implements Node<DiscoveryMessage> {
 
   private void check(Duration untilNext) {
     timer.restart(untilNext);
-    boolean early = firstInterval && checking;
+    boolean early = firstInterval && checkInProgress;
     firstInterval = false;
     if (early) {
       return;
     }
-    timedOut = checking;
-    if (timedOut) {
+    checkTimedOut = checkInProgress;
+    if (checkTimedOut) {
       setHealthy(false);
     } else {
-      checking = true;
+      checkInProgress = true;
       useDisk(works -> {
-        checking = false;
-        setHealthy(works && !timedOut);
+        checkInProgress = false;
+        setHealthy(works && !checkTimedOut);
       });
     }
   }

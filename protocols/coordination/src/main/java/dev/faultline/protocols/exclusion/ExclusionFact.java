@@ -45,7 +45,7 @@ public sealed interface ExclusionFact extends Fact {
     }
   }
 
-  /** The resource's disk lost a synced record, so the resource no longer participates. */
+  /** The resource's disk lost a synced record, so the resource has stopped serving requests. */
   record FoundDamage(long position) implements ExclusionFact {}
 
   /** A gauge: 1 while a client believes that it holds a lock. */

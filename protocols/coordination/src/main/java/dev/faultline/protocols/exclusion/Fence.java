@@ -9,11 +9,8 @@ public interface Fence {
    */
   Fence BY_TOKEN = (token, greatest) -> token < greatest;
 
-  /** Accepts every token. */
   Fence NONE = (token, greatest) -> false;
 
-  /**
-   * @param greatest the highest token seen so far
-   */
+  /** Returns whether to reject a token, given the highest token seen so far. */
   boolean refuses(long token, long greatest);
 }

@@ -40,12 +40,9 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
   private final Timer retry;
   private final Timer work;
   private Session session;
-  private long tenures;
+  private long acquisitions;
   private @Nullable CriticalSection section;
 
-  /**
-   * @param retryTimeout how long it waits for a resource before it retries
-   */
   public Holder(
       Context<ResourceMessage> context,
       Locker<M> locker,
@@ -75,11 +72,11 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
     locker.acquire(hold.lock(), begun::enter);
   }
 
-  /** One critical section, and the wait before it. */
+  /** One hold operation: waiting for the lock, and then the critical section. */
   private final class CriticalSection {
     private final Hold hold;
     private final Errand<Raised> operation;
-    private final Tenure tenure = new Tenure(session, ++tenures);
+    private final Tenure tenure = new Tenure(session, ++acquisitions);
     private boolean entered;
     private long token;
 
@@ -186,10 +183,7 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
     }
   }
 
-  /**
-   * @param holds the lock that the client believes it holds
-   * @param locker the view of the lock client
-   */
+  /** {@code holds} is the lock that the client believes it holds. */
   private record View(Optional<String> holds, Record locker) {}
 
   @Override

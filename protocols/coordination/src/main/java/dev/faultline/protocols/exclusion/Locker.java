@@ -4,17 +4,9 @@ import dev.faultline.node.Node;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 
-/**
- * A lock client, which holds at most one lock at a time.
- *
- * @param <M> the system's messages
- */
+/** A lock client, which holds at most one lock at a time; {@code M} is the message type. */
 public interface Locker<M> extends Node<M> {
-  /**
-   * Waits for a lock.
-   *
-   * @param granted receives the fencing token, or 0 if the lock has no tokens
-   */
+  /** Waits for a lock, and passes its fencing token to {@code granted}; 0 if it has no tokens. */
   void acquire(String lock, LongConsumer granted);
 
   /** Returns whether the lock will stay valid for work of this length and the write after it. */

@@ -22,7 +22,6 @@ public final class LocksService implements Service {
           Kind.writing(
               "hold", Hold.class, new Share(1), choose -> new Hold(choose.key(), choose.work())));
 
-  /** The only operation. */
   @About(
       "Acquires a lock, reads the number that it guards, works, writes the number plus one, and releases the lock.")
   public record Hold(
@@ -38,7 +37,7 @@ public final class LocksService implements Service {
     }
   }
 
-  /** The only result: the value that the resource stored. */
+  /** The result of a hold: the incremented value that the resource stored. */
   public record Raised(long value) {}
 
   @Override
@@ -56,10 +55,7 @@ public final class LocksService implements Service {
     return KINDS;
   }
 
-  /**
-   * Returns no sequential model, because the history lacks the writes of crashed holders.
-   * Invariants check the resources instead.
-   */
+  /** No model fits, as histories lack the writes of crashed holders; invariants check instead. */
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();

@@ -21,7 +21,6 @@ public final class MonotonicFencingTokenInvariant extends RootCauseInvariant {
 
   private record Served(long token, Sighting sighting) {}
 
-  /** Creates the invariant, named after the given system. */
   public MonotonicFencingTokenInvariant(String system) {
     super(
         system + "/tokens-grow",

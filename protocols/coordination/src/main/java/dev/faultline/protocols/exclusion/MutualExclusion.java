@@ -28,7 +28,6 @@ public final class MutualExclusion extends NamedInvariant {
   /** The read on which each client's next write is based; never iterated. */
   private final Map<NodeId, Sighting> reads = new HashMap<>();
 
-  /** Creates the invariant, named after the given system. */
   public MutualExclusion(String system) {
     super(
         system + "/mutual-exclusion",

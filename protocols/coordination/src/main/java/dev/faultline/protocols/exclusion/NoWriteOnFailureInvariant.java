@@ -11,13 +11,9 @@ import java.util.Map;
 
 /** Checks that the write of a holder that reports a failure is never stored, even later. */
 public final class NoWriteOnFailureInvariant extends RootCauseInvariant {
-  /**
-   * For each lock acquisition, the report of its write or of its failure, whichever came first;
-   * never iterated.
-   */
+  /** The first of each acquisition's write and failure report; never iterated. */
   private final Map<Tenure, Sighting> first = new RecentLockAcquisitions<>();
 
-  /** Creates the invariant, named after the given system. */
   public NoWriteOnFailureInvariant(String system) {
     super(
         system + "/failed-means-no-effect",

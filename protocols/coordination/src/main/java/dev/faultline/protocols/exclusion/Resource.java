@@ -31,7 +31,6 @@ public final class Resource extends DurableNode<ResourceMessage> {
   /** The tier of resources, which all lock protocols share. */
   public static final Tier TIER = new Tier("resources", 'r', 1, 1);
 
-  /** Creates a resource without log compaction. */
   public Resource(Context<ResourceMessage> context, Fence fence) {
     this(context, fence, 0);
   }
@@ -41,7 +40,6 @@ public final class Resource extends DurableNode<ResourceMessage> {
     super(context, new Store(context, fence, compactEvery), FoundDamage::new);
   }
 
-  /** A record of the write-ahead log. */
   private sealed interface Change {}
 
   private record Seen(String lock, long token) implements Change {}
@@ -61,10 +59,7 @@ public final class Resource extends DurableNode<ResourceMessage> {
     private final Map<String, Long> values = new LinkedHashMap<>();
     private final Map<String, Long> tokens = new LinkedHashMap<>();
 
-    /**
-     * The last write of each client session, to detect duplicates. All replies are the same, so
-     * only the request numbers matter.
-     */
+    /** Deduplicates writes by session and request number; the cached replies are unused. */
     private final ReplyCache<Boolean> written = new ReplyCache<>();
 
     Store(Context<ResourceMessage> context, Fence fence, int compactEvery) {

@@ -2,17 +2,12 @@ package dev.faultline.protocols.exclusion;
 
 /** The messages between lock holders and resources. */
 public sealed interface ResourceMessage {
-  /** Returns the lock acquisition that the message belongs to. */
   Tenure tenure();
 
-  /**
-   * @param token the fencing token, or 0 if the lock has no tokens
-   */
+  /** Reads the number that a lock guards; the fencing token is 0 if the lock has no tokens. */
   record ReadValue(Tenure tenure, String lock, long token) implements ResourceMessage {}
 
-  /**
-   * @param token the fencing token, or 0 if the lock has no tokens
-   */
+  /** Writes the number that a lock guards; the fencing token is 0 if the lock has no tokens. */
   record WriteValue(Tenure tenure, String lock, long token, long value)
       implements ResourceMessage {}
 

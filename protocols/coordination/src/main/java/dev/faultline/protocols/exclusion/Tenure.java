@@ -3,11 +3,7 @@ package dev.faultline.protocols.exclusion;
 import dev.faultline.protocols.replicated.Labels;
 import dev.faultline.protocols.replicated.Session;
 
-/**
- * Identifies one acquisition of a lock by a client, or one attempt at it.
- *
- * @param number the sequence number within the client's incarnation, from 1
- */
+/** Identifies one attempt to acquire a lock, numbered from 1 in the client's incarnation. */
 public record Tenure(Session session, long number) {
   @Override
   public String toString() {

@@ -4,7 +4,7 @@ import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The flaws of the protocol {@code lock}, by id. */
+/** The injectable bugs of the protocol {@code lock}, by id. */
 public enum LockFlaw implements KnownFlaw<LockRules> {
   L01(
       "Resources do not check fencing tokens, so a holder that paused past its lease can still write.",

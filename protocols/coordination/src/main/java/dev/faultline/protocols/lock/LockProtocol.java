@@ -5,6 +5,7 @@ import dev.faultline.protocols.coordination.CoordinationFact;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
 import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.coordination.system.EnsembleProtocol;
 import dev.faultline.protocols.coordination.system.EnsembleSpec;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.exclusion.ExclusionFact;
@@ -18,25 +19,20 @@ import dev.faultline.protocols.exclusion.ResourceMessage;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
 import dev.faultline.protocols.kit.DeclaredDeployment;
-import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.lock.LockMessage.OfResource;
 import dev.faultline.protocols.lock.LockMessage.OfService;
 import dev.faultline.protocols.logs.InnerNode;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** The protocol {@code lock}: locks with fencing tokens, whose safety does not depend on timing. */
-public final class LockProtocol extends DeclaredProtocol<EnsembleConfig>
-    implements Protocol<EnsembleConfig> {
+public final class LockProtocol extends EnsembleProtocol {
   static final String NAME = "lock";
 
   public LockProtocol() {
@@ -47,31 +43,6 @@ public final class LockProtocol extends DeclaredProtocol<EnsembleConfig>
             .services(LocksService.NAME)
             .tiers(Tier.SERVERS, Resource.TIER)
             .flaws(LockFlaw.values(), LockFlaw::flaw, LockFlaw::rules));
-  }
-
-  @Override
-  public EnsembleConfig defaults() {
-    return EnsembleConfig.DEFAULT;
-  }
-
-  @Override
-  public EnsembleConfig defaults(Duration roundTrip) {
-    return EnsembleConfig.fitting(roundTrip);
-  }
-
-  @Override
-  public EnsembleConfig adaptDefaults(EnsembleConfig config, Set<String> stated) {
-    return config.withFittingLease(config, stated);
-  }
-
-  @Override
-  public void check(EnsembleConfig config) {
-    config.check();
-  }
-
-  @Override
-  public void checkUpgrade(EnsembleConfig config, EnsembleConfig upgraded) {
-    config.checkUpgrade(upgraded);
   }
 
   @Override

@@ -5,10 +5,7 @@ import dev.faultline.protocols.exclusion.Fence;
 
 /** The rules of fenced locks: those of the wait queue, and the resources' fencing check. */
 public class LockRules extends CoordinationRules {
-  /**
-   * Returns the check that resources apply to holders. It compares fencing tokens, because a holder
-   * can pause until its lease has expired.
-   */
+  /** Resources compare fencing tokens, because a holder can pause until its lease has expired. */
   protected Fence fence() {
     return Fence.BY_TOKEN;
   }

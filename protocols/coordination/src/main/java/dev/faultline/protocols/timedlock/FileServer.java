@@ -21,9 +21,7 @@ import java.util.Optional;
 final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change> {
   private final LockTable table;
 
-  /**
-   * @param content empty for a file that was deleted
-   */
+  /** A log record: the new content of a lock file, or empty if the file was deleted. */
   record Change(String file, Optional<Held> content) {}
 
   FileServer(Context<TimedLockMessage> context, TimedLockRules rules, TimedLockConfig config) {
@@ -31,8 +29,7 @@ final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change
     this.table = new LockTable(context, rules, config.lease());
   }
 
-  /** Returns a node's wall-clock time in nanoseconds. */
-  static long wallTime(Context<?> context) {
+  static long wallClockNanos(Context<?> context) {
     return Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
   }
 
@@ -51,7 +48,7 @@ final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change
     switch (message) {
       case Take take -> create(from, take);
       case Release release -> {
-        if (table.release(release, wallTime(context))) {
+        if (table.release(release, wallClockNanos(context))) {
           log.append(new Change(release.lock(), Optional.empty()));
         }
       }
@@ -61,7 +58,7 @@ final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change
   }
 
   private void create(NodeId from, Take take) {
-    long now = wallTime(context);
+    long now = wallClockNanos(context);
     if (!table.isDuplicate(take)) {
       if (!table.take(take, now)) {
         context.send(from, new Taken(take.owner(), false));

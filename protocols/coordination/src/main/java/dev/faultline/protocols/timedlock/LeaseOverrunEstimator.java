@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 
 /** Estimates the fraction of {@code hold} operations whose work does not fit in the lease. */
 final class LeaseOverrunEstimator {
-  /** The threshold for a warning; above 0 because most distributions have an unbounded tail. */
+  /** The fraction from which to warn; above 0, as most distributions have an unbounded tail. */
   static final double WARNING_THRESHOLD = 0.001;
 
   /** The distribution is sampled at 2^BITS evenly spaced quantiles. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaseSafetyInvariant extends RootCauseInvariant {
   private final List<NodeId> servers;
-  private final int needed;
+  private final int quorum;
 
   /** The shortest real duration of a lease, on a server whose clock runs fast. */
   private final long leaseNanos;
@@ -39,16 +39,13 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
 
   private record PendingGrant(NodeId server, Tenure owner) {}
 
-  /**
-   * @param needed the number of servers that must grant a lock
-   */
-  LeaseSafetyInvariant(String system, List<NodeId> servers, int needed, Duration lease) {
+  LeaseSafetyInvariant(String system, List<NodeId> servers, int quorum, Duration lease) {
     super(
         system + "/leases-kept",
         "A holder relies on its lock for the whole lease. If servers grant it to another client earlier, both write to the resource.",
         List.of(LockTaken.class, LockRemoved.class, Locked.class, Emitted.class));
     this.servers = List.copyOf(servers);
-    this.needed = needed;
+    this.quorum = quorum;
     // The margin of 2% is twice the drift that the fault budget allows.
     this.leaseNanos = lease.minus(lease.dividedBy(50)).toNanos();
   }
@@ -109,7 +106,7 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
       }
     }
     int grants = evidence.size();
-    if (grants < needed) {
+    if (grants < quorum) {
       evidence.add(now);
       verdicts.violated(
           inOrder(evidence.toArray(Sighting[]::new)),
@@ -117,7 +114,7 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
           client,
           locked.lock(),
           grants,
-          needed);
+          quorum);
     }
   }
 

@@ -21,12 +21,9 @@ final class LockTable {
   private final Duration lease;
   private final Map<String, Held> locks = new LinkedHashMap<>();
 
-  /**
-   * @param since the time of the grant on the server's clock, in nanoseconds
-   */
+  /** A granted lock; {@code since} is the time of the grant on the server's clock, in ns. */
   record Held(Tenure owner, long since) {}
 
-  /** The view of a lock server. */
   record View(int locks) {}
 
   LockTable(Context<?> context, TimedLockRules rules, Duration lease) {

@@ -47,9 +47,6 @@ final class MajorityLockAcquirer implements Locker<TimedLockMessage> {
     }
   }
 
-  /**
-   * @param serversOf returns the servers that store a lock
-   */
   MajorityLockAcquirer(
       Context<TimedLockMessage> context,
       TimedLockConfig config,
@@ -147,9 +144,7 @@ final class MajorityLockAcquirer implements Locker<TimedLockMessage> {
     session = new Session(context.self(), context.random().nextLong());
   }
 
-  /**
-   * @param granting the number of servers that have granted the lock in the current attempt
-   */
+  /** {@code granting} counts the servers that have granted the lock in the current attempt. */
   private record View(long attempts, int granting) {}
 
   @Override

@@ -34,11 +34,10 @@ final class RedlockServer implements Node<TimedLockMessage> {
   @Override
   public void start() {
     Cell<Boolean> started = context.disk().cell("started");
-    Duration absence =
-        started.read() instanceof Stored.Empty ? Duration.ZERO : rules.absence(lease);
+    Duration delay = started.read() instanceof Stored.Empty ? Duration.ZERO : rules.absence(lease);
     Timer restartDelay = context.timer("absence", () -> serving = true);
     started.write(true);
-    context.disk().sync(() -> restartDelay.restart(absence));
+    context.disk().sync(() -> restartDelay.restart(delay));
   }
 
   @Override

@@ -40,7 +40,6 @@ public record TimedLockConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  /** Creates a configuration without compaction. */
   public TimedLockConfig(
       Duration lease, DurationRange backOff, Duration clientRetry, Optional<LongWork> longWork) {
     this(lease, backOff, clientRetry, longWork, Optional.empty());
@@ -69,16 +68,14 @@ public record TimedLockConfig(
   }
 
   /**
-   * Returns the longest tolerated pause of a holder, which is also the longest tolerated delay of
-   * its write. The two together fit in the lease's safety margin, even if each clock drifts by
-   * {@link #clockError}.
+   * Returns the longest tolerated pause of a holder, and the longest tolerated delay of its write.
+   * Both together fit in the lease's safety margin, even with the maximum clock drift.
    */
   Duration maxDelay() {
     return lease.dividedBy(10);
   }
 
-  /** Returns the maximum tolerated clock drift. */
-  static Drift clockError() {
+  static Drift maxClockDrift() {
     return Drift.parse("1%");
   }
 }

@@ -26,14 +26,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Lock servers and resources. Safety depends on bounded pauses and bounded write delays. */
+/** The lock servers and resources. Safety requires bounded pauses and bounded write delays. */
 final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
-  /**
-   * The time allowed for recovery, in leases. A server restart takes one lease, and so does each
-   * delayed lock request.
-   */
+  /** The recovery time in leases. A restart takes one lease, as does each delayed lock request. */
   private static final int RECOVERY_LEASES = 50;
 
   /** The number of attempts that each client may need under contention. */
@@ -45,7 +42,6 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
   private final List<NodeId> servers;
   private final DeploymentSpec<TimedLockMessage> spec;
 
-  /** Where locks are stored. */
   enum LockStorage {
     /** In memory on all servers; a majority must grant a lock. */
     MEMORY,
@@ -151,7 +147,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
 
   private static FaultBudget budget(int stopped, TimingAssumption timing) {
     return new FaultBudget(
-        stopped, 0, new ClockAssumption.Rates(TimedLockConfig.clockError()), false, timing);
+        stopped, 0, new ClockAssumption.Rates(TimedLockConfig.maxClockDrift()), false, timing);
   }
 
   @Override

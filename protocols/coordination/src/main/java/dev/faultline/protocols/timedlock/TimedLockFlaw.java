@@ -6,7 +6,7 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.time.Duration;
 
-/** The flaws of the protocols {@code redlock} and {@code file-lock}, by id. */
+/** The injectable bugs of the protocols {@code redlock} and {@code file-lock}, by id. */
 public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
   L02(
       "Keys expire by the wall clock, as in Redis, so a clock jump frees a lock early.",
@@ -16,7 +16,7 @@ public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
       return new TimedLockRules() {
         @Override
         protected long now(Context<?> context) {
-          return FileServer.wallTime(context);
+          return FileServer.wallClockNanos(context);
         }
       };
     }

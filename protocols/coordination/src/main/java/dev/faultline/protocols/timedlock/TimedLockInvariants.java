@@ -15,15 +15,11 @@ import java.util.List;
 final class TimedLockInvariants {
   private TimedLockInvariants() {}
 
-  /**
-   * Creates all invariants for one run.
-   *
-   * @param needed the number of servers that must grant a lock
-   */
-  static List<Invariant> of(String system, List<NodeId> servers, int needed, Duration lease) {
+  /** Creates the invariants for one run, in which {@code quorum} servers must grant a lock. */
+  static List<Invariant> of(String system, List<NodeId> servers, int quorum, Duration lease) {
     return List.of(
         new MutualExclusion(system),
-        new LeaseSafetyInvariant(system, servers, needed, lease),
+        new LeaseSafetyInvariant(system, servers, quorum, lease),
         new NoWriteOnFailureInvariant(system),
         new SyncBeforeAckInvariant(
             system,

@@ -7,9 +7,8 @@ import dev.faultline.protocols.exclusion.Tenure;
 /** The messages between clients, lock servers and resources. */
 public sealed interface TimedLockMessage {
   /**
-   * Requests a lock: {@code SET lock owner NX PX lease}, or the exclusive creation of its file.
-   *
-   * @param owner an id that is unique to this attempt
+   * Requests a lock: {@code SET lock owner NX PX lease}, or the exclusive creation of its file. The
+   * owner id is unique to this attempt.
    */
   record Take(String lock, Tenure owner) implements TimedLockMessage {}
 
@@ -19,6 +18,5 @@ public sealed interface TimedLockMessage {
   /** Deletes the key or file. There is no response: if this is lost, the lock expires. */
   record Release(String lock, Tenure owner) implements TimedLockMessage {}
 
-  /** Wraps a message between a holder and a resource. */
   record OfResource(ResourceMessage content) implements TimedLockMessage, Envelope {}
 }

@@ -5,8 +5,8 @@ import dev.faultline.protocols.exclusion.Tenure;
 import java.time.Duration;
 
 /**
- * The decisions of locks that expire, one method each, after "Distributed Locks with Redis" in
- * Redis's documentation. A flaw overrides the rules that it breaks.
+ * The safety rules of expiring locks, from "Distributed Locks with Redis" in Redis's documentation.
+ * A flaw overrides the rules that it breaks.
  */
 public class TimedLockRules {
   /**
@@ -24,9 +24,7 @@ public class TimedLockRules {
 
   /**
    * Only the owner may release a lock, because the sender's own lock may have expired ("Correct
-   * Implementation with a Single Instance").
-   *
-   * @param ageNanos the time since the lock's timestamp
+   * Implementation with a Single Instance"). The age counts from the lock's timestamp.
    */
   protected boolean isReleasedBy(Tenure releasing, Tenure owner, long ageNanos) {
     return releasing.equals(owner);

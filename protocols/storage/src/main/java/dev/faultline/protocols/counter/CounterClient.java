@@ -12,30 +12,14 @@ import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
 
-/** A client of the service {@code counters}, for every kind of counter. */
-final class CounterClient implements Client<CounterMessage, CounterOperation, CounterValue> {
-  private final Context<CounterMessage> context;
-  private final Kind kind;
-  private final CounterRules rules;
-  private final Node<CounterMessage> node;
-  private final CounterRules.Servers servers;
-
-  /**
-   * @param node the underlying client, which receives the responses to {@code servers}
-   */
-  CounterClient(
-      Context<CounterMessage> context,
-      Kind kind,
-      CounterRules rules,
-      Node<CounterMessage> node,
-      CounterRules.Servers servers) {
-    this.context = context;
-    this.kind = kind;
-    this.rules = rules;
-    this.node = node;
-    this.servers = servers;
-  }
-
+/** A counter client. It sends through {@code servers}, and {@code node} gets the responses. */
+record CounterClient(
+    Context<CounterMessage> context,
+    Kind kind,
+    CounterRules rules,
+    Node<CounterMessage> node,
+    CounterRules.Servers servers)
+    implements Client<CounterMessage, CounterOperation, CounterValue> {
   @Override
   public void invoke(CounterOperation operation, Consumer<Outcome<CounterValue>> done) {
     if (operation.delta() == 0) {

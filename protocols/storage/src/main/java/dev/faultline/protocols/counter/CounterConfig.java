@@ -31,7 +31,6 @@ public record CounterConfig(
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final CounterConfig DEFAULT = fitting(Duration.ZERO);
 
-  /** Creates a configuration without compaction. */
   public CounterConfig(
       Kind kind,
       LogKind log,
@@ -55,7 +54,6 @@ public record CounterConfig(
         Optional.empty());
   }
 
-  /** How counters are stored. */
   public enum Kind {
     SINGLE,
     REPLICATED,
@@ -82,16 +80,11 @@ public record CounterConfig(
         Waits.fitting(Duration.ofMillis(200), 3, roundTrip));
   }
 
-  /** Returns the settings of the replicated log. */
   public LogSettings logSettings() {
     return new LogSettings(electionTimeout, snapshotEvery, clientRetry);
   }
 
-  /**
-   * Returns the gossip settings.
-   *
-   * @throws IllegalArgumentException if they are invalid
-   */
+  /** Returns the gossip settings, or throws an {@link IllegalArgumentException} if invalid. */
   public GossipSettings gossip() {
     return new GossipSettings(round, fanOut, detector, phi);
   }

@@ -11,20 +11,15 @@ public sealed interface CounterMessage {
   /** Wraps a message of the replicated log, which also carries commands and responses. */
   record OfLog(LogMessage content) implements CounterMessage, Envelope {}
 
-  /** Wraps a message of the gossip membership protocol. */
   record OfGossip(GossipMessage content) implements CounterMessage, Envelope {}
 
-  /**
-   * A request to a server that stores counters on its own disk.
-   *
-   * @param number the sequence number of the command in its session, from 1
-   */
+  /** A request to a single or gossiping server; {@code number} counts from 1 in each session. */
   record CounterRequest(Session session, long number, CounterCommand command)
       implements CounterMessage {}
 
   record CounterAnswer(Session session, long number, long value) implements CounterMessage {}
 
-  /** A gossip message with a server's full state of all counters. */
+  /** A gossip message with the sender's full CRDT state of all counters. */
   record Rumour(List<PnCounter.State> counters) implements CounterMessage {
     public Rumour {
       counters = List.copyOf(counters);

@@ -3,8 +3,6 @@ package dev.faultline.protocols.counter;
 import dev.faultline.check.Model;
 import dev.faultline.fault.Effect;
 import dev.faultline.protocols.counter.CounterOperation.Count;
-import dev.faultline.protocols.counter.CounterOperation.Decrement;
-import dev.faultline.protocols.counter.CounterOperation.Increment;
 import java.util.Optional;
 
 /** The sequential specification of a counter. Counters are independent: the state is one number. */
@@ -53,19 +51,14 @@ final class CounterModel implements Model<Long, CounterOperation, CounterValue> 
   @Override
   public String describe(CounterOperation operation, Optional<CounterValue> result) {
     String counter = operation.counter();
-    return switch (operation) {
-      case Increment increment ->
-          result
-              .map(returned -> "raised " + counter + " to " + returned.value())
-              .orElse("asked to raise " + counter);
-      case Decrement decrement ->
-          result
-              .map(returned -> "lowered " + counter + " to " + returned.value())
-              .orElse("asked to lower " + counter);
-      case Count count ->
-          result
-              .map(returned -> "read " + counter + " = " + returned.value())
-              .orElse("asked for " + counter);
-    };
+    if (operation instanceof Count) {
+      return result
+          .map(returned -> "read " + counter + " = " + returned.value())
+          .orElse("asked for " + counter);
+    }
+    boolean raises = operation.delta() > 0;
+    return result
+        .map(returned -> (raises ? "raised " : "lowered ") + counter + " to " + returned.value())
+        .orElse((raises ? "asked to raise " : "asked to lower ") + counter);
   }
 }

@@ -40,7 +40,6 @@ public final class CounterNodes {
     return log;
   }
 
-  /** Creates the node for a new incarnation of a server. */
   public Node<CounterMessage> server(Context<CounterMessage> context) {
     int compactEvery = config.compactEvery().orElse(0);
     return switch (config.kind()) {
@@ -51,7 +50,6 @@ public final class CounterNodes {
     };
   }
 
-  /** Creates a client. */
   public Client<CounterMessage, CounterOperation, CounterValue> client(
       Context<CounterMessage> context) {
     if (log.isEmpty()) {

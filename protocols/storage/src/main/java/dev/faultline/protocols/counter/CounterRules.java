@@ -6,7 +6,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The decisions of counters, one method each. A flaw overrides the one rule that it breaks. */
+/** The rules that keep counters from losing updates. A flaw overrides one method. */
 public class CounterRules {
   /** A client's connection to the counter servers. */
   public interface Servers {
@@ -14,18 +14,12 @@ public class CounterRules {
     void ask(CounterCommand command, Consumer<Outcome<CounterValue>> done);
   }
 
-  /**
-   * Adds to a counter on behalf of a client. The server does the addition, which makes the
-   * read-modify-write atomic.
-   */
+  /** Lets the server do the addition, which makes the read-modify-write atomic. */
   protected void add(Add add, Servers servers, Consumer<Outcome<CounterValue>> done) {
     servers.ask(add, done);
   }
 
-  /**
-   * Returns whether a request to the unreplicated server must wait for the counter's lock. The lock
-   * is held from the read until the new value is durable.
-   */
+  /** A single server locks a counter from the read until the new value is durable. */
   protected boolean mustWait(boolean locked) {
     return locked;
   }

@@ -22,29 +22,22 @@ abstract class DurableCounterServer
     extends DurableServer<CounterMessage, DurableCounterServer.Change> {
   private final ReplyCache<Long> replies = new ReplyCache<>();
 
-  /**
-   * A record of the write-ahead log: a request, its command and the resulting value. Only the
-   * records of a snapshot can lack the command or the request.
-   */
+  /** A log record. In a snapshot it has either a request (a cached reply) or a command. */
   record Change(Optional<RequestId> request, Optional<CounterCommand> command, long value) {}
 
   DurableCounterServer(Context<CounterMessage> context, int compactEvery) {
     super(context, compactEvery);
   }
 
-  /** Returns the value of a counter on this server. */
   abstract long valueOf(String counter);
 
   /** Returns the names of all counters, in the order of their first change. */
   abstract Set<String> counters();
 
-  /** Handles a new request, by calling {@link #change} now or later. */
+  /** Handles a request that is not a duplicate, by calling {@link #change} now or later. */
   abstract void onNewRequest(CounterRequest request);
 
-  /**
-   * Applies a command that is now durable; {@code value} is the counter value that the command
-   * computed.
-   */
+  /** Applies a durable command; {@code value} is the result that {@link #change} computed. */
   abstract void update(CounterCommand command, long value);
 
   /** Returns commands that rebuild this server's own changes of a counter. */
@@ -110,7 +103,6 @@ abstract class DurableCounterServer
         });
   }
 
-  /** Reports the value of a counter. */
   final void reportValue(String counter) {
     context.report(new CounterIs(counter, valueOf(counter)));
   }

@@ -13,7 +13,6 @@ public final class GCounter {
   /** The count of one server. */
   public record Slot(NodeId server, long count) {}
 
-  /** Adds to a server's slot. */
   void add(NodeId server, long count) {
     slots.merge(server, count, Long::sum);
     value += count;

@@ -26,7 +26,6 @@ public final class PnCounter {
     this.name = name;
   }
 
-  /** Adds a positive or negative amount to a server's slot. */
   void add(NodeId server, long delta) {
     (delta > 0 ? added : taken).add(server, Math.abs(delta));
     state = null;

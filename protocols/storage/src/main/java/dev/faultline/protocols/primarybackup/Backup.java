@@ -40,15 +40,12 @@ final class Backup {
   private long sentRound;
   private long confirmedRound;
 
-  /**
-   * The log index that the backup must reach to count as caught up. It is empty until the backup
-   * follows this epoch, and again once the backup is suspected.
-   */
+  /** The log index that counts as caught up; empty while suspected or not yet in this epoch. */
   private OptionalLong catchUpIndex = OptionalLong.empty();
 
   /**
-   * @param end the end of its log when it was fenced; null if it did not respond
-   * @param rounds supplies the sequence numbers of the primary's messages
+   * Creates the state of a backup whose log ended at {@code end} when it was fenced; null if it did
+   * not respond. {@code rounds} supplies the sequence numbers of the primary's messages.
    */
   Backup(ServerContext node, long epoch, NodeId id, @Nullable Position end, LongSupplier rounds) {
     this.node = node;
@@ -88,10 +85,7 @@ final class Backup {
     }
   }
 
-  /**
-   * Sends the backup the entries that it lacks. If it lacks none but has not confirmed {@code
-   * wantedRound}, sends an empty batch.
-   */
+  /** Sends missing entries, or an empty batch if only {@code wantedRound} is unconfirmed. */
   void ship(long wantedRound) {
     ReplicaLog log = node.log();
     if (end == null || sentRound > confirmedRound || has(log.end().index(), wantedRound)) {
@@ -129,17 +123,14 @@ final class Backup {
     }
   }
 
-  /**
-   * Returns whether the backup has the log up to {@code index}, and has confirmed {@code round} or
-   * a later round.
-   */
+  /** Returns whether the backup has the log up to an index and has confirmed at least a round. */
   boolean has(long index, long round) {
     return matched >= index && confirmedRound >= round;
   }
 
   /**
-   * Returns whether the backup follows this epoch's primary. If so, the primary waits for it;
-   * otherwise it might never catch up.
+   * Returns whether the backup is replicating this epoch's log. The primary then waits for it,
+   * because otherwise it might never catch up.
    */
   boolean follows() {
     return catchUpIndex.isPresent();

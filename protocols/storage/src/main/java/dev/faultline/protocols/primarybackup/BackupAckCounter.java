@@ -14,10 +14,7 @@ final class BackupAckCounter {
   private final Count inSync = new Count();
   private final Count proposed = new Count();
 
-  /**
-   * The count of the backups that the primary waits for: those on the current or the proposed
-   * roster, and those that are catching up.
-   */
+  /** Counts the backups that are on the current or the proposed roster, or are catching up. */
   private final Count awaited = new Count();
 
   private static final class Count {
@@ -42,11 +39,7 @@ final class BackupAckCounter {
     backups.forEach(backup -> count(backup, 1));
   }
 
-  /**
-   * Adds a backup to the counts, or removes it.
-   *
-   * @param weight -1 before the backup's state changes, 1 afterwards
-   */
+  /** Uncounts a backup (weight -1) before its state changes, or counts it (1) afterwards. */
   void count(Backup backup, int weight) {
     boolean confirms = confirmed.test(backup);
     boolean isInSync = lease.isInSync(backup.id());

@@ -3,7 +3,7 @@ package dev.faultline.protocols.primarybackup;
 import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.values.NodeId;
 
-/** The correct rules, instrumented to detect where a flawed variant would decide differently. */
+/** The correct rules, instrumented to report where a flawed variant would behave differently. */
 public final class ComparingRules extends PrimaryBackupRules {
   private final FlawedVariants<PrimaryBackupRules> variants;
 

@@ -24,10 +24,7 @@ final class Election {
   private final ServerContext node;
   private final BiConsumer<Roster, SortedMap<NodeId, Position>> won;
 
-  /**
-   * For each monitor, when it last announced that the group needs a new primary and this server was
-   * eligible.
-   */
+  /** When each monitor last reported a failed primary that this server could replace. */
   private final SortedMap<NodeId, Long> vacancies = new TreeMap<>();
 
   /** The highest epoch that this server has seen. */
@@ -62,7 +59,7 @@ final class Election {
         && node.rules().mayTakeOver(node.self(), vacancy.roster())) {
       vacancies.put(monitor, now);
       vacancies.values().removeIf(time -> now - time > node.config().silence().toNanos());
-      if (vacancies.size() >= node.majority()) {
+      if (vacancies.size() >= node.monitorMajority()) {
         campaign(0, Optional.empty());
       }
     }
@@ -89,10 +86,7 @@ final class Election {
     candidacy.tick();
   }
 
-  /**
-   * Records that an epoch exists. If this server is a candidate for a lower epoch, it withdraws,
-   * which gives the later candidate time to finish.
-   */
+  /** Records an epoch. A candidate for a lower one withdraws, so that the later one can finish. */
   void observeEpoch(long epoch) {
     highestEpoch = Math.max(highestEpoch, epoch);
     if (candidacy != null && epoch > candidacy.bid.epoch()) {
@@ -130,10 +124,7 @@ final class Election {
     private final SortedMap<NodeId, Position> logEnds = new TreeMap<>();
     private long deadline = node.now() + node.config().promotionTimeout().toNanos();
 
-    /**
-     * The latest roster among those that a majority of monitors returned; null until the epoch is
-     * granted and durable.
-     */
+    /** The newest roster that a majority of monitors returned; null until the epoch is durable. */
     private @Nullable Roster roster;
 
     Candidacy(Bid bid, Optional<NodeId> handedOverBy) {
@@ -167,7 +158,7 @@ final class Election {
     }
 
     void granted(NodeId monitor, Roster known) {
-      if (grants.putIfAbsent(monitor, known) != null || grants.size() != node.majority()) {
+      if (grants.putIfAbsent(monitor, known) != null || grants.size() != node.monitorMajority()) {
         return;
       }
       Roster latest = grants.values().stream().reduce(known, Roster::orNewer);
@@ -205,10 +196,7 @@ final class Election {
       }
     }
 
-    /**
-     * Ends the election once all in-sync servers have responded; a suspected primary is not waited
-     * for.
-     */
+    /** Ends the election once all in-sync servers, except a suspected primary, have responded. */
     private void concludeIfComplete(Roster latest) {
       if (missing(latest)
           .allMatch(server ->

@@ -71,17 +71,13 @@ final class FailoverMonitor implements Role<PrimaryBackupMessage> {
     return new View(groupMonitors.stream().map(group -> group.kept).toList());
   }
 
-  /** The monitor's state and failure detector for one group. */
   private final class GroupMonitor {
     private final Timer timer = context.timer("suspicion", this::suspect);
     private Suspicion suspicion = setup.config().suspicion(context.nanoTime());
     private Kept kept;
     private boolean vacant;
 
-    /**
-     * Whether the next heartbeat interval is the first of an epoch. That interval is short, and
-     * would skew the phi accrual failure detector.
-     */
+    /** Set in an epoch's first heartbeat interval, which is short and would skew phi accrual. */
     private boolean firstInterval;
 
     GroupMonitor(int group) {

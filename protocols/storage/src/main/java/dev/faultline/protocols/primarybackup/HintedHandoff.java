@@ -131,10 +131,7 @@ final class HintedHandoff {
     }
   }
 
-  /**
-   * Converts a write to a hint. A successful compare-and-set becomes a put, because the primary
-   * must not compare again.
-   */
+  /** Converts a write to a hint. A compare-and-set becomes a put, so it is not compared twice. */
   private static Change.Hint asHint(Command write) {
     return write.operation() instanceof KvOperation.CompareAndSet swap
         ? new Change.Hint(

@@ -18,10 +18,7 @@ public final class Layout {
   private final List<List<NodeId>> groups;
   private final List<NodeId> monitors;
 
-  /**
-   * The mapping from keys to groups. It uses rendezvous hashing, so that the keys of a failed group
-   * spread over all other groups.
-   */
+  /** Maps keys to groups by rendezvous hashing, which spreads a failed group's keys evenly. */
   private final Placement placement;
 
   /** The group of each server; never iterated. */
@@ -67,7 +64,6 @@ public final class Layout {
     return Objects.requireNonNull(groupOf.get(server));
   }
 
-  /** Returns the group that owns a key. */
   int groupOfKey(String key) {
     return placement.owner(Hash.of(key)) + 1;
   }

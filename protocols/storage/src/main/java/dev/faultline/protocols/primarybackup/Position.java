@@ -1,10 +1,8 @@
 package dev.faultline.protocols.primarybackup;
 
 /**
- * A position in a group's log. Each epoch has one primary, so two logs that contain the same
- * position are identical up to it.
- *
- * @param epoch the epoch in which the entry was written
+ * A position in a group's log: an index, and the epoch in which that entry was written. Each epoch
+ * has one primary, so two logs that contain the same position are identical up to it.
  */
 public record Position(long epoch, long index) implements Comparable<Position> {
   static final Position START = new Position(0, 0);

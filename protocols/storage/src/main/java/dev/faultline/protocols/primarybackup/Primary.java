@@ -36,15 +36,15 @@ final class Primary {
   private boolean active;
 
   private enum Phase {
-    /** The monitors have not yet acknowledged its first roster. */
+    /** The monitors have not yet acknowledged the primary's first roster. */
     ELECTED,
     SERVING,
-    /** It accepts no requests, so that the preferred server can catch up for a failback. */
+    /** The primary accepts no requests, so that the preferred server can catch up for failback. */
     DRAINING,
     STEPPED_DOWN
   }
 
-  /** A response that waits for replication up to an index, and for a confirmation round. */
+  /** A response that waits until backups have the log up to an index and have confirmed a round. */
   private record PendingResponse(
       long index, long round, List<ExecutedWrite> writes, NodeId to, PrimaryBackupMessage answer) {}
 
@@ -87,10 +87,7 @@ final class Primary {
     advance();
   }
 
-  /**
-   * Starts to serve as the primary. It appends a no-op, which makes this log more recent than any
-   * log that it may have to replace.
-   */
+  /** Starts serving, with a no-op that makes this log newer than any that it must replace. */
   private void startServing() {
     phase = Phase.SERVING;
     node.report(new Promoted(node.group(), epoch, node.log().end(), consulted));
@@ -198,7 +195,7 @@ final class Primary {
     if (!node.config().failback().enabled() || node.self().equals(node.members().getFirst())) {
       return;
     }
-    if (!replication.isInSync(preferred()) || !preferred().hasCaughtUp()) {
+    if (!lease.isInSync(preferred().id()) || !preferred().hasCaughtUp()) {
       phase = Phase.SERVING;
       postponeFailback();
     } else if (node.now() - failbackAt >= 0) {

@@ -39,13 +39,12 @@ public final class PrimaryBackupClient
   private final Map<Integer, Route> routes = new HashMap<>();
 
   /** The fallback servers that have responded and not timed out since; never iterated. */
-  private final Set<NodeId> standIns = new HashSet<>();
+  private final Set<NodeId> fallbacks = new HashSet<>();
 
   private Session session;
   private long number;
   private @Nullable Call pending;
 
-  /** The client's routing state for one group. */
   private static final class Route {
     private List<NodeId> targets;
     private long writes;
@@ -71,7 +70,6 @@ public final class PrimaryBackupClient
     }
   }
 
-  /** The view of a client. */
   public record View(long number, boolean waiting) {}
 
   public PrimaryBackupClient(Context<PrimaryBackupMessage> context, Setup setup) {
@@ -100,7 +98,7 @@ public final class PrimaryBackupClient
   @Override
   public void invoke(KvOperation operation, Consumer<Outcome<KvResult>> done) {
     if (pending != null) {
-      standIns.remove(pending.standIn);
+      fallbacks.remove(pending.standIn);
     }
     int group = layout.groupOfKey(operation.key());
     Route route = route(group);
@@ -132,7 +130,7 @@ public final class PrimaryBackupClient
   /** Sends to the key's first responsive fallback server, or probes all if none is known. */
   private void sendToFallback(Call call) {
     List<NodeId> order = layout.standIns(call.command.operation().key());
-    call.standIn = order.stream().filter(standIns::contains).findFirst().orElse(null);
+    call.standIn = order.stream().filter(fallbacks::contains).findFirst().orElse(null);
     if (call.standIn == null) {
       order.forEach(server -> probe(server, call, true));
     } else {
@@ -154,7 +152,7 @@ public final class PrimaryBackupClient
     if (!pending.sent && config.whenUnreachable() == PrimaryBackupConfig.Unreachable.REFUSE) {
       finish(pending, new Outcome.Failed<>("its group is unreachable"));
     } else {
-      standIns.remove(pending.standIn);
+      fallbacks.remove(pending.standIn);
       send(pending);
     }
   }
@@ -165,7 +163,7 @@ public final class PrimaryBackupClient
       return;
     }
     if (answer.standIn()) {
-      standIns.add(from);
+      fallbacks.add(from);
     } else {
       Route route = route(layout.groupOf(from));
       route.targets = List.of(from);

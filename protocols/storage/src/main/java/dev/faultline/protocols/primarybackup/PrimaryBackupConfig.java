@@ -56,19 +56,17 @@ public record PrimaryBackupConfig(
         int acknowledgements) {
   public static final PrimaryBackupConfig DEFAULT = fitting(Duration.ZERO);
 
-  /** The failure detector with which monitors watch a primary. */
   public enum Detector {
     FIXED,
     PHI
   }
 
-  /** The choice between consistency and availability. */
+  /** What clients do when a group is unreachable: fail, or use hinted handoff. */
   public enum Unreachable {
     REFUSE,
     DIVERGE
   }
 
-  /** The settings of failback to the preferred primary. */
   public record Failback(
       @About("Whether a primary hands over to the first server of its group.") boolean enabled,
       @About("How long the first server must be in sync before the handover; 0s to 24h.")
@@ -84,7 +82,7 @@ public record PrimaryBackupConfig(
     Require.atLeast(1, "groups", groups);
     Require.atLeast(1, "acknowledgements", acknowledgements);
     minInSync.ifPresent(least -> Require.atLeast(1, "minInSync", least));
-    requireDuration("heartbeat", heartbeat, Duration.ofMillis(1), "");
+    Require.atLeast(Duration.ofMillis(1), "heartbeat", heartbeat);
     Require.between("batch", batch, 1, 100_000);
     Require.between("logLength", logLength, 1, 1_000_000);
     Require.between("writeBytes", writeBytes, 0, 100_000_000);
@@ -147,29 +145,26 @@ public record PrimaryBackupConfig(
 
   /** Rejects timeouts that are shorter than two heartbeat intervals. */
   public void requireTimeForHeartbeats() {
-    requireDuration("silence", silence, heartbeat.multipliedBy(2), "two heartbeats, ");
+    requireTwoHeartbeats("silence", silence);
     if (hasLeases()) {
-      requireDuration("lease", lease, heartbeat.multipliedBy(2), "two heartbeats, ");
+      requireTwoHeartbeats("lease", lease);
     }
   }
 
-  private static void requireDuration(String what, Duration wait, Duration least, String why) {
+  private void requireTwoHeartbeats(String what, Duration wait) {
+    Duration least = heartbeat.multipliedBy(2);
     Require.withinADay(what, wait);
     if (wait.compareTo(least) < 0) {
       throw new IllegalArgumentException(
           what
-              + " is at least "
-              + why
+              + " is at least two heartbeats, "
               + Durations.format(least)
               + ", got "
               + Durations.format(wait));
     }
   }
 
-  /**
-   * Returns whether primaries hold leases. Only asynchronous mode needs them; in the other modes,
-   * backups fence a deposed primary.
-   */
+  /** Only asynchronous primaries need leases; in other modes, backups fence a deposed primary. */
   public boolean hasLeases() {
     return mode == Mode.ASYNCHRONOUS;
   }

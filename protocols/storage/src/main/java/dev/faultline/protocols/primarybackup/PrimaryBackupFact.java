@@ -21,10 +21,8 @@ public sealed interface PrimaryBackupFact extends Fact {
   }
 
   /**
-   * The server became the primary.
-   *
-   * @param base the end of its log at the promotion
-   * @param consulted the servers whose logs it compared, including itself
+   * The server became the primary, with a log that ends at {@code base}. It compared the logs of
+   * the {@code consulted} servers, including its own.
    */
   record Promoted(int group, long epoch, Position base, List<NodeId> consulted)
       implements PrimaryBackupFact {
@@ -40,10 +38,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /**
-   * The server became the primary of the first group. Faults and charts treat that server as the
-   * leader.
-   */
+  /** The server became the primary of group 1, which faults and charts treat as the leader. */
   record Leads(long term) implements PrimaryBackupFact, Leadership {
     @Override
     public String inWords() {
@@ -85,9 +80,8 @@ public sealed interface PrimaryBackupFact extends Fact {
   }
 
   /**
-   * The primary acknowledged a write, possibly for a retry.
-   *
-   * @param copies the in-sync servers known to have the write, including the primary
+   * The primary acknowledged a write or its retry; {@code copies} are the in-sync servers, itself
+   * included, that are known to have it.
    */
   record Acknowledged(WriteId write, long epoch, Position position, List<NodeId> copies)
       implements PrimaryBackupFact {
@@ -109,7 +103,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** A hash of the server's keys and values, reported within a heartbeat of each change. */
+  /** A hash of the server's keys and values, reported at most one heartbeat after each change. */
   record Holds(int group, Position end, long digest) implements PrimaryBackupFact {
     @Override
     public String inWords() {
@@ -125,7 +119,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** The server's disk lost a synced record, so the server no longer participates. */
+  /** The server's disk lost a synced record, so the server has stopped serving requests. */
   record FoundDamage(long position) implements PrimaryBackupFact {}
 
   /** A gauge: the replication lag, in entries, of the slowest backup that could be promoted. */

@@ -13,19 +13,13 @@ public sealed interface PrimaryBackupMessage {
   /** A message to a monitor about the sender's group. */
   sealed interface ToMonitor extends PrimaryBackupMessage {}
 
-  /**
-   * A client's request.
-   *
-   * @param number is echoed in the response
-   * @param standIn whether the server should act as a fallback for the primary (hinted handoff)
-   */
+  /** A client's request; {@code standIn} asks the server to act as a fallback (hinted handoff). */
   record Request(long number, Command command, boolean standIn) implements ToReplica {
     Answer answer(KvResult result) {
       return new Answer(command.id().session(), number, result, standIn);
     }
   }
 
-  /** The result of a request. */
   record Answer(Session session, long number, KvResult result, boolean standIn)
       implements PrimaryBackupMessage {}
 
@@ -60,7 +54,7 @@ public sealed interface PrimaryBackupMessage {
    */
   record Confirm(long epoch, long round, Position end) implements ToReplica {}
 
-  /** The primary's heartbeat, with the roster to store; {@code sent} is by its own clock. */
+  /** The primary's heartbeat, with the roster to store and the send time on the primary's clock. */
   record Heartbeat(Roster roster, long sent) implements ToMonitor {}
 
   /** Acknowledges a heartbeat: the monitor has persisted its roster. */
@@ -69,7 +63,7 @@ public sealed interface PrimaryBackupMessage {
   /** The monitor suspects the primary, and would grant an epoch above {@code granted}. */
   record Vacant(long granted, Roster roster) implements ToReplica {}
 
-  /** A candidate requests an epoch; primaries up to epoch {@code released} have stopped. */
+  /** A candidate requests an epoch; the primaries of epochs up to {@code released} have stopped. */
   record Bid(long epoch, long released) implements ToMonitor {}
 
   /** The monitor promises to reject rosters of earlier epochs, and returns its latest roster. */
@@ -84,6 +78,6 @@ public sealed interface PrimaryBackupMessage {
   /** Rejects a message because this later epoch exists. */
   record Superseded(long epoch) implements ToReplica {}
 
-  /** The sender has given up its epoch, in favour of the receiver. */
+  /** The sender has stepped down from its epoch, and asks the receiver to become a candidate. */
   record HandOver(long epoch) implements ToReplica {}
 }

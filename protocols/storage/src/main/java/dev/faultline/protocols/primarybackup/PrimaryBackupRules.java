@@ -3,7 +3,7 @@ package dev.faultline.protocols.primarybackup;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** The decisions of replication and failover, one method each. A flaw overrides one. */
+/** The safety rules of replication and failover. A flaw overrides one method. */
 public class PrimaryBackupRules {
   /**
    * Returns whether a server may be promoted. It must be in sync, because only in-sync servers have
@@ -19,9 +19,8 @@ public class PrimaryBackupRules {
   }
 
   /**
-   * Returns whether an asynchronous primary may respond, which it may only while it holds its
-   * lease. Backups cannot fence it, so it must stop by itself before the monitors grant another
-   * epoch.
+   * An asynchronous primary responds only while it holds its lease. Backups cannot fence it, so it
+   * must stop by itself before the monitors grant another epoch.
    */
   protected boolean mayAnswerAlone(boolean holdsLease) {
     return holdsLease;

@@ -21,7 +21,7 @@ final class PrimaryLease {
   private final SortedMap<NodeId, Long> renewed = new TreeMap<>();
 
   /** The monitors that have acknowledged the proposed roster. */
-  private final Set<NodeId> noted = new TreeSet<>();
+  private final Set<NodeId> proposalAcks = new TreeSet<>();
 
   private Roster proposed;
   private List<NodeId> inSync = List.of();
@@ -44,14 +44,15 @@ final class PrimaryLease {
 
   void noted(NodeId monitor, Noted note) {
     renewed.merge(monitor, note.sent(), Math::max);
-    if (renewed.size() >= node.majority()) {
+    if (renewed.size() >= node.monitorMajority()) {
       List<Long> times = new ArrayList<>(renewed.values());
       Collections.sort(times);
-      leaseEnds = times.get(times.size() - node.majority()) + node.config().lease().toNanos();
+      leaseEnds =
+          times.get(times.size() - node.monitorMajority()) + node.config().lease().toNanos();
     }
     if (note.version() == proposed.version()
-        && noted.add(monitor)
-        && noted.size() == node.majority()) {
+        && proposalAcks.add(monitor)
+        && proposalAcks.size() == node.monitorMajority()) {
       inSync = proposed.inSync();
       inSyncSet = proposedSet;
       node.report(new InSync(node.group(), proposed.epoch(), inSync));
@@ -60,7 +61,7 @@ final class PrimaryLease {
 
   /** Returns whether a majority has acknowledged the most recently proposed roster. */
   boolean isRosterCommitted() {
-    return noted.size() >= node.majority();
+    return proposalAcks.size() >= node.monitorMajority();
   }
 
   /** Proposes a roster in the next heartbeat. Only one change is pending at a time. */
@@ -68,7 +69,7 @@ final class PrimaryLease {
     if (isRosterCommitted() && !servers.equals(inSync)) {
       proposed = proposed.with(servers);
       proposedSet = new HashSet<>(servers);
-      noted.clear();
+      proposalAcks.clear();
     }
   }
 
@@ -81,7 +82,6 @@ final class PrimaryLease {
     return inSyncSet.contains(server);
   }
 
-  /** Returns whether a server is on the most recently proposed roster. */
   boolean isProposed(NodeId server) {
     return proposedSet.contains(server);
   }

@@ -33,7 +33,7 @@ final class Replica implements Role<PrimaryBackupMessage> {
   private final ServerContext node;
   private final ReplicaLog log;
   private final Election election;
-  private final HintedHandoff standIn;
+  private final HintedHandoff hints;
   private final Timer heartbeat;
   private @Nullable Primary primary;
   private @Nullable Position reportedEnd;
@@ -44,14 +44,14 @@ final class Replica implements Role<PrimaryBackupMessage> {
     log = new ReplicaLog(context.disk(), setup.config().logLength());
     node = new ServerContext(context, setup, setup.layout().groupOf(context.self()), log);
     election = new Election(node, this::becomePrimary);
-    standIn = new HintedHandoff(node);
+    hints = new HintedHandoff(node);
     heartbeat = context.timer("heartbeat", () -> tick(node.config().heartbeat()));
   }
 
   @Override
   public void start() throws LostWriteException {
     log.recover();
-    standIn.recover();
+    hints.recover();
     tick(firstDelay());
     if (log.epoch() == 0 && node.self().equals(node.members().getFirst())) {
       election.campaign(0, Optional.empty());
@@ -66,7 +66,7 @@ final class Replica implements Role<PrimaryBackupMessage> {
     heartbeat.restart(untilNext);
     asPrimary(Primary::tick);
     election.tick();
-    standIn.tick();
+    hints.tick();
     if (!log.end().equals(reportedEnd)) {
       reportedEnd = log.end();
       node.report(new Holds(node.group(), reportedEnd, log.data().digest()));
@@ -82,10 +82,10 @@ final class Replica implements Role<PrimaryBackupMessage> {
 
   private void handle(NodeId from, ToReplica message) {
     switch (message) {
-      case Request request when request.standIn() -> standIn.serve(from, request);
+      case Request request when request.standIn() -> hints.serve(from, request);
       case Request request -> asPrimary(it -> it.serve(from, request));
       case Deliver deliver -> asPrimary(it -> it.accept(from, deliver));
-      case Delivered delivered -> standIn.delivered(from, delivered);
+      case Delivered delivered -> hints.delivered(from, delivered);
       case Ship ship -> follow(from, ship.epoch(), ship.round(), () -> append(ship));
       case Copy copy -> follow(from, copy.epoch(), copy.round(), () -> install(copy.snapshot()));
       case Confirm confirm -> asPrimaryOf(confirm.epoch(), it -> it.confirmed(from, confirm));
@@ -157,10 +157,9 @@ final class Replica implements Role<PrimaryBackupMessage> {
   }
 
   /**
-   * Handles the news that a later epoch exists. A deposed primary becomes a candidate again, since
-   * that epoch may have no primary; if it has one, monitors ignore the bid. A primary that never
-   * served waits for the monitors to announce a vacancy, or two servers could depose each other
-   * forever.
+   * Steps down for a later epoch. A deposed primary becomes a candidate at once, in case that epoch
+   * has no primary; otherwise monitors ignore the bid. One that never served does not, or two
+   * servers could depose each other forever.
    */
   private void superseded(long epoch) {
     Primary before = primary != null && primary.hasStartedServing() ? primary : null;
@@ -197,6 +196,6 @@ final class Replica implements Role<PrimaryBackupMessage> {
   @Override
   public View view() {
     String role = primary != null ? "primary" : election.isCandidate() ? "candidate" : "backup";
-    return new View(role, node.group(), log.epoch(), log.end(), standIn.size());
+    return new View(role, node.group(), log.epoch(), log.end(), hints.size());
   }
 }

@@ -74,7 +74,6 @@ final class ReplicaData {
     return Objects.requireNonNull(sessions.get(id.session())).latest();
   }
 
-  /** Returns a hash of all keys and values. */
   long digest() {
     for (String key : changedKeys) {
       long current = digest(key);

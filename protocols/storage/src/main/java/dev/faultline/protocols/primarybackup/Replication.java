@@ -19,10 +19,7 @@ final class Replication {
   private long round;
   private long wantedRound;
 
-  /**
-   * The commit index. Responses to clients, including those of earlier primaries, may depend on the
-   * log up to this index.
-   */
+  /** The commit index: responses of this or earlier primaries may depend on the log up to here. */
   private long committed;
 
   // Every backup responds to every batch, so handling a response must not scan all backups. The
@@ -35,20 +32,16 @@ final class Replication {
 
   private @Nullable Progress awaited;
 
-  /**
-   * The log index and round that were last sent to all backups. The next field holds the backups
-   * that have responded since.
-   */
+  /** The log index and round that were last sent to all backups. */
   private @Nullable Progress shipped;
 
-  private final List<Backup> responded = new ArrayList<>();
+  private final List<Backup> respondedSinceShipped = new ArrayList<>();
 
   /** The lowest match index of any promotable backup, and the number of backups at it. */
   private long slowestIndex;
 
   private int slowestCount;
 
-  /** A log index and a confirmation round. */
   private record Progress(long index, long round) {}
 
   Replication(ServerContext node, long epoch, PrimaryLease lease, Map<NodeId, Position> ends) {
@@ -66,10 +59,7 @@ final class Replication {
     return Objects.requireNonNull(backups.get(server));
   }
 
-  /**
-   * Sends heartbeats to the backups, and proposes a roster that adds the backups that have caught
-   * up and drops the suspected ones.
-   */
+  /** Probes all backups, and proposes a roster with the caught-up ones and without suspects. */
   void heartbeat() {
     backups.values().forEach(Backup::heartbeat);
     List<NodeId> eligible =
@@ -108,7 +98,7 @@ final class Replication {
     backup.confirmed(confirm);
     count(backup, 1);
     slowestCount -= wasSlowest && backup.matched() > slowestIndex ? 1 : 0;
-    responded.add(backup);
+    respondedSinceShipped.add(backup);
   }
 
   private void count(Backup backup, int weight) {
@@ -137,11 +127,11 @@ final class Replication {
   /** Sends missing entries: to all backups if there are new ones, else to recent responders. */
   void ship() {
     Progress wanted = new Progress(node.log().end().index(), wantedRound);
-    for (Backup backup : wanted.equals(shipped) ? responded : backups.values()) {
+    for (Backup backup : wanted.equals(shipped) ? respondedSinceShipped : backups.values()) {
       backup.ship(wantedRound);
     }
     shipped = wanted;
-    responded.clear();
+    respondedSinceShipped.clear();
   }
 
   /** Returns whether the primary could respond if all unsuspected backups acknowledged. */
@@ -166,10 +156,6 @@ final class Replication {
     // An asynchronous primary waits for no backup.
     return new BackupAckCounter(
         node, lease, node.config().hasLeases() ? List.of() : backups.values(), confirmed);
-  }
-
-  boolean isInSync(Backup backup) {
-    return lease.isInSync(backup.id());
   }
 
   /** Returns the in-sync servers that have the log up to an index. */

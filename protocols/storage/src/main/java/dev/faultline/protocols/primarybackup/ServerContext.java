@@ -10,10 +10,7 @@ import java.util.function.Predicate;
 /** The context, configuration and log that the components of one server share. */
 record ServerContext(
     Context<PrimaryBackupMessage> context, Setup setup, int group, ReplicaLog log) {
-  /**
-   * The size of a message header. It must be positive, or on a slow link a heartbeat would overtake
-   * a batch and cause a resend.
-   */
+  /** Must be positive, or on a slow link a heartbeat would overtake a batch and cause a resend. */
   private static final int HEADER_BYTES = 32;
 
   NodeId self() {
@@ -32,13 +29,12 @@ record ServerContext(
     return setup.rules();
   }
 
-  /** Returns the servers of its group; the first is the preferred primary. */
+  /** Returns the servers of this server's group; the first is the preferred primary. */
   List<NodeId> members() {
     return setup.layout().members(group);
   }
 
-  /** Returns the size of a majority of the monitors. */
-  int majority() {
+  int monitorMajority() {
     return setup.layout().majority();
   }
 

@@ -13,10 +13,8 @@ public record Snapshot(Position end, List<Item> pairs, List<Used> sessions) {
   }
 
   /**
-   * The executed writes of one session.
-   *
-   * @param result the result of the write with the highest sequence number
-   * @param latest the log position of the most recently executed write
+   * The executed writes of one session, with the result of the highest-numbered write and the log
+   * position of the one that was executed last.
    */
   public record Used(Session session, List<Run> runs, KvResult result, Position latest) {
     public Used {

@@ -3,11 +3,7 @@ package dev.faultline.protocols.primarybackup;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.values.Hash;
 
-/**
- * Identifies a write across all of its retries and copies.
- *
- * @param sequence counts the session's writes to this group
- */
+/** Identifies a write across its retries; {@code sequence} counts per session and group. */
 public record WriteId(Session session, int group, long sequence) {
   long hash() {
     return Hash.combine(

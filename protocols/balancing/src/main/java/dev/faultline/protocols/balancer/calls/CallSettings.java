@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How clients or balancers make calls. Each node has its own budget, throttle and breaker. */
+/** The retry and timeout settings of one hop. Budgets, throttles and breakers are per node. */
 public record CallSettings(
     @About(
             "The timeout of one attempt; above 0, at most 24h. If omitted, an attempt waits until the request's deadline.")
@@ -31,13 +31,12 @@ public record CallSettings(
             "The time that is subtracted from the propagated deadline to allow for the work and the response; at most 24h.")
         Duration deadlineMargin)
     implements Varied {
-
   /** The maximum number of attempts of one request on one hop. */
   public static final int MOST_ATTEMPTS = 100;
 
   private static final long DEFAULT_TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** Each request is sent once. */
+  /** The default: each request is sent once, without retries or hedging. */
   @Defaults
   public static final CallSettings ONCE =
       new CallSettings(
@@ -55,21 +54,17 @@ public record CallSettings(
     if (attemptTimeout.isPresent()) {
       Require.positive("attemptTimeout", attemptTimeout.get());
       Require.withinADay("attemptTimeout", attemptTimeout.get());
-      requireBelow(attemptTimeout.get(), deadlineMargin);
+      if (deadlineMargin.compareTo(attemptTimeout.get()) >= 0) {
+        throw new IllegalArgumentException(
+            "deadlineMargin: expected less than the attemptTimeout of "
+                + Durations.format(attemptTimeout.get())
+                + ", got "
+                + Durations.format(deadlineMargin));
+      }
     }
     if (retries.isPresent() && hedging.isPresent()) {
       throw new IllegalArgumentException(
           "hedging: expected either retries or hedging, got both; hedging repeats what fails too");
-    }
-  }
-
-  private static void requireBelow(Duration attemptTimeout, Duration deadlineMargin) {
-    if (deadlineMargin.compareTo(attemptTimeout) >= 0) {
-      throw new IllegalArgumentException(
-          "deadlineMargin: expected less than the attemptTimeout of "
-              + Durations.format(attemptTimeout)
-              + ", got "
-              + Durations.format(deadlineMargin));
     }
   }
 
@@ -87,18 +82,14 @@ public record CallSettings(
         : DEFAULT_TIMEOUT_NANOS;
   }
 
-  /**
-   * Returns how long an open circuit breaker may keep rejecting requests after the faults have
-   * ended.
-   */
+  /** Returns how long an open circuit breaker may still reject requests after the faults end. */
   public Duration memory() {
     return breaker.map(CircuitBreaker.Settings::openFor).orElse(Duration.ZERO);
   }
 
   /**
-   * Returns the call settings that a campaign may try. All have a retry budget and a throttle, or
-   * the campaign would cause its own retry storm. The throttle refills fast, since on a lossy
-   * network a slow one may stay empty forever.
+   * Returns the settings that a campaign may draw. All have a retry budget and a throttle, to avoid
+   * retry storms. The throttle refills fast, or it could stay empty forever on a lossy network.
    */
   @Override
   public List<CallSettings> variants(List<NodeId> servers) {

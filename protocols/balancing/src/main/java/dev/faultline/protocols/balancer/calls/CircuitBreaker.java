@@ -65,7 +65,6 @@ public final class CircuitBreaker {
     HALF_OPEN
   }
 
-  /** The node's circuit breaker has changed state. */
   public record BreakerChanged(State state) implements Level {
     @Override
     public String level() {
@@ -108,8 +107,8 @@ public final class CircuitBreaker {
   }
 
   /**
-   * Makes the breaker half open, and grants permits for trial requests. Permits are granted again
-   * while it stays half open, since a trial request may be lost or cancelled.
+   * Makes the breaker half open and grants permits for trial requests. This repeats while it stays
+   * half open, because a trial request may be lost or cancelled.
    */
   private void allowTrials() {
     if (state == State.OPEN) {
@@ -119,10 +118,7 @@ public final class CircuitBreaker {
     permits = settings.trials();
   }
 
-  /**
-   * Returns the current period: the number of times that the breaker has changed state. The results
-   * of requests that were admitted in an earlier period are ignored.
-   */
+  /** Returns the number of state changes so far, by which {@link #ended} drops stale results. */
   public int period() {
     return period;
   }

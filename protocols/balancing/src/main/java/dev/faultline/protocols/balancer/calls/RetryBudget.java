@@ -16,7 +16,7 @@ public final class RetryBudget {
   private final long deposit;
   private final long sliceNanos;
 
-  /** The net amount that each time slice of the window has added to the balance. */
+  /** For each time slice of the window, its deposits minus its withdrawals. */
   private final long[] slices = new long[SLICES];
 
   private int currentSlice;
@@ -47,7 +47,6 @@ public final class RetryBudget {
     this.balance = settings.reserve() * RETRY_COST;
   }
 
-  /** Deposits the tokens for the first attempt of a request. */
   public void deposit(long nowNanos) {
     expire(nowNanos);
     addToBalance(deposit);

@@ -34,13 +34,11 @@ public record RetryPolicy(
           new DurationRange(Duration.ofMillis(25), Duration.ofMillis(250)),
           Jitter.FULL);
 
-  /** Which hosts may get a retry. */
   public enum Target {
     UNTRIED,
     ANY
   }
 
-  /** The ways in which an attempt can fail. */
   public enum Failure {
     ERROR,
     /**
@@ -54,7 +52,6 @@ public record RetryPolicy(
     /** The connection broke while the attempt was open, so it may have been executed. */
     RESET;
 
-    /** Returns whether the list covers this failure; {@link #REJECTED} covers {@link #REFUSED}. */
     public boolean isAmong(List<Failure> listed) {
       return listed.contains(this) || (this == REFUSED && listed.contains(REJECTED));
     }
@@ -102,12 +99,7 @@ public record RetryPolicy(
     };
   }
 
-  /**
-   * Returns the backoff delay before a retry.
-   *
-   * @param retry the number of the retry, from 1
-   * @param lastNanos the delay before the previous retry; 0 if there was none
-   */
+  /** Returns the backoff before a retry, numbered from 1, given the previous backoff or 0. */
   public long pauseNanos(int retry, long lastNanos, RandomGenerator random) {
     long first = backoff.min().toNanos();
     long longest = backoff.max().toNanos();

@@ -4,9 +4,7 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
 
-/**
- * Stops retries while many attempts fail (gRPC A6, "Throttling Retry Attempts and Hedged RPCs").
- */
+/** Stops retries after failures (gRPC A6, "Throttling Retry Attempts and Hedged RPCs"). */
 public final class RetryThrottle {
   /** Tokens are counted in thousandths. */
   private static final long TOKEN = 1000;

@@ -5,7 +5,7 @@ import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The known bugs that a scenario can enable by id. */
+/** The injectable bugs of the protocol {@code balancer}, by id. */
 public enum BalancerFlaw implements KnownFlaw<BalancerRules> {
   B07(
       "A request that times out is counted as active forever, so its server looks busy.",

@@ -50,10 +50,7 @@ public record CheckSettings(
     this(interval, timeout, unhealthyThreshold, healthyThreshold, /* fixedRate= */ false);
   }
 
-  /**
-   * Returns whether probes are sent at a fixed rate. Runs with a semantics version below 4 always
-   * use a fixed rate.
-   */
+  /** Returns whether probes are sent at a fixed rate, as they always are before semantics 4. */
   boolean hasFixedRate(Semantics semantics) {
     return fixedRate || !semantics.isAtLeast(Semantics.V4);
   }

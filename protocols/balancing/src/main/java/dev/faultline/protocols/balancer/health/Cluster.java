@@ -4,10 +4,10 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * The health and routing settings for the hosts of one tier, which Envoy calls a cluster.
+ * The health and routing settings of one tier of hosts, which Envoy calls a cluster.
  *
- * @param name the name of the tier, such as {@code servers}
- * @param callers all nodes that send to it; empty if they are clients, which no node can list
+ * @param name the tier, such as {@code servers}
+ * @param callers the balancers that send to the tier; empty if clients send to it
  * @param byKey whether requests with the same key should reach the same hosts
  */
 public record Cluster(

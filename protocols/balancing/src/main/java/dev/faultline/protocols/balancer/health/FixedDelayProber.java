@@ -39,7 +39,7 @@ final class FixedDelayProber implements HealthProber {
     Duration phase = TimerPhase.firstDelay(context, settings.interval());
     for (Session session : sessions.values()) {
       session.round = round;
-      session.pause = phase;
+      session.nextDelay = phase;
       session.probe();
     }
   }
@@ -58,7 +58,7 @@ final class FixedDelayProber implements HealthProber {
     private final NodeId host;
     private final Timer interval = context.timer("health check", this::probe);
     private final Timer timeout = context.timer("health check timeout", this::expire);
-    private Duration pause = settings.interval();
+    private Duration nextDelay = settings.interval();
     private long round;
     private boolean isOpen;
 
@@ -80,8 +80,8 @@ final class FixedDelayProber implements HealthProber {
     void close() {
       isOpen = false;
       timeout.cancel();
-      interval.restart(pause);
-      pause = settings.interval();
+      interval.restart(nextDelay);
+      nextDelay = settings.interval();
     }
   }
 }

@@ -24,10 +24,7 @@ final class FixedRateProber implements HealthProber {
 
   private long round;
 
-  /**
-   * Whether this is the first round of probes. If the second round starts early, the unanswered
-   * probes of the first do not count as failed.
-   */
+  /** Set during the first round, which may end early; its unanswered probes do not fail. */
   private boolean isFirstRound;
 
   FixedRateProber(

@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A host set that routes requests according to active or passive health checks. */
 final class HealthAwareHostSet implements HostSet {
-  /**
-   * The salt for hashing a key to a priority level. With it, the keys that go to one level still
-   * spread over that level's whole hash ring.
-   */
+  /** Salts the choice of a key's priority level, so that a level's keys cover its whole ring. */
   private static final long SALT = Hash.of("level");
 
   private final Context<HealthMessage> context;
@@ -32,10 +29,7 @@ final class HealthAwareHostSet implements HostSet {
   private final Optional<OutlierDetector> outliers;
   private final Optional<PassiveHealthChecker> passive;
 
-  /**
-   * Whether host health has changed since the router was refreshed. Hosts often change together, so
-   * the refresh waits for the next request.
-   */
+  /** Whether the router is stale. The next request refreshes it, which batches health changes. */
   private boolean changed = true;
 
   HealthAwareHostSet(Context<HealthMessage> context, Cluster cluster, List<Host> hosts) {

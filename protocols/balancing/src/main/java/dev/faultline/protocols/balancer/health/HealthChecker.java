@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 
 /** Active health checking: derives host health from probe results, with Envoy's thresholds. */
 final class HealthChecker {
@@ -21,7 +22,7 @@ final class HealthChecker {
   private final HealthProber prober;
   private final SequencedMap<NodeId, ProbeState> checked = new LinkedHashMap<>();
 
-  /** A list of hosts and the object that stores their health. */
+  /** Hosts to probe, and the table in which their health is stored. */
   record Group(List<Host> hosts, HostHealth health) {}
 
   private static final class ProbeState {
@@ -42,9 +43,12 @@ final class HealthChecker {
     for (Group group : groups) {
       group.hosts().forEach(host -> checked.put(host.id(), new ProbeState(host, group.health())));
     }
+    List<NodeId> hosts = List.copyOf(checked.keySet());
+    Consumer<NodeId> timedOut = host -> onProbeFailed(of(host));
     this.prober =
-        HealthProber.of(
-            context, settings, List.copyOf(checked.keySet()), host -> onProbeFailed(of(host)));
+        settings.hasFixedRate(context.semantics())
+            ? new FixedRateProber(context, settings, hosts, timedOut)
+            : new FixedDelayProber(context, settings, hosts, timedOut);
   }
 
   void start() {

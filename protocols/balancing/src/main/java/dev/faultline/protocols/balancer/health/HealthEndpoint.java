@@ -12,7 +12,7 @@ import dev.faultline.values.Share;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Answers a node's health probes without using a worker, and completes its graceful shutdown. */
+/** Answers a node's health probes without using a worker, and handles its graceful shutdown. */
 public final class HealthEndpoint {
   private final Context<HealthMessage> context;
   private final Optional<HostDrainState> drain;
@@ -20,7 +20,6 @@ public final class HealthEndpoint {
   private int requests;
   private @Nullable Shutdown shutdown;
 
-  /** Creates an endpoint without injected probe errors. */
   public HealthEndpoint(Context<HealthMessage> context, HealthSettings settings) {
     this(context, settings, Share.NONE);
   }
@@ -50,14 +49,14 @@ public final class HealthEndpoint {
   }
 
   private HealthMessage answer(long round) {
-    if (drain.isPresent() && drain.get().isOn()) {
+    if (drain.isPresent() && drain.get().isDraining()) {
       return new ProbeReply(round, true);
     }
     boolean fails = isStopping() || (errorShare > 0 && context.random().nextDouble() < errorShare);
     return fails ? new ProbeFailed(round) : new ProbeReply(round, false);
   }
 
-  /** Records the number of requests that the node holds. */
+  /** Records the number of requests in progress; at 0, a node that is shutting down exits. */
   public void loadChanged(int requests) {
     this.requests = requests;
     if (shutdown != null && requests == 0) {
@@ -65,7 +64,7 @@ public final class HealthEndpoint {
     }
   }
 
-  /** Fails probes from now on, and exits once the node holds no request. */
+  /** Starts a graceful shutdown: probes fail, and the node exits when its requests have ended. */
   public void stop(Shutdown requested) {
     shutdown = requested;
     loadChanged(requests);

@@ -8,7 +8,7 @@ import dev.faultline.values.NodeId;
 
 /** The facts that nodes report about the health of their hosts. */
 public sealed interface HealthFact extends Fact {
-  /** A new incarnation of the node starts and assumes that all its hosts are healthy. */
+  /** A node has started, and initially considers all its hosts healthy. */
   record Watching(int hosts) implements HealthFact {
     @Override
     public String inWords() {
@@ -24,7 +24,7 @@ public sealed interface HealthFact extends Fact {
     }
   }
 
-  /** A host has replied to a probe that it is draining. */
+  /** A probe reply has shown that a host is draining. */
   record FoundDraining(NodeId host) implements HealthFact {
     @Override
     public String inWords() {

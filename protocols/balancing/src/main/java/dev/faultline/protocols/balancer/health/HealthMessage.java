@@ -2,7 +2,6 @@ package dev.faultline.protocols.balancer.health;
 
 /** The messages of health checking and draining. */
 public sealed interface HealthMessage {
-
   record Probe(long round) implements HealthMessage {}
 
   /** The host is up. If it is draining, it should get no new requests. */
@@ -11,9 +10,9 @@ public sealed interface HealthMessage {
   /** The host answers a probe with an error, or its machine refuses it. */
   record ProbeFailed(long round) implements HealthMessage {}
 
-  /** An admin command that starts or ends draining. Later commands have higher numbers. */
+  /** An admin command that starts or ends draining; {@code order} is its sequence number. */
   record SetDraining(long order, boolean draining) implements HealthMessage {}
 
-  /** Acknowledges that the host is drained or back in service. */
+  /** Acknowledges a {@link SetDraining}: the host is drained, or back in service. */
   record OrderDone(long order) implements HealthMessage {}
 }

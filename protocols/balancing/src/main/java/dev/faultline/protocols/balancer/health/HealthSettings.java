@@ -31,10 +31,7 @@ public record HealthSettings(
       new HealthSettings(
           Optional.empty(), Optional.empty(), new Share(0.5), Optional.empty(), Optional.empty());
 
-  /**
-   * The minimum number of servers for which campaigns try outlier ejection. With fewer, ejecting
-   * one server overloads the rest at loads that they otherwise tolerate.
-   */
+  /** Campaigns draw outlier ejection from this many servers on; with fewer it causes overload. */
   private static final int MIN_SERVERS_TO_EJECT = 5;
 
   public HealthSettings {
@@ -52,7 +49,6 @@ public record HealthSettings(
     }
   }
 
-  /** Creates settings without nginx's passive checks. */
   public HealthSettings(
       Optional<CheckSettings> check,
       Optional<OutlierSettings> outliers,
@@ -67,17 +63,15 @@ public record HealthSettings(
     return check.isPresent() || outliers.isPresent() || passive.isPresent();
   }
 
-  /**
-   * Returns whether panic mode is possible, which requires active health checks or outlier
-   * detection.
-   */
+  /** Returns whether panic mode is possible: only with active checks or outlier detection. */
   public boolean mayPanic() {
     return check.isPresent() || outliers.isPresent();
   }
 
   /**
-   * Returns the settings for hosts that are balancers. They omit slow start and outlier detection,
-   * because a balancer needs no warm-up and only relays the errors of servers.
+   * Returns the settings with which clients watch balancers. They omit slow start, outlier
+   * detection and passive checks, because a balancer needs no warm-up and only relays the servers'
+   * errors.
    */
   public HealthSettings ofBalancers() {
     return new HealthSettings(check, Optional.empty(), panicThreshold, Optional.empty(), drain);

@@ -4,7 +4,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/** Validation that the settings of this package share. */
+/** The range checks that the health settings share. */
 final class HealthSettingsValidator {
   private HealthSettingsValidator() {}
 

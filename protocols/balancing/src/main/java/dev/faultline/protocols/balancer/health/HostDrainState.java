@@ -33,14 +33,14 @@ final class HostDrainState {
 
   void start() {
     sinceNanos = context.nanoTime();
-    if (isOn()) {
+    if (isDraining()) {
       expiry.restart(settings.expiry());
     } else {
       expiry.cancel();
     }
   }
 
-  boolean isOn() {
+  boolean isDraining() {
     return latest.draining();
   }
 
@@ -49,16 +49,16 @@ final class HostDrainState {
     if (order.order() > latest.order()) {
       apply(order);
     }
-    if (order.equals(latest) && hasPropagated() && (!isOn() || requests == 0)) {
+    if (order.equals(latest) && hasPropagated() && (!isDraining() || requests == 0)) {
       context.disk().sync(() -> context.send(operator, new OrderDone(order.order())));
     }
   }
 
-  /** Returns whether enough time has passed for every prober to have noticed the change. */
+  /** Returns whether every caller has had time to detect the new draining state by probing. */
   private boolean hasPropagated() {
     Semantics semantics = context.semantics();
     return context.nanoTime() - sinceNanos
-        >= (isOn() ? check.timeToDetect(semantics) : check.timeToReturn(semantics)).toNanos();
+        >= (isDraining() ? check.timeToDetect(semantics) : check.timeToReturn(semantics)).toNanos();
   }
 
   private void apply(SetDraining order) {

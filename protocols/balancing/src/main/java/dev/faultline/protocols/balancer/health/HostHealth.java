@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.health.HealthFact.HostsOut;
 import dev.faultline.protocols.balancer.policy.Host;
 
-/** One node's view of its hosts: which are excluded and why, and their slow start factors. */
+/** One node's record of which hosts are out of rotation and why, and which are in slow start. */
 final class HostHealth {
   private final Context<?> context;
   private final String gaugeName;
@@ -46,7 +46,7 @@ final class HostHealth {
     return (reasons[host.index()] & reason.bit) != 0;
   }
 
-  /** Returns the slow start factor by which a host's share is scaled; above 0, at most 1. */
+  /** Returns the fraction of its normal traffic that a host gets in slow start, in (0, 1]. */
   double slowStartFactor(Host host) {
     return slowStart.slowStartFactor(host);
   }

@@ -11,18 +11,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The hosts of one dispatcher. It decides which of them are eligible for a request. */
+/** The hosts that one node can send to. It decides which of them are eligible for a request. */
 public interface HostSet {
   /** Returns a set in which all hosts are always eligible. */
   static HostSet of(List<Host> hosts) {
     return (key, policy) -> policy.apply(hosts);
   }
 
-  /**
-   * Returns a set in which health and routing preferences decide eligibility.
-   *
-   * @param hosts the hosts, ordered by index
-   */
+  /** Returns a set that filters the hosts, ordered by index, by health and routing settings. */
   static HostSet of(Context<HealthMessage> context, Cluster cluster, List<Host> hosts) {
     return new HealthAwareHostSet(context, cluster, hosts);
   }
@@ -32,15 +28,12 @@ public interface HostSet {
   /**
    * Lets the policy pick among the hosts eligible for this key; returns null if there are none.
    *
-   * @param policy receives immutable lists that keep their identity while they are in use; it is
-   *     called again when a request spills over
+   * @param policy picks from an immutable list, which stays the same instance while it is in use.
+   *     It is called again if the request spills over to another zone or level
    */
   @Nullable Host pick(long key, Function<List<Host>, Host> policy);
 
-  /**
-   * Returns a host from any zone or priority level that the request has not tried. It is used once
-   * the request has tried all hosts that the policy was offered.
-   */
+  /** Returns an untried host of any zone or level, once all the offered hosts have been tried. */
   default Optional<Host> elsewhere(Predicate<Host> tried) {
     return Optional.empty();
   }

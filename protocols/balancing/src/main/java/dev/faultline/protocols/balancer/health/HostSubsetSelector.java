@@ -25,8 +25,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the hosts that a policy is offered: a priority level, a zone in it, and a subset for slow
- * start. Probabilities are computed when health changes, so a request needs only a random draw.
+ * Selects the hosts that a policy may pick from: first a priority level, then a zone, then a subset
+ * for slow start. The probabilities are precomputed, so a request needs only one random draw.
  */
 final class HostSubsetSelector {
   private final Context<?> context;
@@ -40,17 +40,14 @@ final class HostSubsetSelector {
 
   private WeightedChoice<Pool> pools = new WeightedChoice<>();
 
-  /** One pool per priority level that has eligible hosts, in priority order. */
+  /** The pools for spillover and retries: one per level with eligible hosts, in priority order. */
   private final List<Pool> overflow = new ArrayList<>();
 
   // Interns lists, because policies cache tables by list identity. Never iterated.
   private Map<List<Host>, List<Host>> lists = new HashMap<>();
   private Map<List<Host>, List<Host>> earlierLists = new HashMap<>();
 
-  /**
-   * The hosts of a priority level, or of one zone in it. Each host is offered to the policy with a
-   * probability equal to its slow start factor.
-   */
+  /** The hosts of a level or zone. Each is offered with its slow start factor as probability. */
   private record Pool(
       int level,
       List<Host> hosts,

@@ -15,9 +15,7 @@ import java.util.function.ToDoubleFunction;
 
 /** Ejects hosts based on the results of their requests. Source: Envoy, "Outlier detection". */
 final class OutlierDetector {
-  /**
-   * The tolerance for rounding errors, which can put identical success rates below their own mean.
-   */
+  /** A tolerance, because rounding can put identical success rates below their own mean. */
   private static final double ROUNDING = 1e-9;
 
   private final Context<?> context;
@@ -26,10 +24,7 @@ final class OutlierDetector {
   private final List<Monitor> monitors;
   private final Timer interval;
 
-  /**
-   * The timers that end ejections by {@code maxFails}. As in nginx, such an ejection ends on time,
-   * not at the next detection interval.
-   */
+  /** Ends {@code maxFails} ejections on time, as nginx does, not at the next interval. */
   private final Alarms<Integer> readmissions;
 
   private int ejected;
@@ -123,10 +118,7 @@ final class OutlierDetector {
     }
   }
 
-  /**
-   * Returns the mean of a value over the monitors. It uses {@code reduce}, because the rounding of
-   * {@code sum} depends on the JDK.
-   */
+  /** Uses {@code reduce}, because the rounding of {@code sum} differs between JDKs. */
   private static double mean(List<Monitor> monitors, ToDoubleFunction<Monitor> value) {
     return monitors.stream().mapToDouble(value).reduce(0, Double::sum) / monitors.size();
   }

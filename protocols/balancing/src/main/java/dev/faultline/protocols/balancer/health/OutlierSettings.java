@@ -37,7 +37,6 @@ public record OutlierSettings(
           Duration.ofMinutes(5),
           new Share(0.1));
 
-  /** The settings of ejection by success rate. */
   public record SuccessRate(
       @About(
               "How many standard deviations below the mean a success rate must be for an ejection, 0.1 to 100.")

@@ -25,13 +25,13 @@ final class PassiveHealthChecker {
     private final Host host;
     private long fails;
 
-    /** The time of the last failure, or of the first request after a failure-free timeout. */
+    /** nginx's {@code checked}: when the host last failed, or last got a test request. */
     private long checkedNanos;
 
-    /** Whether a request was sent after a full timeout had passed since the last failure. */
+    /** Whether a test request was sent, a full fail timeout after the last failure. */
     private boolean isTested;
 
-    /** Whether the host is unavailable because of a failure, not just during a test request. */
+    /** Whether a failure made the host unavailable, as opposed to a pending test request. */
     private boolean isEjected;
 
     Peer(Host host) {
@@ -59,10 +59,7 @@ final class PassiveHealthChecker {
     }
   }
 
-  /**
-   * Records a successful request. The host's failure count is reset only if a full fail timeout has
-   * passed without a failure, however many requests succeed before that.
-   */
+  /** Records a success. It resets the failure count only after a fail timeout without failures. */
   void succeeded(Host host) {
     Peer peer = peers.get(host.index());
     if (peer.isTested) {

@@ -35,7 +35,6 @@ final class PeerBalancers {
     this.health = new HostHealth(context, balancers, peers.size(), changed);
   }
 
-  /** Returns the other balancers as a group for the health checker. */
   HealthChecker.Group peers() {
     return new HealthChecker.Group(peers, health);
   }

@@ -7,21 +7,17 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * A priority level's share of requests. Source: Envoy, "Priority levels" and "Panic threshold".
- *
- * @param panics whether the requests go to the level's hosts regardless of their health
+ * A priority level's percentage of the requests, and whether it is in panic mode, which ignores
+ * host health. Source: Envoy, "Priority levels" and "Panic threshold".
  */
 record PriorityLoad(int percent, boolean panics) {
-  /** The host counts of a level. Draining hosts are not healthy, but do not cause panic mode. */
+  /** The hosts of a level. Draining and unavailable ones do not count towards panic mode. */
   record HostCounts(int hosts, int healthy, int draining) {
     int serving() {
       return hosts - draining;
     }
 
-    /**
-     * Returns the percentage of healthy hosts times the overprovisioning factor, at most 100. It is
-     * at least 1 if any host is healthy.
-     */
+    /** Returns the healthy percentage times the factor, from 1 to 100; 0 if none is healthy. */
     int health(double overprovisioning) {
       return healthy == 0
           ? 0
@@ -53,7 +49,7 @@ record PriorityLoad(int percent, boolean panics) {
   }
 
   /**
-   * Converts each part to a percentage of {@code whole}, in order, until 100% is used up. The first
+   * Gives each part its percentage of {@code whole}, in order, until 100% is used up. The first
    * nonzero part gets the rounding remainder.
    */
   private static int[] distribute(int[] parts, int whole) {

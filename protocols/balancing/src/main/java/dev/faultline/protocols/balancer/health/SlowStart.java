@@ -5,10 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.balancer.policy.Host;
 import java.util.Optional;
 
-/**
- * Ramps up the traffic to recovered hosts in steps. All hosts use the same steps, so that there are
- * few distinct slow start factors.
- */
+/** Ramps up the traffic to recovered hosts, in fixed steps so that few distinct factors occur. */
 final class SlowStart {
   private static final int STEPS = 20;
 

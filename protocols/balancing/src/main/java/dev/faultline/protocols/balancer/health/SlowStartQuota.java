@@ -25,10 +25,7 @@ final class SlowStartQuota {
     Arrays.fill(tokens, BURST);
   }
 
-  /**
-   * Returns the request quota of each host whose slow start factor is below the highest in the
-   * pool.
-   */
+  /** Returns the quota of each host whose slow start factor is below the pool's highest. */
   static List<Share> shares(List<Host> pool, ToDoubleFunction<Host> slowStartFactor) {
     double maxFactor = 0;
     double equal = 0;

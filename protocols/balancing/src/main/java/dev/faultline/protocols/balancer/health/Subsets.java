@@ -9,17 +9,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deterministic subsetting. Callers are grouped in rounds, which share a shuffle of the hosts and
- * take different slices. Source: Beyer and others, "Site Reliability Engineering", chapter 20.
+ * Deterministic subsetting: each group of callers shuffles the hosts in the same way, and each
+ * caller takes a different slice. Source: Beyer and others, "Site Reliability Engineering", chapter
+ * 20.
  */
 public final class Subsets {
   private Subsets() {}
 
-  /**
-   * Returns the sorted hosts that a caller uses: a subset of each priority level.
-   *
-   * @param caller a node whose name is a letter followed by a number from 1
-   */
+  /** Returns a caller's sorted subset of each priority level. Callers are named like c1 or b2. */
   public static List<NodeId> of(NodeId caller, List<NodeId> hosts, RoutingSettings routing) {
     int size = routing.subset().most();
     if (size >= hosts.size()) {

@@ -22,12 +22,9 @@ final class ZoneAwareRouting {
   /** The number of callers in each zone of the level. */
   private final SortedMap<String, Integer> callers = new TreeMap<>();
 
-  /** A group of hosts and its share of the requests. */
   record Part(List<Host> hosts, double share) {}
 
-  /**
-   * @param senders the callers; if empty, all zones are assumed to have equally many
-   */
+  /** If {@code senders} is empty, all zones are assumed to have equally many callers. */
   ZoneAwareRouting(Topology topology, NodeId self, List<NodeId> senders, List<Host> level) {
     this.topology = topology;
     this.ownZone = zone(self);
@@ -35,9 +32,7 @@ final class ZoneAwareRouting {
     senders.forEach(sender -> callers.computeIfPresent(zone(sender), (zone, count) -> count + 1));
   }
 
-  /**
-   * @param healthy the healthy hosts, at least one
-   */
+  /** Splits the healthy hosts, at least one, into zones with their shares of the requests. */
   List<Part> divide(List<Host> healthy) {
     if (!callers.containsKey(ownZone)) {
       return List.of(new Part(healthy, 1));

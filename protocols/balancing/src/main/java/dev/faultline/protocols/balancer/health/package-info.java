@@ -1,6 +1,4 @@
-/**
- * Host eligibility: health checks, outlier ejection, priority levels and locality-aware routing.
- */
+/** Which hosts are eligible: health checks, outlier ejection, priority levels and locality. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer.health;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.balancer.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
@@ -11,24 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * No attempt of a request is executed twice. The exception is a network duplicate that reaches the
- * next incarnation of a balancer or server, which cannot know of the first copy.
+ * Checks that no attempt is executed twice. A network duplicate that reaches a restarted server or
+ * balancer is exempt, because that node cannot know of the first copy.
  */
-final class AtMostOnceInvariant implements Invariant {
+final class AtMostOnceInvariant extends NamedInvariant {
   private final RecentExecutionIndex executions;
 
   AtMostOnceInvariant(RecentExecutionIndex executions) {
+    super(
+        "balancer/at-most-once",
+        "A request that is executed twice takes effect twice, although its client sent it once.",
+        List.of(Executed.class));
     this.executions = executions;
-  }
-
-  @Override
-  public String name() {
-    return "balancer/at-most-once";
-  }
-
-  @Override
-  public String reason() {
-    return "A request that is executed twice takes effect twice, although its client sent it once.";
   }
 
   @Override
@@ -36,11 +30,6 @@ final class AtMostOnceInvariant implements Invariant {
     return fact instanceof Executed executed
         ? Optional.of(new Claim("request " + executed.request(), "executed by " + node))
         : Optional.empty();
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Executed.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.balancer.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.balancer.health.HealthFact.Panic;
 import dev.faultline.protocols.balancer.health.HealthFact.PickedWhileOut;
@@ -16,26 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An unhealthy, ejected or draining host is picked only while its level is in panic mode. A policy
- * that caches hosts can violate this.
+ * Checks that an unhealthy, ejected or draining host is picked only in panic mode. A policy that
+ * caches hosts can violate this.
  */
-final class HealthyHostPickInvariant implements Invariant {
+final class HealthyHostPickInvariant extends NamedInvariant {
   /** The levels in panic mode at each node; never iterated. */
   private final Map<NodeId, BitSet> panicking = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "balancer/health-respected";
-  }
-
-  @Override
-  public String reason() {
-    return "A request to a server that is known to be unavailable may be lost, although others could serve it.";
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Watching.class, Panic.class, PickedWhileOut.class);
+  HealthyHostPickInvariant() {
+    super(
+        "balancer/health-respected",
+        "A request to a server that is known to be unavailable may be lost, although others could serve it.",
+        List.of(Watching.class, Panic.class, PickedWhileOut.class));
   }
 
   @Override

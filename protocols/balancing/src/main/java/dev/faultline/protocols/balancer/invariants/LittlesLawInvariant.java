@@ -1,7 +1,7 @@
 package dev.faultline.protocols.balancer.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.balancer.BalancerFact.TimedRequests;
 import dev.faultline.trace.Fact;
@@ -11,20 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Little's law, L = λW, in a form that is exact at any moment: the time integral of the requests in
- * flight equals the latencies of completed requests plus the ages of open ones. One side comes from
- * a gauge, the other from the timestamps of the requests.
+ * Checks Little's law, L = λW, in its exact form: the number of requests in flight, integrated over
+ * time, equals the latencies of completed requests plus the ages of open ones. The left side comes
+ * from a gauge and the right side from timestamps.
  */
-final class LittlesLawInvariant implements Invariant {
-  @Override
-  public String name() {
-    return "balancer/littles-law";
-  }
-
-  @Override
-  public String reason() {
-    return "If latencies and requests in flight disagree, one of them is measured wrongly, and"
-        + " policies rely on both.";
+final class LittlesLawInvariant extends NamedInvariant {
+  LittlesLawInvariant() {
+    super(
+        "balancer/littles-law",
+        "If latencies and requests in flight disagree, one of them is measured wrongly, and"
+            + " policies rely on both.",
+        List.of(TimedRequests.class));
   }
 
   @Override
@@ -35,11 +32,6 @@ final class LittlesLawInvariant implements Invariant {
                 "the time of " + node + " for " + timed.at(),
                 Durations.format(timed.latencyNanos())))
         : Optional.empty();
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(TimedRequests.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.balancer.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
@@ -18,30 +18,19 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** No node has more of its hosts ejected at once than the maximum share allows. */
-final class MaxEjectionInvariant implements Invariant {
+/** Checks that no node ejects more of its hosts at once than {@code maxShare} allows. */
+final class MaxEjectionInvariant extends NamedInvariant {
   private final OutlierSettings settings;
   private final Map<NodeId, Incarnation> incarnations = new TreeMap<>();
 
   private record Incarnation(int hosts, SequencedMap<NodeId, Sighting> ejected) {}
 
   MaxEjectionInvariant(OutlierSettings settings) {
+    super(
+        "balancer/ejections-capped",
+        "Each ejection puts more load on the remaining servers, until they fail too.",
+        List.of(Watching.class, Ejected.class, Readmitted.class));
     this.settings = settings;
-  }
-
-  @Override
-  public String name() {
-    return "balancer/ejections-capped";
-  }
-
-  @Override
-  public String reason() {
-    return "Each ejection puts more load on the remaining servers, until they fail too.";
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Watching.class, Ejected.class, Readmitted.class);
   }
 
   @Override

@@ -15,10 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that its client reports as failed is never executed. As for {@link
- * AtMostOnceInvariant}, a duplicate of an attempt may reach the next incarnation of a node, so
- * requests that were in flight during a crash are not checked. Later requests evict earlier ones,
- * which keeps memory bounded during a run.
+ * Checks that a request is never executed if its client reports it as failed. Requests that were in
+ * flight during a crash are exempt, because a restarted node may execute a duplicate. Only recent
+ * requests are remembered, which bounds memory.
  */
 final class NoEffectOnFailureInvariant extends RootCauseInvariant {
   private final RecentExecutionIndex executions;

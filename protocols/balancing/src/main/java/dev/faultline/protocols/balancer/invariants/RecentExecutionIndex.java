@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A bounded index of the latest executions by request. The invariants share one instance, because
- * every request passes through it.
- */
+/** A bounded index of recent executions by request. Invariants share one instance for speed. */
 final class RecentExecutionIndex {
   static final int CAPACITY = 1 << 12;
 
@@ -25,10 +22,7 @@ final class RecentExecutionIndex {
   private long count;
   private @Nullable Invariant writer;
 
-  /**
-   * Adds the execution that is being checked. Several invariants call this for the same execution,
-   * so only the calls of the invariant that called first have an effect.
-   */
+  /** Adds an execution. Every invariant calls this, so only the calls of the first one count. */
   void add(Invariant caller, Executed executed, Verdicts verdicts) {
     if (writer == null) {
       writer = caller;

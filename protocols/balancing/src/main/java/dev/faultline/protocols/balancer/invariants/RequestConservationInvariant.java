@@ -1,7 +1,7 @@
 package dev.faultline.protocols.balancer.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.balancer.BalancerFact.CountedRequests;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
@@ -13,30 +13,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that sent = succeeded + failed + in flight, for the requests on each hop and at each
- * server. The in-flight count has an independent source: the count that policies use, or the
- * simulator's workers. Also checks that no node counts more successes than servers have reported
- * executions.
+ * Checks that sent = succeeded + failed + in flight on each hop and at each server, where the
+ * in-flight count comes from the policy or the workers. Also checks that no node counts more
+ * successes than servers have executed.
  */
-final class RequestConservationInvariant implements Invariant {
+final class RequestConservationInvariant extends NamedInvariant {
   /** The number of executions by each server and for each client. */
   private final NodeTable<long[]> executions = new NodeTable<>();
 
   private final Set<NodeId> servers;
 
   RequestConservationInvariant(List<NodeId> servers) {
+    super(
+        "balancer/requests-conserved",
+        "A balancer that miscounts its requests mistakes an idle server for a busy one, or "
+            + "a failing server for a healthy one.",
+        List.of(Executed.class, CountedRequests.class));
     this.servers = Set.copyOf(servers);
-  }
-
-  @Override
-  public String name() {
-    return "balancer/requests-conserved";
-  }
-
-  @Override
-  public String reason() {
-    return "A balancer that miscounts its requests mistakes an idle server for a busy one, or "
-        + "a failing server for a healthy one.";
   }
 
   @Override
@@ -46,11 +39,6 @@ final class RequestConservationInvariant implements Invariant {
             new Claim(
                 "the count of " + node + " for " + counted.at(), counted.inFlight() + " in flight"))
         : Optional.empty();
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Executed.class, CountedRequests.class);
   }
 
   @Override
@@ -71,10 +59,7 @@ final class RequestConservationInvariant implements Invariant {
     }
   }
 
-  /**
-   * Checks that no more requests succeeded than were executed. Every hop ends at a server or begins
-   * at a client, so the executions by that server or for that client are the limit.
-   */
+  /** Limits a hop's successes by the executions of its server, or else by those of its client. */
   private void checkSuccesses(CountedRequests counted, NodeId node, Verdicts verdicts) {
     long executed = executions(servers.contains(counted.at()) ? counted.at() : node)[0];
     if (counted.succeeded() > executed) {

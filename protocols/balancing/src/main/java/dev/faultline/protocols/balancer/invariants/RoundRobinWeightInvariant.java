@@ -1,7 +1,7 @@
 package dev.faultline.protocols.balancer.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.balancer.BalancerFact.Picked;
 import dev.faultline.protocols.balancer.Route;
@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In each round-robin cycle of a balancer's incarnation, every server gets exactly its configured
- * number of requests. Checking the upper bound suffices: if none gets more, none gets fewer.
+ * Checks that each server gets its configured number of requests in every round-robin cycle. The
+ * upper bound suffices: if no server gets more, none gets fewer.
  */
-final class RoundRobinWeightInvariant implements Invariant {
+final class RoundRobinWeightInvariant extends NamedInvariant {
   private final long length;
 
   // The quota of each server; never iterated.
@@ -36,6 +36,10 @@ final class RoundRobinWeightInvariant implements Invariant {
   }
 
   RoundRobinWeightInvariant(Route route) {
+    super(
+        "balancer/weights-respected",
+        "A server that gets more than its share is overloaded while others have spare capacity.",
+        List.of(Picked.class));
     route
         .hosts()
         .forEach(host -> quotas.put(host, new Quota(quotas.size(), route.turnsPerCycle(host))));
@@ -43,25 +47,10 @@ final class RoundRobinWeightInvariant implements Invariant {
   }
 
   @Override
-  public String name() {
-    return "balancer/weights-respected";
-  }
-
-  @Override
-  public String reason() {
-    return "A server that gets more than its share is overloaded while others have spare capacity.";
-  }
-
-  @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return fact instanceof Picked picked
         ? Optional.of(new Claim("the cycle of " + node, picked.server().name()))
         : Optional.empty();
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Picked.class);
   }
 
   @Override

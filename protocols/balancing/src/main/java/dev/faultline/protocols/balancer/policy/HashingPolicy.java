@@ -4,6 +4,7 @@ import dev.faultline.protocols.hashing.Maglev;
 import dev.faultline.protocols.hashing.Modulo;
 import dev.faultline.protocols.hashing.Rendezvous;
 import dev.faultline.protocols.hashing.Ring;
+import java.util.List;
 import java.util.Locale;
 
 /** The built-in policies that route by key. */
@@ -21,11 +22,14 @@ public enum HashingPolicy {
 
   /** Returns a provider for one deployment, whose policies share their lookup tables. */
   public PolicyProvider provider() {
+    return builtIn();
+  }
+
+  BuiltInPolicy builtIn() {
     return new Provider(this, new KeyPlacementCache());
   }
 
-  private record Provider(HashingPolicy policy, KeyPlacementCache tables)
-      implements PolicyProvider {
+  private record Provider(HashingPolicy policy, KeyPlacementCache tables) implements BuiltInPolicy {
     @Override
     public String word() {
       return policy.word();
@@ -34,6 +38,18 @@ public enum HashingPolicy {
     @Override
     public boolean goesByKey() {
       return true;
+    }
+
+    @Override
+    public List<Setting> settings() {
+      return switch (policy) {
+        case RING -> List.of(Setting.WEIGHTS, Setting.POINTS);
+        case MAGLEV -> List.of(Setting.WEIGHTS, Setting.TABLE_SIZE);
+        case RENDEZVOUS -> List.of(Setting.WEIGHTS);
+        case BOUNDED_LOADS -> List.of(Setting.WEIGHTS, Setting.POINTS, Setting.BALANCE_FACTOR);
+        case MODULO -> List.of();
+        case STICKY -> List.of(Setting.WEIGHTS, Setting.SESSIONS);
+      };
     }
 
     @Override

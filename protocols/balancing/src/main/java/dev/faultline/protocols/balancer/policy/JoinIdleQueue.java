@@ -15,10 +15,7 @@ final class JoinIdleQueue implements Policy {
   private final PerList<Cursor> cursors = new PerList<>(Cursor::new);
   private long received;
 
-  /**
-   * How far the queue of idle notices has been read for one host list. Notices from hosts outside
-   * that list stay in the queue for other lists.
-   */
+  /** One host list's read position in the notices. It skips other hosts' notices and keeps them. */
   private static final class Cursor {
     private final BitSet members;
     private long read;

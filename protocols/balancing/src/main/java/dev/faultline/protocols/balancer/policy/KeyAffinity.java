@@ -4,7 +4,7 @@ import dev.faultline.protocols.hashing.Placement;
 import dev.faultline.values.Hash;
 import java.util.List;
 
-/** Picks the key's owner regardless of load, and the key's next choice for each further attempt. */
+/** Picks the server that a key hashes to, whatever its load; retries take the next servers. */
 record KeyAffinity(PerList<Placement> placements) implements Policy {
   private static final long SALT = Hash.of("placement");
 
@@ -15,10 +15,7 @@ record KeyAffinity(PerList<Placement> placements) implements Policy {
         placements.of(hosts).after(pick.attempt() % hosts.size(), position(pick), place -> true));
   }
 
-  /**
-   * Returns the hash by which the request's key is mapped to a host. The key is rehashed because it
-   * may also have selected the host list, and the keys of a list must spread over all its hosts.
-   */
+  /** Rehashes the request's key, because the plain hash may also have selected the host list. */
   static long position(Pick pick) {
     return Hash.combine(SALT, pick.key());
   }

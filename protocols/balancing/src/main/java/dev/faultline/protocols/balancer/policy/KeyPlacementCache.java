@@ -8,9 +8,9 @@ import java.util.SequencedMap;
 import java.util.function.BiFunction;
 
 /**
- * An LRU cache of placements that a deployment's nodes share, so that a thousand clients with the
- * same hosts build one table. A placement is a pure function of its cache key, so no information
- * leaks between nodes. It is not thread-safe: concurrent runs each have their own deployment.
+ * An LRU cache of placements (key-to-host tables) that all nodes of a deployment share, so that a
+ * thousand clients build one table. A table depends only on its cache key, so no information leaks
+ * between nodes. It is not thread-safe: concurrent runs each have their own deployment.
  */
 final class KeyPlacementCache {
   private static final long MAX_BYTES = 64 << 20;
@@ -21,10 +21,7 @@ final class KeyPlacementCache {
 
   private record CacheKey(List<Member> members, int size) {}
 
-  /**
-   * Returns a policy instance's map from host lists to placements (key-to-host lookup tables),
-   * backed by this cache.
-   */
+  /** Returns a map from host lists to placements for one policy instance, backed by this cache. */
   PerList<Placement> of(BiFunction<List<Member>, Integer, Placement> build, int size) {
     return new PerList<>(hosts -> {
       List<Member> members =

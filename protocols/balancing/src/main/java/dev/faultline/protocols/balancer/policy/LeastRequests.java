@@ -2,7 +2,8 @@ package dev.faultline.protocols.balancer.policy;
 
 /**
  * Envoy's weighted least request, with a full scan. With equal weights it picks the server with the
- * fewest active requests; otherwise it is a weighted round robin in which they lower the weight.
+ * fewest active requests. Otherwise it is a weighted round robin, and active requests lower a
+ * server's weight.
  */
 final class LeastRequests implements Policy {
   private final double bias;

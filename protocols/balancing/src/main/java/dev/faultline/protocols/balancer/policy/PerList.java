@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.STABLE)
 public final class PerList<T> {
-  /**
-   * Limits the cache to this many lists per known host, on average, however many localities there
-   * are. During slow start a host is in dozens of lists at once.
-   */
+  /** Bounds the cached lists per host, on average. In slow start a host is in dozens at once. */
   private static final int LISTS_PER_HOST = 48;
 
   private final Function<List<Host>, T> fresh;
@@ -29,10 +26,7 @@ public final class PerList<T> {
 
   private record Entry<T>(List<Host> hosts, T value) {}
 
-  /**
-   * A host list as a map key. Hashing it takes constant time, and so does comparing it with the
-   * same list instance.
-   */
+  /** A host list as a map key, with constant-time hashing and same-instance comparison. */
   private record Members(List<Host> hosts) {
     @Override
     public boolean equals(@Nullable Object other) {

@@ -5,7 +5,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
-/** The context of one pick. It is valid only for the current request. */
+/** The inputs with which a policy picks a server. They are valid only for the current request. */
 @API(status = API.Status.STABLE)
 public interface Pick {
   /**
@@ -14,7 +14,7 @@ public interface Pick {
    */
   List<Host> hosts();
 
-  /** Returns the only source of randomness that keeps a run deterministic. */
+  /** Returns the random generator to use; any other would make runs nondeterministic. */
   RandomGenerator random();
 
   /** Returns the time on the node's monotonic clock. */

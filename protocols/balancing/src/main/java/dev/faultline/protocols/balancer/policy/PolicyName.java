@@ -6,20 +6,17 @@ import dev.faultline.values.Varied;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The name of a built-in or custom policy. Campaigns vary only the built-in ones. */
+/** The name of a built-in or custom policy. */
 @AsText(what = "a policy such as round-robin or p2c", pattern = PolicyName.PATTERN)
 public record PolicyName(String word) implements Varied {
   public static final String PATTERN = "^[a-z][a-z0-9-]{0,62}$";
 
-  /**
-   * Parses a policy name without validating it, because only the protocol knows the valid names and
-   * can suggest one.
-   */
+  /** Accepts any word: the protocol validates it later, when it knows the custom policies. */
   public static PolicyName parse(String word) {
     return new PolicyName(word);
   }
 
-  /** Returns the policies of the same family, key-based or not. A custom policy is not varied. */
+  /** Returns all standard or all hashing policies if this is one of them, else only this one. */
   @Override
   public List<PolicyName> variants(List<NodeId> servers) {
     List<PolicyName> standard =

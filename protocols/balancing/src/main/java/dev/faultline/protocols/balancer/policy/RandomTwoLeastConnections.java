@@ -5,16 +5,12 @@ package dev.faultline.protocols.balancer.policy;
  * with fewer active requests per weight. {@link PowerOfChoices} may draw one server twice, which
  * matters if there are few.
  */
-public final class RandomTwoLeastConnections implements Policy {
-  public static final PolicyProvider PROVIDER = new Provider();
-
+final class RandomTwoLeastConnections implements Policy {
   /** After this many draws of the same server, nginx falls back to round robin. */
   private static final int MAX_REDRAWS = 20;
 
   private final Policy draw = new WeightedRandom();
   private final Policy fallback = new SmoothWeightedRoundRobin(Host::weight);
-
-  private RandomTwoLeastConnections() {}
 
   @Override
   public Host pick(Pick pick) {
@@ -30,17 +26,5 @@ public final class RandomTwoLeastConnections implements Policy {
 
   private static boolean isBusier(Host one, Host other) {
     return (long) one.active() * other.weight() > (long) other.active() * one.weight();
-  }
-
-  private record Provider() implements PolicyProvider {
-    @Override
-    public String word() {
-      return "random-two";
-    }
-
-    @Override
-    public Policy create(PolicySettings settings) {
-      return new RandomTwoLeastConnections();
-    }
   }
 }

@@ -14,7 +14,6 @@ final class WeightedRandom implements Policy {
     return pick.hosts().get(found >= 0 ? found : -found - 1);
   }
 
-  /** Returns the cumulative weights, up to and including each host. */
   private static long[] cumulativeWeights(List<Host> hosts) {
     long[] sums = new long[hosts.size()];
     long sum = 0;

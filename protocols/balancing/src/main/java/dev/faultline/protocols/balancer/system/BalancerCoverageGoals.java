@@ -13,7 +13,7 @@ import dev.faultline.protocols.balancer.health.HealthSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The coverage goals that a campaign should reach under a configuration. */
+/** The events that a campaign should reach at least once, depending on the configuration. */
 final class BalancerCoverageGoals {
   private BalancerCoverageGoals() {}
 

@@ -13,9 +13,8 @@ import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.ServerNode;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.invariants.BalancerInvariants;
+import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.Feedback;
-import dev.faultline.protocols.balancer.policy.RandomTwoLeastConnections;
-import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
@@ -27,7 +26,6 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -36,25 +34,15 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The servers, and any balancers in front of them.
- *
- * @param route the route to the servers
- */
+/** The servers, any balancers in front of them, and the route to the servers. */
 record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route route)
     implements Deployment<BalancerMessage> {
   private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(5);
 
-  /**
-   * The number of periods (of load reports, latency decay or a circuit breaker) that a node's state
-   * is given to recover from faults.
-   */
+  /** The recovery time allowed for load reports, latency averages and breakers, in periods. */
   private static final int SETTLING_PERIODS = 5;
 
-  /**
-   * The maximum number of pairs of a caller and a host. Each pair has its own counters, and this
-   * many take half a gigabyte.
-   */
+  /** Limits memory: each (caller, host) pair has counters, and this many take half a gigabyte. */
   private static final int MAX_PAIRS = 2_000_000;
 
   BalancerDeployment {
@@ -134,30 +122,18 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public List<Timeout> timeouts() {
-    List<Timeout> timeouts = new ArrayList<>();
-    attemptTimeoutOf(route.config().clientCalls(), /* byClients= */ true).ifPresent(timeouts::add);
-    attemptTimeoutOf(route.config().balancerCalls(), /* byClients= */ false)
-        .ifPresent(timeouts::add);
-    return timeouts;
-  }
-
-  private static Optional<Timeout> attemptTimeoutOf(CallSettings calls, boolean byClients) {
-    String setting = (byClients ? "clients" : "balancers") + ".attemptTimeout";
-    return calls
-        .attemptTimeout()
-        .map(wait ->
-            timeout(setting, wait, byClients, "attempts time out before their responses arrive"));
-  }
-
-  private static Timeout timeout(
-      String setting, Duration wait, boolean byClients, String otherwise) {
     // A balancer needs two responses, because Timeout counts a server's own response.
-    return new Timeout(
-        setting,
-        wait,
-        byClients ? Timeout.Waiting.CLIENTS : Timeout.Waiting.SERVERS,
-        byClients ? 1 : 2,
-        otherwise);
+    return Stream.concat(
+            attemptTimeout("clients", route.config().clientCalls(), Timeout.Waiting.CLIENTS, 1),
+            attemptTimeout("balancers", route.config().balancerCalls(), Timeout.Waiting.SERVERS, 2))
+        .toList();
+  }
+
+  private static Stream<Timeout> attemptTimeout(
+      String section, CallSettings calls, Timeout.Waiting waiting, int answers) {
+    String otherwise = "attempts time out before their responses arrive";
+    return calls.attemptTimeout().stream()
+        .map(wait -> new Timeout(section + ".attemptTimeout", wait, waiting, answers, otherwise));
   }
 
   @Override
@@ -182,9 +158,10 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public FaultBudget budget(String group) {
-    return crashBudget(
+    int nodes =
         toleratedFailures(
-            group.equals(BalancerProtocol.SERVERS.name()) ? route : route.ofClients()));
+            group.equals(BalancerProtocol.SERVERS.name()) ? route : route.ofClients());
+    return new FaultBudget(nodes, nodes, new ClockAssumption.None(), true);
   }
 
   /**
@@ -206,35 +183,28 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
     return (int) Math.max(withoutChecks, Math.min(withoutPanic, total / (2 * weights.getMax())));
   }
 
-  private static FaultBudget crashBudget(int nodes) {
-    return new FaultBudget(nodes, nodes, new ClockAssumption.None(), true);
-  }
-
-  /**
-   * Returns the recovery phase. It restarts all nodes, because the goodput after recovery is
-   * compared with the goodput of the whole system.
-   */
+  /** Restarts all nodes, because goodput after recovery is compared with that of a full system. */
   @Override
   public Recovery recovery() {
-    Optional<Duration> demanded = route.config().recoverWithin();
+    Optional<Duration> configured = route.config().recoverWithin();
     return new Recovery(
             new Distribution.Constant(Duration.ofMillis(1)),
-            demanded.orElseGet(this::defaultRecoveryTime),
+            configured.orElseGet(this::defaultRecoveryTime),
             servers.size() + balancers.size())
         .provenBy(
-            demanded.isPresent() ? Recovery.Proof.GOODPUT : Recovery.Proof.GOODPUT_AFTER_BACKLOG);
+            configured.isPresent() ? Recovery.Proof.GOODPUT : Recovery.Proof.GOODPUT_AFTER_BACKLOG);
   }
 
   private Duration defaultRecoveryTime() {
     BalancerConfig config = route.config();
-    Duration memory =
+    Duration settlingTime =
         policySettlingTime()
             .plus(config.clientCalls().memory())
             .plus(config.balancerCalls().memory());
     return MIN_RECOVERY_TIME
         .plus(config.coldStart())
         .plus(route.health().timeToReturn())
-        .plus(memory.multipliedBy(SETTLING_PERIODS));
+        .plus(settlingTime.multipliedBy(SETTLING_PERIODS));
   }
 
   private Duration policySettlingTime() {
@@ -242,11 +212,11 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
     if (route.policy().feedback() != Feedback.NONE) {
       return config.reportPeriod().plus(config.reportDelay());
     }
+    // A custom policy that ignores keys is assumed to remember latencies.
     boolean mayDecay =
-        route.policy() instanceof StandardPolicy standard
-            ? standard == StandardPolicy.PEAK_EWMA
-            : !route.policy().goesByKey()
-                && !route.policy().equals(RandomTwoLeastConnections.PROVIDER);
+        route.policy() instanceof BuiltInPolicy policy
+            ? policy.settings().contains(BuiltInPolicy.Setting.DECAY)
+            : !route.policy().goesByKey();
     return mayDecay ? config.decay() : Duration.ZERO;
   }
 }

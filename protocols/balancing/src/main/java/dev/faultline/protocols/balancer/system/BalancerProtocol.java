@@ -7,11 +7,11 @@ import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.flawed.BalancerFlaw;
 import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -21,14 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Registers load balancing as the protocol {@code balancer}. */
-public final class BalancerProtocol
+/** The protocol {@code balancer}: load balancing with built-in and custom policies. */
+public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
     implements Protocol<BalancerConfig>, Extensible<PolicyProvider> {
-  private static final String NAME = "balancer";
   static final Tier SERVERS = new Tier("servers", 's', 3, 1);
   static final Tier BALANCERS = new Tier("balancers", 'b', 1, 0);
-
-  private static final List<BalancerFlaw> FLAWS = List.of(BalancerFlaw.values());
 
   private final PolicyRegistry policies;
 
@@ -38,6 +35,13 @@ public final class BalancerProtocol
   }
 
   private BalancerProtocol(List<PolicyProvider> custom) {
+    super(
+        ProtocolSpec.named(
+                "balancer",
+                "Load balancing: a policy picks one of the servers s1 onwards for each request, in the balancers b1 onwards or, without any, in each client (after Envoy, nginx, gRPC and Finagle).")
+            .services(RequestsService.NAME)
+            .tiers(SERVERS, BALANCERS)
+            .flaws(BalancerFlaw.values(), BalancerFlaw::flaw, BalancerFlaw::rules));
     this.policies = new PolicyRegistry(custom);
   }
 
@@ -52,40 +56,13 @@ public final class BalancerProtocol
   }
 
   @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Load balancing: a policy picks one of the servers s1 onwards for each request, in the"
-        + " balancers b1 onwards or, without any, in each client (after Envoy, nginx, gRPC and"
-        + " Finagle).";
-  }
-
-  @Override
   public BalancerConfig defaults() {
     return BalancerConfig.DEFAULT;
   }
 
   @Override
-  public List<String> services() {
-    return List.of(RequestsService.NAME);
-  }
-
-  @Override
   public boolean multiplexes() {
     return true;
-  }
-
-  @Override
-  public List<Tier> tiers() {
-    return List.of(SERVERS, BALANCERS);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
   }
 
   @Override
@@ -121,7 +98,7 @@ public final class BalancerProtocol
 
   private BalancerDeployment deployment(
       BalancerConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    BalancerRules rules = KnownFlaw.rules(NAME, FLAWS, flaw, BalancerRules::new);
+    BalancerRules rules = rules(flaw, BalancerRules::new);
     List<NodeId> servers = SERVERS.among(nodes);
     requireServers("weights", config.weights().keySet(), servers);
     requireServers("speeds", config.speeds().keySet(), servers);

@@ -31,25 +31,11 @@ import java.util.stream.Stream;
  * Finds settings that do not fit the scenario: probes that time out or miss errors, retries that
  * never happen, useless hedges, and clients that are too skewed for zone-aware routing.
  */
-final class ConfigMismatches {
+record ConfigMismatches(Route route, RunSettings run) {
   private static final String PROBE_TIMEOUT = "health.check.timeout";
 
-  /**
-   * The highest ratio of a zone's clients to an even share that causes no warning. For example, 7
-   * of 20 clients in one of three zones is tolerated.
-   */
+  /** A zone may have this multiple of an even share of clients: 7 of 20 with three zones. */
   private static final double TOLERATED_SKEW = 1.1;
-
-  private final Route route;
-  private final RunSettings run;
-
-  /**
-   * @param route the route to the servers
-   */
-  ConfigMismatches(Route route, RunSettings run) {
-    this.route = route;
-    this.run = run;
-  }
 
   List<Misfit> all() {
     CallSettings balancers = route.config().balancerCalls();
@@ -69,10 +55,7 @@ final class ConfigMismatches {
         .toList();
   }
 
-  /**
-   * Warns if zone-aware routing is used and the clients are spread unevenly over the zones. Clients
-   * do not know each other, so each assumes that all zones have equally many clients.
-   */
+  /** Warns of unevenly spread clients, since each assumes that all zones have equally many. */
   private Optional<Misfit> checkZones() {
     Route first = route.ofClients();
     if (!first.routing().zoneAware() || first.hosts().size() < first.routing().zoneMinHosts()) {
@@ -116,11 +99,7 @@ final class ConfigMismatches {
     return run.semantics().isAtLeast(Semantics.V4)
             || check.patience().compareTo(check.interval()) <= 0
         ? Optional.empty()
-        : Optional.of(
-            new Misfit(
-                PROBE_TIMEOUT,
-                "before semantics 4, expected at most the interval",
-                /* refused= */ true));
+        : Optional.of(probeTimeoutError("before semantics 4, expected at most the interval"));
   }
 
   private Optional<Misfit> checkProbeTimeout(Duration timeout) {
@@ -133,12 +112,10 @@ final class ConfigMismatches {
     Duration shortest = network.atBest().until(1, probing, route.hosts()).getFirst();
     if (timeout.compareTo(shortest) <= 0) {
       return Optional.of(
-          new Misfit(
-              PROBE_TIMEOUT,
+          probeTimeoutError(
               Durations.format(timeout)
                   + " would eject every server; expected more than the shortest round trip, "
-                  + Durations.format(shortest),
-              /* refused= */ true));
+                  + Durations.format(shortest)));
     }
     return checkFarthest(
             "servers", network.until(route.hosts().size(), probing, route.hosts()), timeout)
@@ -178,10 +155,7 @@ final class ConfigMismatches {
                     + ".attemptTimeout"));
   }
 
-  /**
-   * Warns if hedging cannot help because only the requests' {@code work} varies, which is the same
-   * in every attempt of a request.
-   */
+  /** Warns if only {@code work} varies: it is the same in each attempt, so hedging cannot help. */
   private Optional<Misfit> checkHedging(String callers, CallSettings calls) {
     BalancerConfig config = route.config();
     boolean requestsDiffer =
@@ -214,10 +188,7 @@ final class ConfigMismatches {
     return work.sample(0) != work.sample(-1);
   }
 
-  /**
-   * Warns about an empty {@code health} section, which enables nothing, unlike most other empty
-   * sections of settings.
-   */
+  /** Warns that an empty {@code health} section enables nothing, unlike other empty sections. */
   private Optional<Misfit> checkEmptyHealth() {
     return route
         .config()
@@ -256,6 +227,10 @@ final class ConfigMismatches {
                 effect instanceof Effect.Crash
                     || effect instanceof Effect.Pause
                     || effect instanceof Effect.Partition);
+  }
+
+  private static Misfit probeTimeoutError(String message) {
+    return new Misfit(PROBE_TIMEOUT, message, /* refused= */ true);
   }
 
   private static Misfit warning(String setting, String message) {

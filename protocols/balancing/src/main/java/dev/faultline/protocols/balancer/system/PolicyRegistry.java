@@ -1,9 +1,9 @@
 package dev.faultline.protocols.balancer.system;
 
 import dev.faultline.protocols.balancer.policy.HashingPolicy;
+import dev.faultline.protocols.balancer.policy.OptInPolicy;
 import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
-import dev.faultline.protocols.balancer.policy.RandomTwoLeastConnections;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.values.UnknownWordException;
 import java.util.LinkedHashMap;
@@ -20,9 +20,9 @@ final class PolicyRegistry {
     List.of(StandardPolicy.values()).forEach(this::add);
     List.of(HashingPolicy.values()).forEach(policy -> byName.put(policy.word(), policy::provider));
     custom.forEach(this::add);
-    // This policy is newer than the first release, so a custom one may already have its name.
-    byName.putIfAbsent(
-        RandomTwoLeastConnections.PROVIDER.word(), () -> RandomTwoLeastConnections.PROVIDER);
+    // Added last, because a custom policy may already have one of these names.
+    List.of(OptInPolicy.values())
+        .forEach(policy -> byName.putIfAbsent(policy.word(), () -> policy));
   }
 
   private void add(PolicyProvider policy) {

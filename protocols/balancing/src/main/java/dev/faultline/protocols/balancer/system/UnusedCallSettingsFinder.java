@@ -15,24 +15,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the settings of {@code clients} or {@code balancers} that have no effect. */
-final class UnusedCallSettingsFinder {
-  private final String path;
-  private final CallSettings calls;
-  private final Route hop;
-
-  /** The maximum time that a request has on this hop; empty without a workload. */
-  private final Optional<Duration> left;
-
-  private UnusedCallSettingsFinder(
-      String section, CallSettings calls, Route hop, Optional<Duration> left) {
-    this.path = section + ".";
-    this.calls = calls;
-    this.hop = hop;
-    this.left = left;
-  }
-
-  /** Returns the inactive settings of both hops. */
+/**
+ * Finds the settings of {@code clients} or {@code balancers} that have no effect.
+ *
+ * @param timeLeft the maximum time that a request has on this hop; empty without a workload
+ */
+record UnusedCallSettingsFinder(
+    String path, CallSettings calls, Route hop, Optional<Duration> timeLeft) {
   static Stream<InactiveSetting> of(Route route, RunSettings run) {
     CallSettings clients = route.config().clientCalls();
     Optional<Duration> whole = run.workload().map(WorkloadSettings::timeout);
@@ -40,9 +29,9 @@ final class UnusedCallSettingsFinder {
         whole.map(
             time -> Duration.ofNanos(clients.toldNanos(clients.patienceNanos(time.toNanos()))));
     return Stream.of(
-            new UnusedCallSettingsFinder("clients", clients, route.ofClients(), whole),
+            new UnusedCallSettingsFinder("clients.", clients, route.ofClients(), whole),
             new UnusedCallSettingsFinder(
-                "balancers", route.config().balancerCalls(), route, propagated))
+                "balancers.", route.config().balancerCalls(), route, propagated))
         .flatMap(UnusedCallSettingsFinder::all);
   }
 
@@ -75,7 +64,7 @@ final class UnusedCallSettingsFinder {
   }
 
   private Stream<InactiveSetting> checkBelowDeadline(String setting, Optional<Duration> wait) {
-    return left.filter(time -> wait.isPresent() && wait.get().compareTo(time) >= 0).stream()
+    return timeLeft.filter(time -> wait.isPresent() && wait.get().compareTo(time) >= 0).stream()
         .map(time ->
             new InactiveSetting(
                 path + setting, "a value below the deadline of " + Durations.format(time)));

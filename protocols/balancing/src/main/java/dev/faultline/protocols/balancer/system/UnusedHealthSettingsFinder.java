@@ -22,7 +22,7 @@ final class UnusedHealthSettingsFinder {
   private final HealthSettings health;
   private final RoutingSettings routing;
 
-  /** The subset size, which is the same for every caller. */
+  /** The number of servers that each caller uses. */
   private final int knownServers;
 
   UnusedHealthSettingsFinder(Route route, RunSettings run) {

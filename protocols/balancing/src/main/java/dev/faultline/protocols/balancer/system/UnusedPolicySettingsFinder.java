@@ -1,30 +1,18 @@
 package dev.faultline.protocols.balancer.system;
 
 import static dev.faultline.simulation.InactiveSetting.unless;
+import static java.util.Comparator.reverseOrder;
 
 import dev.faultline.protocols.balancer.Route;
+import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
+import dev.faultline.protocols.balancer.policy.BuiltInPolicy.Setting;
 import dev.faultline.protocols.balancer.policy.Feedback;
-import dev.faultline.protocols.balancer.policy.HashingPolicy;
-import dev.faultline.protocols.balancer.policy.RandomTwoLeastConnections;
-import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.simulation.InactiveSetting;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the settings that the selected policy ignores. */
-final class UnusedPolicySettingsFinder {
-  private static final List<String> UNWEIGHTED =
-      List.of(
-          "random", "round-robin", "p2c", "join-idle-queue", "least-loaded", "peak-ewma", "modulo");
-
-  private final Route route;
-  private final String policy;
-
-  UnusedPolicySettingsFinder(Route route) {
-    this.route = route;
-    this.policy = route.policy().word();
-  }
-
+record UnusedPolicySettingsFinder(Route route) {
   Stream<InactiveSetting> all() {
     Stream<InactiveSetting> serverSettings =
         unless(
@@ -33,40 +21,39 @@ final class UnusedPolicySettingsFinder {
             "reportDelay",
             "reportMetric");
     // A custom policy may read any of the other settings.
-    boolean isBuiltIn =
-        route.policy() instanceof StandardPolicy
-            || route.policy().equals(RandomTwoLeastConnections.PROVIDER)
-            || Stream.of(HashingPolicy.values()).anyMatch(each -> each.word().equals(policy));
-    return isBuiltIn ? Stream.concat(serverSettings, checkBuiltInPolicies()) : serverSettings;
+    return route.policy() instanceof BuiltInPolicy policy
+        ? Stream.concat(serverSettings, check(policy))
+        : serverSettings;
   }
 
-  private Stream<InactiveSetting> checkBuiltInPolicies() {
+  private Stream<InactiveSetting> check(BuiltInPolicy policy) {
+    List<Setting> read = policy.settings();
     boolean weightsDiffer =
         route.hosts().stream().map(route.config()::weight).distinct().count() > 1;
     return Stream.of(
             // A weight of 0 applies under any policy, and zones are divided by weights.
             unless(
-                !weightsDiffer || !UNWEIGHTED.contains(policy) || route.routing().zoneAware(),
+                !weightsDiffer || read.contains(Setting.WEIGHTS) || route.routing().zoneAware(),
                 "a policy that reads weights other than 0, such as " + weightedAlternative(),
                 "weights"),
             unless(
-                weightsDiffer && policy.equals("least-requests"),
+                weightsDiffer && read.contains(Setting.ACTIVE_REQUEST_BIAS),
                 "policy: least-requests and weights that differ",
                 "activeRequestBias"),
-            readBy("choices", "p2c"),
-            readBy("decay", "peak-ewma"),
-            readBy("failurePenalty", "peak-ewma"),
-            readBy("reportChoices", "least-loaded"),
-            readBy("reportPeriod", "least-loaded", "join-idle-queue"),
-            readBy("hashing.points", "ring", "bounded-loads"),
-            readBy("hashing.tableSize", "maglev"),
-            readBy("hashing.balanceFactor", "bounded-loads"),
-            readBy("hashing.sessions", "sticky"))
+            unlessRead(read, Setting.CHOICES, "choices"),
+            unlessRead(read, Setting.DECAY, "decay"),
+            unlessRead(read, Setting.FAILURE_PENALTY, "failurePenalty"),
+            unlessRead(read, Setting.REPORT_CHOICES, "reportChoices"),
+            unlessRead(read, Setting.REPORT_PERIOD, "reportPeriod"),
+            unlessRead(read, Setting.POINTS, "hashing.points"),
+            unlessRead(read, Setting.TABLE_SIZE, "hashing.tableSize"),
+            unlessRead(read, Setting.BALANCE_FACTOR, "hashing.balanceFactor"),
+            unlessRead(read, Setting.SESSIONS, "hashing.sessions"))
         .flatMap(each -> each);
   }
 
   private String weightedAlternative() {
-    return switch (policy) {
+    return switch (route.policy().word()) {
       case "random" -> "weighted-random";
       case "round-robin" -> "weighted-round-robin";
       case "modulo" -> "ring";
@@ -74,8 +61,14 @@ final class UnusedPolicySettingsFinder {
     };
   }
 
-  private Stream<InactiveSetting> readBy(String setting, String... policies) {
-    return unless(
-        List.of(policies).contains(policy), "policy: " + String.join(" or ", policies), setting);
+  private static Stream<InactiveSetting> unlessRead(
+      List<Setting> read, Setting setting, String key) {
+    List<String> readers =
+        BuiltInPolicy.all().stream()
+            .filter(policy -> policy.settings().contains(setting))
+            .map(BuiltInPolicy::word)
+            .sorted(reverseOrder())
+            .toList();
+    return unless(read.contains(setting), "policy: " + String.join(" or ", readers), key);
   }
 }

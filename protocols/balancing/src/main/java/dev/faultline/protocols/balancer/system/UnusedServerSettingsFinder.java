@@ -12,15 +12,7 @@ import dev.faultline.values.Share;
 import java.util.stream.Stream;
 
 /** Finds the server and recovery settings that have no effect. */
-final class UnusedServerSettingsFinder {
-  private final BalancerConfig config;
-  private final RunSettings run;
-
-  UnusedServerSettingsFinder(BalancerConfig config, RunSettings run) {
-    this.config = config;
-    this.run = run;
-  }
-
+record UnusedServerSettingsFinder(BalancerConfig config, RunSettings run) {
   Stream<InactiveSetting> all() {
     boolean hasErrors = config.errors().values().stream().anyMatch(share -> !share.isNone());
     return Stream.of(
@@ -55,10 +47,7 @@ final class UnusedServerSettingsFinder {
         .flatMap(each -> each);
   }
 
-  /**
-   * Returns whether a queue-length threshold is below the queue's capacity, or unlimited. An
-   * unlimited threshold is meant to have no effect, so it causes no warning.
-   */
+  /** Returns whether the queue can reach a limit. An unlimited one is intended, so it passes. */
   private boolean isReachable(Capacity limit) {
     return limit.isUnlimited() || limit.most() < config.queue().most();
   }

@@ -113,7 +113,7 @@ class PoliciesTest {
   }
 
   private static Policy randomTwo() {
-    return RandomTwoLeastConnections.PROVIDER.create(BalancerConfig.DEFAULT);
+    return OptInPolicy.RANDOM_TWO.create(BalancerConfig.DEFAULT);
   }
 
   @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.Route;
+import dev.faultline.protocols.balancer.policy.OptInPolicy;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
-import dev.faultline.protocols.balancer.policy.RandomTwoLeastConnections;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.NodeId;
@@ -22,7 +22,7 @@ class RecoveryDeadlineTest {
 
   @Test
   void onlyAPolicyThatRemembersLatenciesGetsTimeToForgetThem() {
-    assertThat(recovery(RandomTwoLeastConnections.PROVIDER))
+    assertThat(recovery(OptInPolicy.RANDOM_TWO))
         .isEqualTo(recovery(StandardPolicy.P2C))
         .isNotEqualTo(recovery(StandardPolicy.PEAK_EWMA));
   }

@@ -4,7 +4,7 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The flaws of the protocol {@code coordination}, by id. */
+/** The injectable bugs of the protocol {@code coordination}, by id. */
 public enum CoordinationFlaw implements KnownFlaw<CoordinationRules> {
   Z20(
       "A watch notification is sent once and never resent.",

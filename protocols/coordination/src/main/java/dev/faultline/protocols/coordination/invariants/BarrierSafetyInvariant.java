@@ -16,13 +16,10 @@ import java.util.Optional;
 
 /** Checks that no client passes a barrier before enough clients have waited at the same time. */
 final class BarrierSafetyInvariant extends TreeRule {
-  /**
-   * For each directory, the number of entries that each client has in it. The next map holds the
-   * peak number of clients.
-   */
+  /** For each barrier's directory, the number of entries that each client has in it. */
   private final Map<EntryPath, Map<String, Integer>> waiting = new HashMap<>();
 
-  private final Map<EntryPath, Integer> peak = new HashMap<>();
+  private final Map<EntryPath, Integer> peakClients = new HashMap<>();
 
   BarrierSafetyInvariant(String system) {
     super(
@@ -46,7 +43,7 @@ final class BarrierSafetyInvariant extends TreeRule {
       case EntryDeleted deleted when deleted.owner() != 0 ->
           count(deleted.path(), deleted.data(), -1);
       case PassedBarrier(EntryPath barrier, int parties) -> {
-        int arrived = peak.getOrDefault(Barrier.waitingAt(barrier), 0);
+        int arrived = peakClients.getOrDefault(Barrier.waitingAt(barrier), 0);
         if (arrived < parties) {
           verdicts.violated(
               List.of(verdicts.sighting()),
@@ -66,7 +63,7 @@ final class BarrierSafetyInvariant extends TreeRule {
           waiting.computeIfAbsent(entry.parent(), none -> new HashMap<>());
       clients.merge(client, change, Integer::sum);
       clients.remove(client, 0);
-      peak.merge(entry.parent(), clients.size(), Math::max);
+      peakClients.merge(entry.parent(), clients.size(), Math::max);
     }
   }
 }

@@ -5,8 +5,8 @@ import dev.faultline.check.SameRule;
 import java.util.List;
 
 /**
- * Creates the invariants of the service and its recipes for one run, named after the given system.
- * An invariant may stay idle in a run that does not use the feature that it checks.
+ * Creates the invariants of the coordination service and its recipes for one run, with names that
+ * begin with {@code system}. A run passes them even if it never uses the feature that they check.
  */
 public final class CoordinationInvariants {
   private CoordinationInvariants() {}

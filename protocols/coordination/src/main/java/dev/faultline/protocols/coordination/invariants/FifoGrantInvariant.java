@@ -26,10 +26,7 @@ final class FifoGrantInvariant extends TreeRule {
   /** The entries of each queue; never iterated. */
   private final Map<EntryPath, NavigableMap<EntryPath, Sighting>> queues = new HashMap<>();
 
-  /**
-   * For each entry that has never been first in its queue, the evidence of that, keyed by fencing
-   * token; never iterated.
-   */
+  /** By fencing token, the evidence that an entry was never first in its queue; never iterated. */
   private final Map<Long, Sighting> neverFirst = new HashMap<>();
 
   FifoGrantInvariant(String system) {
@@ -51,8 +48,8 @@ final class FifoGrantInvariant extends TreeRule {
     };
   }
 
-  private static Optional<Claim> of(EntryPath line, String value) {
-    return Optional.of(new Claim(line.text(), value));
+  private static Optional<Claim> of(EntryPath queue, String value) {
+    return Optional.of(new Claim(queue.text(), value));
   }
 
   private static boolean isContender(EntryPath path, long owner) {
@@ -84,21 +81,21 @@ final class FifoGrantInvariant extends TreeRule {
   }
 
   private void enqueue(EntryCreated created, Sighting sighting) {
-    NavigableMap<EntryPath, Sighting> line =
+    NavigableMap<EntryPath, Sighting> queue =
         queues.computeIfAbsent(created.path().parent(), none -> new TreeMap<>());
-    if (!line.isEmpty()) {
+    if (!queue.isEmpty()) {
       neverFirst.put(created.revision(), sighting);
     }
-    line.put(created.path(), sighting);
+    queue.put(created.path(), sighting);
   }
 
   private void dequeue(EntryPath path, Sighting deletion) {
-    NavigableMap<EntryPath, Sighting> line = requireNonNull(queues.get(path.parent()));
-    neverFirst.replace(token(requireNonNull(line.remove(path))), deletion);
-    if (line.isEmpty()) {
+    NavigableMap<EntryPath, Sighting> queue = requireNonNull(queues.get(path.parent()));
+    neverFirst.replace(token(requireNonNull(queue.remove(path))), deletion);
+    if (queue.isEmpty()) {
       queues.remove(path.parent());
     } else {
-      neverFirst.remove(token(line.firstEntry().getValue()));
+      neverFirst.remove(token(queue.firstEntry().getValue()));
     }
   }
 

@@ -7,7 +7,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** An invariant that sees each change of the replicated state once, and any other facts. */
+/** The base class of invariants on the tree. It skips changes that a later leader repeats. */
 public abstract class TreeRule extends NamedInvariant {
   private long revision;
 
@@ -26,6 +26,6 @@ public abstract class TreeRule extends NamedInvariant {
     judge(fact, node, verdicts);
   }
 
-  /** Like {@link #on}, but skips the changes that a later leader reports again. */
+  /** Checks a fact, like {@link #on}, but sees each change of the tree only once. */
   protected abstract void judge(Fact fact, NodeId node, Verdicts verdicts);
 }

@@ -24,14 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Derives from watches and changes which notifications each session must get, in which order. */
+/** Computes the notifications that each session must get, in order, for subclasses to check. */
 abstract class WatchInvariant extends TreeRule {
-  /**
-   * For each watch, the sessions that have set it. The next map holds the notifications due to each
-   * session. Neither is iterated.
-   */
+  /** For each watch, the sessions that have set it; never iterated. */
   private final Map<Watch, List<Long>> watchers = new HashMap<>();
 
+  /** The notifications that each session has yet to deliver; never iterated. */
   private final Map<Long, Deque<Expected>> undelivered = new HashMap<>();
 
   /** A change that fired a watch. */
@@ -55,10 +53,7 @@ abstract class WatchInvariant extends TreeRule {
             SessionLost.class));
   }
 
-  /**
-   * Returns what a fact claims about the revision of the tree that its node has reached, if
-   * anything.
-   */
+  /** Returns the revision of the tree that a fact shows its node to have reached, if any. */
   @Override
   public final Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
@@ -113,27 +108,16 @@ abstract class WatchInvariant extends TreeRule {
     return Optional.ofNullable(undelivered.get(session)).map(Deque::peek);
   }
 
-  /**
-   * Removes a delivered notification from the queue of due ones, and returns the queue. Returns
-   * null if it is now empty, so that sessions that are up to date use no memory.
-   */
+  /** Removes a delivered notification. Returns null for an empty queue, so that it is freed. */
   private static @Nullable Deque<Expected> without(Notified heard, Deque<Expected> due) {
     due.stream().filter(each -> each.matches(heard)).findFirst().ifPresent(due::remove);
     return due.isEmpty() ? null : due;
   }
 
-  /**
-   * Called when a client delivers a watch notification.
-   *
-   * @param first the oldest change that was undelivered before this notification
-   */
+  /** Checks a delivered notification; {@code first} is the one that was expected next. */
   void onNotified(Notified heard, Optional<Expected> first, NodeId client, Verdicts verdicts) {}
 
-  /**
-   * Called when a client observes the tree at a revision.
-   *
-   * @param first the oldest change that is still undelivered
-   */
+  /** Checks a revision that a client saw; {@code first} is its oldest undelivered change. */
   void onRevisionSeen(
       SawRevision saw, Optional<Expected> first, NodeId client, Verdicts verdicts) {}
 }

@@ -15,7 +15,6 @@ import dev.faultline.protocols.coordination.Watch;
  * later clients pass immediately.
  */
 public final class Barrier {
-  /** The parent of all barriers. */
   public static final EntryPath ALL = EntryPath.RECIPES.child("barriers");
 
   private final Context<?> context;
@@ -25,9 +24,7 @@ public final class Barrier {
   private final Runnable passed;
   private final EphemeralEntry ephemeral;
 
-  /**
-   * @param parties the number of clients required; a different number denotes a different barrier
-   */
+  /** Clients meet at the same barrier only if both {@code name} and {@code parties} are equal. */
   public Barrier(
       Context<?> context, Connection connection, String name, int parties, Runnable passed) {
     this.context = context;
@@ -43,7 +40,6 @@ public final class Barrier {
     return barrier.child("waiting");
   }
 
-  /** Registers this client as a waiter. */
   public void arrive() {
     if (!ephemeral.isLeaving()) {
       ephemeral.create(waitingAt(barrier), made -> count(), () -> {});
@@ -72,10 +68,7 @@ public final class Barrier {
     }
   }
 
-  /**
-   * Passes the barrier if the entry {@code ready} exists. Otherwise, registers this client again if
-   * its session has expired, since it is then no longer counted.
-   */
+  /** Passes if the barrier is open; otherwise registers again if the session has expired. */
   private void await(Response ready) {
     if (ready instanceof Found) {
       pass();

@@ -22,31 +22,21 @@ public final class Contender {
   private final Listener listener;
   private final EphemeralEntry ephemeral;
 
-  /**
-   * The entry with which this contender is queued; null if it is not waiting. A watch that was set
-   * for one of its earlier entries may still fire.
-   */
+  /** The entry with which it waits, or null. It tells stale watches of earlier entries apart. */
   private @Nullable Made waiting;
 
   private boolean holds;
 
   /** Receives the events of a contender until the contender leaves. */
   public interface Listener {
-    /**
-     * Called when the contender learns that it was first in the queue.
-     *
-     * @param entry the contender's entry, whose revision is greater than that of all earlier
-     *     holders
-     */
+    /** Called on winning. The entry's revision is greater than that of every earlier holder. */
     void cameFirst(Made entry);
 
     /** Called when the holder learns that its session expired, possibly long after a takeover. */
     default void deposed() {}
   }
 
-  /**
-   * @param line the parent of the contenders' entries
-   */
+  /** {@code line} is the queue: the parent of all contenders' entries. */
   public Contender(
       Context<?> context,
       Connection connection,
@@ -94,10 +84,7 @@ public final class Contender {
     }
   }
 
-  /**
-   * Tells the listener that the contender was deposed, if it was the holder. A waiter needs no such
-   * call: its watch fires, and it then sees that its entry is gone.
-   */
+  /** Deposes a holder. A waiter needs nothing: its watch fires, and it finds its entry gone. */
   private void onSessionExpired() {
     if (holds) {
       holds = false;

@@ -18,9 +18,8 @@ final class EphemeralEntry {
   }
 
   /**
-   * Creates the entry, unless a request is pending. No callback runs after {@link #leave}.
-   *
-   * @param lost runs when the session expires; the entry may then be created again
+   * Creates the entry, unless a request is pending. {@code lost} runs when the session expires, and
+   * may create it again. No callback runs after {@link #leave}.
    */
   void create(EntryPath directory, Consumer<Made> onCreated, Runnable lost) {
     if (creating) {
@@ -49,15 +48,11 @@ final class EphemeralEntry {
     return entry != null;
   }
 
-  /** Returns whether {@link #leave} has been called. */
   boolean isLeaving() {
     return onLeft != null;
   }
 
-  /**
-   * Deletes the entry for good. If a create request is pending, the deletion waits for it, or the
-   * new entry would be left behind.
-   */
+  /** Deletes the entry for good, after any pending create request has completed. */
   void leave(Runnable then) {
     onLeft = then;
     if (entry != null) {

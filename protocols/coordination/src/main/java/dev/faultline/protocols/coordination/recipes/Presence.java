@@ -25,11 +25,7 @@ public final class Presence {
     this.ephemeral = new EphemeralEntry(connection);
   }
 
-  /**
-   * Joins or leaves the group.
-   *
-   * @param then runs when that is done, unless another call supersedes this one
-   */
+  /** Joins or leaves the group, and runs {@code then} unless another call supersedes this one. */
   public void want(boolean member, Runnable then) {
     shouldBeMember = member;
     onReconciled = then;

@@ -29,8 +29,8 @@ final class ElectionAttempt implements Contender.Listener {
   private long epoch;
 
   /**
-   * @param safeLease the time after a renewal during which the session cannot expire
-   * @param work a timer that calls {@link #workIsDone}
+   * A session cannot expire within {@code safeLease} of its last renewal. The timer {@code work}
+   * must call {@link #workIsDone}.
    */
   ElectionAttempt(
       Context<?> context,

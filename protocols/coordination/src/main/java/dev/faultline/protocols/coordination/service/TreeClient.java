@@ -57,9 +57,6 @@ public final class TreeClient extends ErrandClient<CoordinationMessage, TreeOper
   private @Nullable ElectionAttempt election;
   private @Nullable Barrier barrier;
 
-  /**
-   * @param clockError the maximum clock drift
-   */
   public TreeClient(Context<CoordinationMessage> context, Ensemble ensemble, Drift clockError) {
     super(context);
     this.context = context;

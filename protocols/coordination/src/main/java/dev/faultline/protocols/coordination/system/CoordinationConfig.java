@@ -9,7 +9,7 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/** The configuration of the coordination service and its clients. */
+/** The settings of the protocol {@code coordination}. */
 public record CoordinationConfig(
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,
@@ -40,7 +40,6 @@ public record CoordinationConfig(
         0);
   }
 
-  /** Returns the settings of servers and sessions. */
   public EnsembleConfig ensemble() {
     return new EnsembleConfig(log, electionTimeout, snapshotEvery, lease, heartbeat, clientRetry);
   }

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The protocol {@code coordination}: the service alone, with clients of the tree and recipes. */
+/** The protocol {@code coordination}: a ZooKeeper-like service, and clients that use it. */
 public final class CoordinationProtocol extends DeclaredProtocol<CoordinationConfig>
     implements Protocol<CoordinationConfig> {
   static final String NAME = "coordination";

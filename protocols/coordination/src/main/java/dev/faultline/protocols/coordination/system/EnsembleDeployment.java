@@ -30,11 +30,7 @@ public abstract class EnsembleDeployment<M> implements Deployment<M>, DeclaredDe
   private final List<Group> others;
   private final ClockAssumption clocks;
 
-  /**
-   * A group of servers with the same role.
-   *
-   * @param mayStop how many of them may be down while the system stays available
-   */
+  /** Servers with the same role, of which {@code mayStop} may be down without an outage. */
   public record Group(String name, List<NodeId> nodes, int mayStop) {}
 
   /**

@@ -18,21 +18,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Declares systems that consist of a coordination service and of other servers that use it. */
+/** Builds the deployment spec of a system that runs on top of a coordination service. */
 public final class EnsembleSpec {
-  /**
-   * The number of leases allowed for recovery. Delayed heartbeats can keep the session of a dead
-   * client alive for many leases.
-   */
+  /** The recovery time in leases. Delayed heartbeats can keep a dead session alive for many. */
   private static final int RECOVERY_LEASES = 20;
 
-  /**
-   * The number of leases allowed for reaching quiescence. The session of a dead client ends after
-   * one lease, but each new leader restarts the lease.
-   */
+  /** The time to quiescence in leases. Each new leader restarts the lease of a dead client. */
   private static final int QUIESCENCE_LEASES = 10;
 
-  /** The maximum number of log commands that one client operation usually needs. */
+  /** The number of log commands that are allowed for one client operation. */
   private static final int COMMANDS = 4;
 
   private EnsembleSpec() {}
@@ -55,7 +49,7 @@ public final class EnsembleSpec {
         own);
   }
 
-  /** Like {@link #of}, with any program for the servers of the service. */
+  /** Like {@link #of}, but the caller creates the nodes of the service's servers. */
   static <M> DeploymentSpec<M> withServer(
       String name,
       Ensemble ensemble,

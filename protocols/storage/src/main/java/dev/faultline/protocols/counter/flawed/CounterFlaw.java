@@ -13,7 +13,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The flaws of the protocol {@code counter}, by id. Each affects only some kinds of counter. */
+/** The injectable bugs of the protocol {@code counter}. Each affects only some counter kinds. */
 public enum CounterFlaw implements KnownFlaw<CounterRules> {
   N20(
       "Clients of a single or replicated counter read it, add, and write the sum back.",

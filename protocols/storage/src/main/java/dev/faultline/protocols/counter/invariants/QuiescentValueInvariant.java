@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An invariant on the values that servers have at quiescence. */
+/** The base class of invariants that check the servers' counter values at quiescence. */
 abstract class QuiescentValueInvariant extends NamedInvariant {
   private final List<NodeId> servers;
 
@@ -28,11 +28,7 @@ abstract class QuiescentValueInvariant extends NamedInvariant {
   /** All counters, in the order of their first appearance. */
   private final Set<String> counters = new LinkedHashSet<>();
 
-  /**
-   * A server's value of a counter.
-   *
-   * @param evidence the fact that reported the value; empty if the server never had the counter
-   */
+  /** A server's value of a counter, with the fact that reported it if there is one. */
   record ReplicaValue(NodeId server, long value, List<Sighting> evidence) {}
 
   QuiescentValueInvariant(String name, String reason, List<NodeId> servers) {
@@ -93,7 +89,6 @@ abstract class QuiescentValueInvariant extends NamedInvariant {
   /** Checks one counter, and returns whether it reported a violation. */
   abstract boolean isViolated(String counter, List<ReplicaValue> copies, Verdicts verdicts);
 
-  /** Merges two lists of evidence in chronological order. */
   static List<Sighting> mergeEvidence(List<Sighting> one, List<Sighting> other) {
     return inOrder(Stream.concat(one.stream(), other.stream()).toArray(Sighting[]::new));
   }

@@ -33,13 +33,10 @@ import java.util.List;
  * that do not lose synced data.
  */
 final class CounterDeployments {
-  /** The most timeouts that a client spends on a server that is down. */
+  /** The maximum number of timeouts that a client spends on a server that is down. */
   private static final int TIMEOUTS_PER_SERVER = 4;
 
-  /**
-   * The number of election timeouts allowed for a leader to update all followers, with room for a
-   * change of leader.
-   */
+  /** The election timeouts allowed for all followers to catch up, including a leader change. */
   private static final int ELECTIONS = 20;
 
   private CounterDeployments() {}
@@ -65,12 +62,12 @@ final class CounterDeployments {
 
   private static Linearizable replicated(
       DeploymentSpec<CounterMessage> spec, CounterConfig config, InnerLog log) {
-    Duration rest = config.electionTimeout().max().multipliedBy(ELECTIONS);
+    Duration catchUp = config.electionTimeout().max().multipliedBy(ELECTIONS);
     return new Linearizable(
         spec.format(log::format)
             .invariants(log.system()::rulesInside)
             .timeouts(log.system().timeouts())
-            .recovery(() -> log.system().recovery().restingWithin(rest)));
+            .recovery(() -> log.system().recovery().restingWithin(catchUp)));
   }
 
   private static Gossiping gossiping(
@@ -86,7 +83,7 @@ final class CounterDeployments {
     return new Gossiping(spec, config.kind() == CounterConfig.Kind.G_COUNTER);
   }
 
-  /** Declares servers without a leader, any one of which can answer. */
+  /** Adds the timeouts and recovery bound for servers that have no leader and answer alone. */
   private static DeploymentSpec<CounterMessage> withOwnDisks(
       DeploymentSpec<CounterMessage> spec, CounterConfig config, int servers, Duration spread) {
     Duration retry = config.clientRetry();

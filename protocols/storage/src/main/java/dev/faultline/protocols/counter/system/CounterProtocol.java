@@ -1,5 +1,7 @@
 package dev.faultline.protocols.counter.system;
 
+import static dev.faultline.simulation.InactiveSetting.unless;
+
 import dev.faultline.protocols.counter.CounterConfig;
 import dev.faultline.protocols.counter.CounterConfig.Kind;
 import dev.faultline.protocols.counter.CounterRules;
@@ -49,23 +51,21 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
     Kind kind = config.kind();
     String gossip = "kind: g-counter or pn-counter";
     return Stream.of(
-            InactiveSetting.unless(
+            unless(
                 kind == Kind.REPLICATED,
                 "kind: replicated",
                 "log",
                 "electionTimeout",
                 "snapshotEvery"),
-            InactiveSetting.unless(
-                kind != Kind.REPLICATED, "a kind other than replicated", "compactEvery"),
-            InactiveSetting.unless(kind.gossips(), gossip, "round", "fanOut", "detector"),
-            InactiveSetting.unless(
+            unless(kind != Kind.REPLICATED, "a kind other than replicated", "compactEvery"),
+            unless(kind.gossips(), gossip, "round", "fanOut", "detector"),
+            unless(
                 kind.gossips() && config.detector() == GossipSettings.Detector.PHI,
                 kind.gossips() ? "detector: phi" : gossip + ", and detector: phi",
                 "phi"),
-            InactiveSetting.unless(
-                CounterFlaw.N20.isAbout(kind), "kind: single or replicated", "N20"),
-            InactiveSetting.unless(CounterFlaw.N21.isAbout(kind), "kind: single", "N21"),
-            InactiveSetting.unless(CounterFlaw.N22.isAbout(kind), gossip, "N22"))
+            unless(CounterFlaw.N20.isAbout(kind), "kind: single or replicated", "N20"),
+            unless(CounterFlaw.N21.isAbout(kind), "kind: single", "N21"),
+            unless(CounterFlaw.N22.isAbout(kind), gossip, "N22"))
         .flatMap(each -> each)
         .toList();
   }

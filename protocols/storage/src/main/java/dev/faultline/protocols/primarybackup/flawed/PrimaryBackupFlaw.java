@@ -6,7 +6,7 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.values.NodeId;
 
-/** The flaws of the protocol {@code primary-backup}, by id. */
+/** The injectable bugs of the protocol {@code primary-backup}, by id. */
 public enum PrimaryBackupFlaw implements KnownFlaw<PrimaryBackupRules> {
   A01(
       "An asynchronous primary that is cut off keeps acknowledging writes.",

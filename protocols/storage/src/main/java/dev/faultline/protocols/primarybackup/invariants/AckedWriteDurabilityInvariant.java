@@ -35,10 +35,7 @@ final class AckedWriteDurabilityInvariant extends ReplicationInvariant {
         (write, promoted) -> false);
   }
 
-  /**
-   * Returns the invariant that a promotion keeps each acknowledged write that a consulted server
-   * had. In a failback, the old primary is such a server.
-   */
+  /** Returns the weaker form. In a failback, the old primary counts as a consulted server. */
   static AckedWriteDurabilityInvariant withAnyCopy() {
     return new AckedWriteDurabilityInvariant(
         "copies-survive",

@@ -22,13 +22,10 @@ final class BoundedWriteLossInvariant extends ReplicationInvariant {
   private final Map<Promoted, Allowance> allowances = new HashMap<>();
   private final Map<Promoted, Long> lost = new HashMap<>();
 
-  /**
-   * For each group, its latest primary, until that server steps down. The next map holds the lag
-   * that the primary last reported.
-   */
+  /** The latest primary of each group, until that server steps down. */
   private final Map<Integer, NodeId> primaries = new HashMap<>();
 
-  private final Map<Integer, Long> lags = new HashMap<>();
+  private final Map<Integer, Long> lastLags = new HashMap<>();
 
   private record Allowance(long lag, Sighting promotion) {}
 
@@ -44,12 +41,13 @@ final class BoundedWriteLossInvariant extends ReplicationInvariant {
     switch (fact) {
       case Promoted promoted -> {
         allowances.put(
-            promoted, new Allowance(lags.getOrDefault(promoted.group(), 0L), verdicts.sighting()));
+            promoted,
+            new Allowance(lastLags.getOrDefault(promoted.group(), 0L), verdicts.sighting()));
         primaries.put(promoted.group(), node);
       }
       case SteppedDown down -> primaries.remove(down.group(), node);
       case Lag(int group, long value) when node.equals(primaries.get(group)) ->
-          lags.put(group, value);
+          lastLags.put(group, value);
       default -> {}
     }
     for (LostWriteDetector.Loss<Sighting> loss : lostWrites.on(fact, verdicts.sighting())) {

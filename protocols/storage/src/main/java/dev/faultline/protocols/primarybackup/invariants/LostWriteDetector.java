@@ -14,10 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds acknowledged writes that are missing from the log of a later primary, whether the
- * acknowledgement or the promotion comes first. Each lost write is returned once.
- *
- * @param <E> the evidence that is stored for each acknowledgement
+ * Finds acknowledged writes that are missing from the log of a later primary, whichever is reported
+ * first. Each lost write is returned once, with the evidence {@code E} of its acknowledgement.
  */
 final class LostWriteDetector<E> {
   /** The state of each group; never iterated. */
@@ -43,10 +41,7 @@ final class LostWriteDetector<E> {
   private final class GroupState {
     private final PrimaryLogLineage history = new PrimaryLogLineage();
 
-    /**
-     * The acknowledged writes that are in the latest epoch's log, by position. A promotion can only
-     * cut off a suffix of them.
-     */
+    /** The acknowledged writes in the latest epoch's log. A promotion can only cut off a suffix. */
     private final NavigableMap<Position, AckedWrite<E>> surviving = new TreeMap<>();
 
     private final Set<Position> lost = new HashSet<>();

@@ -23,7 +23,6 @@ import java.util.TreeMap;
 public final class PrimaryBackupInvariants {
   private PrimaryBackupInvariants() {}
 
-  /** Creates the invariants for one run. */
   public static List<Invariant> of(PrimaryBackupConfig config) {
     List<Invariant> invariants =
         new ArrayList<>(
@@ -46,7 +45,7 @@ public final class PrimaryBackupInvariants {
     }
     invariants.addAll(
         List.of(
-            durableFirst(), new MonotonicEpochAndAckInvariant(), new SameLogSameDataInvariant()));
+            syncBeforeAck(), new MonotonicEpochAndAckInvariant(), new SameLogSameDataInvariant()));
     return invariants;
   }
 
@@ -54,7 +53,7 @@ public final class PrimaryBackupInvariants {
    * Returns the invariant that state is durable before a node acknowledges it. Hints have their own
    * write-ahead log, which other responses do not wait for.
    */
-  private static Invariant durableFirst() {
+  private static Invariant syncBeforeAck() {
     return new SyncBeforeAckInvariant(
         "primary-backup",
         List.of(Confirm.class, Stopped.class, Noted.class, Grant.class, Hinted.class),

@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The log with which each primary of a group began. Logs form a tree that forks at promotions. */
+/** Tracks the log that each primary of a group started with; the logs fork at promotions. */
 final class PrimaryLogLineage {
   private final NavigableMap<Long, Promoted> promotions = new TreeMap<>();
 
@@ -28,10 +28,7 @@ final class PrimaryLogLineage {
     return reached.epoch() == entry.epoch() && reached.index() >= entry.index();
   }
 
-  /**
-   * Returns the first promotion after {@code epoch} in which the new primary's log lacks {@code
-   * entry}.
-   */
+  /** Returns the first promotion after {@code epoch} whose log lacks {@code entry}. */
   Optional<Promoted> firstWithout(Position entry, long epoch) {
     if (promotions.higherKey(epoch) == null) {
       return Optional.empty();

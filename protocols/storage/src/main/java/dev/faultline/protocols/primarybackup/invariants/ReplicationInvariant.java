@@ -17,10 +17,7 @@ abstract class ReplicationInvariant extends NamedInvariant {
     super("primary-backup/" + name, reason, observed);
   }
 
-  /**
-   * Returns what a promotion or an acknowledged write claims about a group's log, which is what
-   * most of these invariants compare between servers.
-   */
+  /** Returns the position in a group's log that a promotion or an acknowledgement implies. */
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {

@@ -33,7 +33,7 @@ import java.util.Optional;
 final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
-  /** A generous bound on a hint batch's round trip through the primary and a backup's disk. */
+  /** A generous bound on the time to deliver one batch of hints, including a backup's disk sync. */
   private static final Duration BATCH_ROUND_TRIP = Duration.ofMillis(4);
 
   private final PrimaryBackupConfig config;
@@ -106,19 +106,14 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   public List<Timeout> timeouts() {
     Timeout ofServers =
         config.hasLeases()
-            ? new Timeout(
-                "lease",
-                config.lease(),
-                Timeout.Waiting.SERVERS,
-                layout.majority(),
-                "leases end before a primary hears of them")
-            : new Timeout(
-                "silence",
-                config.silence(),
-                Timeout.Waiting.SERVERS,
-                layout.majority(),
-                "servers are suspected before they can answer");
+            ? monitorTimeout("lease", config.lease(), "leases end before a primary hears of them")
+            : monitorTimeout(
+                "silence", config.silence(), "servers are suspected before they can answer");
     return List.of(ofServers, Waits.ofClients(config.clientRetry()));
+  }
+
+  private Timeout monitorTimeout(String setting, Duration wait, String otherwise) {
+    return new Timeout(setting, wait, Timeout.Waiting.SERVERS, layout.majority(), otherwise);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.primarybackup.system;
 
+import static dev.faultline.simulation.InactiveSetting.unless;
+
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -55,17 +57,14 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
   @Override
   public List<InactiveSetting> inactiveSettings(PrimaryBackupConfig config, RunSettings run) {
     return Stream.of(
-            InactiveSetting.unless(config.hasLeases(), "mode: asynchronous", "lease", "A01"),
-            InactiveSetting.unless(
-                config.detector() == PrimaryBackupConfig.Detector.PHI, "detector: phi", "phi"),
-            InactiveSetting.unless(
-                config.failback().enabled(), "failback.enabled: true", "failback.after"),
-            InactiveSetting.unless(
+            unless(config.hasLeases(), "mode: asynchronous", "lease", "A01"),
+            unless(config.detector() == PrimaryBackupConfig.Detector.PHI, "detector: phi", "phi"),
+            unless(config.failback().enabled(), "failback.enabled: true", "failback.after"),
+            unless(
                 config.mode() == Mode.SEMI_SYNCHRONOUS,
                 "mode: semi-synchronous",
                 "acknowledgements"),
-            InactiveSetting.unless(
-                run.network().hasBandwidth(), "a bandwidth in network", "writeBytes"))
+            unless(run.network().hasBandwidth(), "a bandwidth in network", "writeBytes"))
         .flatMap(each -> each)
         .toList();
   }
