@@ -21,10 +21,7 @@ import org.jspecify.annotations.Nullable;
  * number of threads. When the campaign ends early, later seeds that have already run are discarded.
  */
 public final class Campaign {
-  /**
-   * The number of seeds that are submitted as one batch. It is large enough to keep all threads
-   * busy, and small enough for a search strategy to get results early.
-   */
+  /** Seeds per batch: enough to keep all threads busy, few enough for a strategy to learn early. */
   private static final int GENERATION = 128;
 
   private final CampaignSettings settings;
@@ -170,9 +167,8 @@ public final class Campaign {
   }
 
   /**
-   * Returns whether the user interrupted the campaign (Ctrl-C), which abandons the runs in
-   * progress. After an interruption or the time limit, it also keeps further seeds from starting;
-   * at the time limit, runs in progress still finish.
+   * Returns whether runs in progress are to be abandoned. At the time limit they still finish, but
+   * no further seed starts.
    */
   private boolean isInterrupted() {
     boolean interrupted = watcher.interrupts();

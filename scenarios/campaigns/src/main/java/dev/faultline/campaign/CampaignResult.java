@@ -34,8 +34,8 @@ public record CampaignResult(
   }
 
   /**
-   * Returns whether the campaign ran all its seeds, or stopped at its time limit or failure limit.
-   * After any other end, a thread may have been abandoned, or the machine may be at its limits.
+   * Returns whether the campaign ran all its seeds, or reached its time or failure limit. After any
+   * other end, a thread may have been abandoned or memory may be short.
    */
   public boolean endedNormally() {
     return end instanceof CampaignEnd.AllSeeds
@@ -43,19 +43,13 @@ public record CampaignResult(
         || end instanceof CampaignEnd.EnoughFailures;
   }
 
-  /**
-   * Returns whether the campaign was aborted because a seed could not be run. It returns false if
-   * the cause was that the system under test exhausted the memory.
-   */
+  /** Returns whether a seed could not be run, other than because the system ran out of memory. */
   public boolean hasInternalError() {
     return end instanceof CampaignEnd.Broke
         && groups.stream().noneMatch(group -> Reserve.isNeededAfter(group.smallest().result()));
   }
 
-  /**
-   * Creates a result whose {@code clientBusy} count is 0: no operation was left unstarted because
-   * its client was busy.
-   */
+  /** Creates a result in which no operation was left unstarted by a busy client. */
   public CampaignResult(
       CampaignEnd end,
       SeedCounts counts,

@@ -21,7 +21,6 @@ public record CampaignSettings(
         seeds, Optional.empty(), 1, OptionalLong.empty(), Duration.ofSeconds(10));
   }
 
-  /** Returns a copy with this time limit. */
   public CampaignSettings within(Duration limit) {
     return new CampaignSettings(seeds, Optional.of(limit), jobs, stopAfter, patience);
   }
@@ -31,20 +30,15 @@ public record CampaignSettings(
     return time.isPresent() && System.nanoTime() - began > time.get().toNanos();
   }
 
-  /**
-   * Returns a copy whose time limit is reduced by the time elapsed since {@code began}, a value of
-   * {@link System#nanoTime}.
-   */
+  /** Returns a copy with the time that is left since {@code began}, a {@link System#nanoTime}. */
   public CampaignSettings since(long began) {
     return time.map(limit -> within(limit.minusNanos(System.nanoTime() - began))).orElse(this);
   }
 
-  /** Returns a copy that stops after this number of failed seeds. */
   public CampaignSettings stoppingAfter(long failures) {
     return new CampaignSettings(seeds, time, jobs, OptionalLong.of(failures), patience);
   }
 
-  /** Returns a copy with this number of threads. */
   public CampaignSettings withJobs(int count) {
     return new CampaignSettings(seeds, time, count, stopAfter, patience);
   }

@@ -18,11 +18,7 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     doubts = List.copyOf(doubts);
   }
 
-  /**
-   * Computes the verdict over all seeds of a campaign.
-   *
-   * @param maxUndecided the share of seeds that may be undecided
-   */
+  /** Computes the verdict over all seeds, of which {@code maxUndecided} may be undecided. */
   public static CampaignVerdict of(CampaignResult result, Share maxUndecided) {
     List<String> doubts = new ArrayList<>();
     checkEnd(result.end(), doubts);
@@ -33,12 +29,7 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     return new CampaignVerdict(verdict, doubts);
   }
 
-  /**
-   * Returns the reasons why these seeds do not amount to a pass, one sentence each.
-   *
-   * @param coverage the combined coverage of the seeds
-   * @param maxUndecided the share of seeds that may be undecided
-   */
+  /** Returns the reasons why these seeds do not amount to a pass, one sentence each. */
   public static List<String> doubts(SeedCounts counts, Coverage coverage, Share maxUndecided) {
     List<String> doubts = new ArrayList<>();
     checkSeeds(counts, maxUndecided, doubts);
@@ -48,10 +39,7 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     return doubts;
   }
 
-  /**
-   * Returns a copy whose verdict is a violation. It is used for a violation that no seed found,
-   * such as one in the regression corpus.
-   */
+  /** Returns a copy whose verdict is a violation, for a failure in the regression corpus. */
   public CampaignVerdict broken() {
     return new CampaignVerdict(Verdict.VIOLATION, doubts);
   }

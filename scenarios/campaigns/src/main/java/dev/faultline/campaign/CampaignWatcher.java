@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** A listener for a campaign. It is always called on the thread that runs the campaign. */
 public interface CampaignWatcher {
-  /** Ignores all notifications. */
   CampaignWatcher NONE = new CampaignWatcher() {};
 
   /**

@@ -14,10 +14,7 @@ import java.util.function.Function;
  * period to finish. Results that are complete by then are kept.
  */
 public final class CancellableTasks {
-  /**
-   * How long running tasks may continue after Ctrl-C if they notice it and stop by themselves. The
-   * process waits longer than this before it exits.
-   */
+  /** The grace period for tasks that stop by themselves after Ctrl-C. Shutdown waits longer. */
   public static final Duration LONG_GRACE = Duration.ofSeconds(15);
 
   /** The grace period for tasks that do not react to Ctrl-C but may be nearly finished. */
@@ -64,12 +61,7 @@ public final class CancellableTasks {
     return all(work, progress, end -> end);
   }
 
-  /**
-   * Runs the tasks in parallel, and returns one converted outcome for each, in order.
-   *
-   * @param outcome converts the way a task ended to a result; if it throws, all other tasks are
-   *     cancelled
-   */
+  /** Runs the tasks and converts each outcome. If {@code outcome} throws, all are cancelled. */
   private <T, R> List<R> all(
       List<Function<Vigil, T>> work, Progress progress, Function<Shift.End<T>, R> outcome) {
     List<R> outcomes = new ArrayList<>();

@@ -13,16 +13,11 @@ public final class CoverageCount {
   private final SortedMap<String, Coverage.Sign> signs = new TreeMap<>();
   private final SortedMap<String, Long> checks = new TreeMap<>();
 
-  /**
-   * Creates a counter that has seen no seeds.
-   *
-   * @param kinds the kinds of facts that the system can report, as far as they are known
-   */
+  /** Starts at zero for each kind of fact that the system is known to report. */
   public CoverageCount(Collection<String> kinds) {
     kinds.forEach(kind -> facts.put(kind, 0L));
   }
 
-  /** Adds the coverage of one seed. */
   public void add(SeedRun run) {
     run.census().facts().keySet().forEach(kind -> facts.merge(kind, 1L, Long::sum));
     run.census().signs().forEach(this::add);
@@ -41,7 +36,6 @@ public final class CoverageCount {
     checks.merge(check.name(), check.evaluations() > 0 ? 1L : 0L, Long::sum);
   }
 
-  /** Returns the coverage so far. */
   public Coverage coverage() {
     return new Coverage(facts, signs, checks);
   }

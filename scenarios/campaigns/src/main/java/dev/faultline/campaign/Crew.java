@@ -18,20 +18,11 @@ public final class Crew implements AutoCloseable {
   private final ThreadInspector probe;
   private volatile boolean dismissed;
 
-  /**
-   * Creates a pool of worker threads.
-   *
-   * @param jobs the number of threads; at least 1
-   */
+  /** Creates a pool of {@code jobs} threads; at least 1. */
   public Crew(int jobs) {
     this(jobs, ThreadInspector.OF_JVM);
   }
 
-  /**
-   * Creates a pool of {@code jobs} worker threads.
-   *
-   * @param probe reads the CPU time and the state of the worker threads, to detect hangs
-   */
   Crew(int jobs, ThreadInspector probe) {
     this.probe = probe;
     this.threads =

@@ -21,7 +21,7 @@ public record FailureGroup(
     seeds = List.copyOf(seeds);
   }
 
-  /** Creates a failure group whose file name is derived from its failure signature alone. */
+  /** Creates a group whose file name is derived from its signature alone. */
   public FailureGroup(Shape shape, long count, List<Long> seeds, SeedRun smallest) {
     this(shape, count, seeds, smallest, shape.fileName());
   }

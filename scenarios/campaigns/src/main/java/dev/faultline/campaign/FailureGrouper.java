@@ -8,15 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Groups the failing runs of a campaign by failure signature. Its memory use is bounded, however
- * many seeds fail.
- */
+/** Groups the failing runs of a campaign by failure signature, in bounded memory. */
 final class FailureGrouper {
-  /**
-   * The number of failure groups after which failures with a new signature go into one catch-all
-   * group per check. Violation messages can vary endlessly, so the number of groups needs a limit.
-   */
+  /** Messages vary endlessly, so new signatures beyond this many share one group per check. */
   private static final int MAX_GROUPS = 100;
 
   private static final String OTHERS = "others";
@@ -34,10 +28,7 @@ final class FailureGrouper {
       this.smallest = first;
     }
 
-    /**
-     * Adds a failing run to the group, and returns whether it has the fewest events of the group's
-     * runs so far.
-     */
+    /** Adds a run, and returns whether it has the fewest events in the group so far. */
     boolean add(long seed, SeedRun run) {
       count++;
       if (seeds.size() < FailureGroup.SHOWN) {
@@ -55,17 +46,9 @@ final class FailureGrouper {
     }
   }
 
-  /**
-   * The group to which a failing run was added, and whether that run has the fewest events in the
-   * group so far.
-   */
   record Added(FailureGroup group, boolean smallest) {}
 
-  /**
-   * Adds a failing run.
-   *
-   * @param seed the seed under which the campaign ran it
-   */
+  /** Adds a failing run, and returns its group if the run has the fewest events in it so far. */
   Added add(long seed, SeedRun run, Violation violation) {
     Shape own = Shape.of(violation);
     Shape shape = groups.keySet().stream().filter(own::isLike).findFirst().orElse(own);
@@ -78,10 +61,7 @@ final class FailureGrouper {
     return new Added(group.snapshot(shape), smallest);
   }
 
-  /**
-   * Returns the file name for a failure signature, with a number appended if another signature has
-   * the same file name.
-   */
+  /** Returns the signature's file name, with a number appended if the name is taken. */
   private String uniqueName(Shape shape) {
     String name = shape.fileName();
     long alike = groups.keySet().stream().filter(other -> other.fileName().equals(name)).count();

@@ -45,10 +45,7 @@ public record Hang(
     EXITS
   }
 
-  /**
-   * Creates a hang whose code keeps using the processor, as in an endless loop ({@link
-   * Cause#WORKS}).
-   */
+  /** Creates a hang with the cause {@link Cause#WORKS}. */
   public Hang(Scenario scenario, Code code, long event, Duration time, String stack) {
     this(scenario, code, Cause.WORKS, event, time, stack);
   }
@@ -58,11 +55,7 @@ public record Hang(
     return describe(TIMEOUT_OPTION);
   }
 
-  /**
-   * Describes the hang in one sentence.
-   *
-   * @param limit the name of the timeout that was exceeded
-   */
+  /** Describes the hang in one sentence, which calls the exceeded timeout {@code limit}. */
   public String describe(String limit) {
     String kind =
         switch (code) {

@@ -89,10 +89,7 @@ public final class HungRunRecorder {
     private static final long serialVersionUID = 1;
   }
 
-  /**
-   * A recording that aborts the run as soon as the given event has been recorded, before the
-   * handler of that event runs.
-   */
+  /** A recording that aborts the run after recording an event, before its handler starts. */
   private static final class UntilEvent extends Recording {
     private final long last;
 

@@ -15,10 +15,7 @@ public final class ProgramExit {
     return Thread.getAllStackTraces().values().stream().anyMatch(ProgramExit::isFromSimulation);
   }
 
-  /**
-   * Returns a {@link Hang} for the running scenario if its thread has called {@code System.exit};
-   * otherwise empty.
-   */
+  /** Returns a {@link Hang} if the scenario's thread has called {@code System.exit}. */
   public static Optional<Hang> of(Scenario running, Thread thread) {
     return callOn(thread)
         .map(stack -> Hang.of(running, Hang.Cause.EXITS, 0, Duration.ZERO, List.of(stack)));

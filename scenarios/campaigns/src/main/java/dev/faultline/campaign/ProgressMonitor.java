@@ -4,20 +4,13 @@ import dev.faultline.execution.Progress;
 
 /** Receives the progress of long work, and can cancel it. */
 public interface ProgressMonitor {
-  /**
-   * Receives the progress of one phase of the work, such as shrinking. It is closed when the phase
-   * ends.
-   */
+  /** Receives the progress of one phase, such as shrinking, and is closed at its end. */
   interface Task extends Progress, AutoCloseable {
     @Override
     default void close() {}
   }
 
-  /**
-   * Is called when a phase starts.
-   *
-   * @param name a word for users, such as {@code shrinking}
-   */
+  /** Is called when a phase starts. Users see its name, such as {@code shrinking}. */
   default Task startTask(String name) {
     return share -> {};
   }

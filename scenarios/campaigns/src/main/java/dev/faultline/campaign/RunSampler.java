@@ -23,7 +23,6 @@ final class RunSampler {
     }
   }
 
-  /** Returns the sampled runs in seed order. */
   List<SampledRun> runs() {
     return List.copyOf(runOfSeed.values());
   }

@@ -8,16 +8,11 @@ public final class SeedOutcomeCounter {
   private final CoverageCount coverage;
   private SeedCounts counts = SeedCounts.NONE;
 
-  /**
-   * Creates a tally that has counted no seeds.
-   *
-   * @param facts the kinds of facts that the system can report, as far as they are known
-   */
+  /** Starts at zero for each kind of fact that the system is known to report. */
   public SeedOutcomeCounter(Collection<String> facts) {
     this.coverage = new CoverageCount(facts);
   }
 
-  /** Counts one more seed. */
   public void add(SeedRun run) {
     counts = counts.plus(run.outcome());
     coverage.add(run);

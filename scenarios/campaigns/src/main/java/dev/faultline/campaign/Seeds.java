@@ -2,12 +2,7 @@ package dev.faultline.campaign;
 
 import java.util.stream.LongStream;
 
-/**
- * A range of consecutive seeds.
- *
- * @param first the first seed
- * @param count how many; at least 1
- */
+/** A range of consecutive seeds; at least one. */
 public record Seeds(long first, long count) {
   public Seeds {
     if (count < 1) {
@@ -20,7 +15,6 @@ public record Seeds(long first, long count) {
     return new Seeds(first, Math.min(count, some));
   }
 
-  /** Returns the last seed. */
   public long last() {
     return first + count - 1;
   }

@@ -21,23 +21,14 @@ import java.util.stream.Collectors;
  * @param standstill what a stalled system still does; empty for other failures
  */
 public record Shape(String check, String text, Optional<Standstill> standstill) {
-  /**
-   * Matches the words of a violation message that contain a digit, and so vary between runs: terms,
-   * indexes, times, node names, keys and values.
-   */
+  /** Matches words with a digit, which vary between runs: terms, times, nodes, keys, values. */
   private static final Pattern VARIABLE_WORD =
       Pattern.compile("[^\\s,;()\\[\\]=]*[0-9][^\\s,;()\\[\\]=]*");
 
-  /**
-   * Matches a list of run-specific words of any length, such as {@code c1, c2 and c3}, after each
-   * word has been replaced with {@code #}.
-   */
+  /** Matches a list such as {@code c1, c2 and c3} after its words have become {@code #}. */
   private static final Pattern LISTS = Pattern.compile("#(,? (and )?#)+");
 
-  /**
-   * Matches the part of a linearizability violation's message that details the history. Those
-   * details say little about the cause.
-   */
+  /** Matches the history in a linearizability violation, which says little about the cause. */
   private static final Pattern NON_LINEARIZABLE = Pattern.compile("(no order explains).*");
 
   private static final Pattern CLAUSES = Pattern.compile("[,;] (and )?(after that |then )?");
@@ -47,7 +38,6 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
     this(check, text, Optional.empty());
   }
 
-  /** Returns the signature of a violation. */
   public static Shape of(Violation violation) {
     return new Shape(
         violation.check(),
@@ -62,9 +52,7 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
         && standstill.flatMap(here -> other.standstill.map(here::isLike)).orElse(true);
   }
 
-  /**
-   * Returns the exception type and the innermost frame of a stack trace; empty if it has no frame.
-   */
+  /** Returns the exception type and the innermost frame of a stack trace, if it has frames. */
   private static Optional<String> ofStack(String stack) {
     Optional<String> place = stack.lines().map(String::strip).filter(Shape::isFrame).findFirst();
     String thrown = stack.lines().findFirst().orElse("").replaceFirst(":.*", "");

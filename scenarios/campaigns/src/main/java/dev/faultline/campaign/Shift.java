@@ -11,12 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A task that was submitted to the worker pool ({@link Crew}), similar to a {@code Future}. It runs
- * under a watchdog, because the system under test may hang.
- *
- * @param <T> the type of the result
- */
+/** The future of a task in a {@link Crew}. Waiting for it also detects a hang of the task. */
 public final class Shift<T> {
   private final Function<Vigil, T> work;
   private final ThreadInspector probe;
@@ -47,7 +42,6 @@ public final class Shift<T> {
     future = to;
   }
 
-  /** Runs the task on a worker thread. */
   T perform() {
     Thread thread = Thread.currentThread();
     try {

@@ -24,10 +24,7 @@ interface ThreadInspector {
           : System.nanoTime();
     }
 
-    /**
-     * Returns whether the thread sleeps or is blocked. The thread's state alone does not tell: Java
-     * reports a thread as runnable while it is blocked in a native call, such as a read.
-     */
+    /** Also inspects the stack, because a thread that is blocked in a native call is RUNNABLE. */
     @Override
     public boolean isBlocked(Thread thread) {
       if (thread.getState() != Thread.State.RUNNABLE) {

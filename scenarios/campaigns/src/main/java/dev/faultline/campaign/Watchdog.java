@@ -19,10 +19,7 @@ final class Watchdog {
    */
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /**
-   * The maximum number of polls at one event before the watchdog starts to inspect the thread. Most
-   * slow events end sooner.
-   */
+  /** The most polls of one event before the thread is inspected. Most slow events end sooner. */
   private static final long GRACE_POLLS = 20;
 
   private final ThreadInspector probe;
@@ -50,9 +47,6 @@ final class Watchdog {
     }
   }
 
-  /**
-   * @param timeout how long a thread may work or wait at an event
-   */
   Watchdog(ThreadInspector probe, Duration timeout) {
     this.probe = probe;
     this.timeout = timeout;

@@ -19,7 +19,6 @@ public final class WatchdogTaskRunner {
     return result(end(hangTimeout, work));
   }
 
-  /** Runs the work as {@link #call} does, and returns how it ended instead of throwing. */
   public static <T> Shift.End<T> end(Duration hangTimeout, Function<Vigil, T> work) {
     try (Crew crew = new Crew(1)) {
       return crew.submit(work).await(hangTimeout, () -> false);
@@ -40,10 +39,7 @@ public final class WatchdogTaskRunner {
     };
   }
 
-  /**
-   * Returns the throwable as an unchecked exception, wrapping it if necessary. An {@link Error} is
-   * thrown instead.
-   */
+  /** Returns the throwable as an unchecked exception, or throws it if it is an {@link Error}. */
   public static RuntimeException unchecked(Throwable thrown) {
     if (thrown instanceof Error error) {
       throw error;

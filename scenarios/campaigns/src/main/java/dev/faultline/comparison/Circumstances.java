@@ -69,10 +69,6 @@ public final class Circumstances {
     return same;
   }
 
-  /**
-   * Clears the fingerprint in a scenario's recording marker, because another system will produce a
-   * different one. The scenario stays marked as a recording.
-   */
   private Recording withoutFingerprint(Recording mark) {
     return mark.withFingerprint(0);
   }
@@ -108,8 +104,7 @@ public final class Circumstances {
   }
 
   /**
-   * Returns the names of the sections, such as network or disk, in which the other scenario differs
-   * from the first run's. The protocol and its configuration are not compared.
+   * Returns the sections in which the scenario differs from the first, except protocol and config.
    */
   public List<String> ownSections(Scenario other) {
     List<String> sections = new ArrayList<>();

@@ -23,10 +23,7 @@ import java.util.Optional;
  *     successful writes; empty if there were none
  */
 public record LevelMeasure(String level, String heading, Optional<Long> nanosPerOperation) {
-  /**
-   * Returns the time per successful write for each gauge that the protocol marks to be shown in
-   * comparisons.
-   */
+  /** Returns a measure for each gauge that the protocol marks to be shown in comparisons. */
   static List<LevelMeasure> of(CompletedRun run, Protocols protocols) {
     RunResult result = run.result();
     if (result.levels().stream().allMatch(level -> level.comparedAs().isEmpty())) {
@@ -42,10 +39,7 @@ public record LevelMeasure(String level, String heading, Optional<Long> nanosPer
         .toList();
   }
 
-  /**
-   * Returns the run's result with its full operation history, repeating the run if it kept only a
-   * summary. A summary does not tell writes from reads.
-   */
+  /** Repeats the run if it kept only a summary, which does not tell writes from reads. */
   private static RunResult withHistory(CompletedRun run, Protocols protocols) {
     return run.result().hasHistory()
         ? run.result()

@@ -74,11 +74,7 @@ public record Measures(
     return of(result, List.of());
   }
 
-  /**
-   * Computes the comparison metrics of a run, including its gauges.
-   *
-   * @param protocols are used to tell writes from reads
-   */
+  /** Computes the comparison metrics of a run, including its gauges. */
   public static Measures of(CompletedRun run, Protocols protocols) {
     return of(run.result(), LevelMeasure.of(run, protocols));
   }

@@ -35,10 +35,7 @@ public final class Canary implements AutoCloseable {
     return new Canary(DeterminismCheckJvm.start(arguments), files.size());
   }
 
-  /**
-   * Runs the scenario, and returns its fingerprint as text. The fingerprint also covers the
-   * contents of messages.
-   */
+  /** Runs the scenario, and returns its fingerprint, including message contents, as text. */
   public static String fingerprint(Execution execution) {
     CompletedRun run = execution.run(RunRequest.withContents(), Progress.NONE);
     return Fingerprints.text(run.result().fingerprint());

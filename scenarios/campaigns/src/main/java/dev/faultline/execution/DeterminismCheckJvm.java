@@ -53,11 +53,7 @@ public final class DeterminismCheckJvm implements AutoCloseable {
     this.errors = errors;
   }
 
-  /**
-   * Starts the second JVM.
-   *
-   * @param arguments of the program
-   */
+  /** Starts the program in a second JVM with these command-line arguments. */
   static DeterminismCheckJvm start(List<String> arguments) throws IOException {
     Path errors = Files.createTempFile("faultline-second-jvm-", ".txt");
     List<String> command = new ArrayList<>();
@@ -87,7 +83,6 @@ public final class DeterminismCheckJvm implements AutoCloseable {
     return Math.max(64, Runtime.getRuntime().maxMemory() / MEGABYTE * 7 / 8);
   }
 
-  /** Returns the standard output of the process. */
   InputStream output() {
     return process.getInputStream();
   }

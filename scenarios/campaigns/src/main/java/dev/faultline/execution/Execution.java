@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  * same fingerprint.
  */
 public final class Execution {
-  /**
-   * The number of times per run that the intermediate fingerprint is recorded as a {@link
-   * Checkpoint}.
-   */
+  /** The number of {@link Checkpoint}s per run. */
   private static final int CHECKPOINTS = 500;
 
   private final Scenario scenario;
@@ -34,10 +31,7 @@ public final class Execution {
   private final boolean keepGoing;
   private final Vigil vigil;
 
-  /**
-   * A listener that receives every trace entry of a run, together with the run's fingerprint so
-   * far.
-   */
+  /** A listener for every trace entry of a run, with the run's fingerprint so far. */
   public interface Witness {
     /**
      * Receives one trace entry: an event, a fact, or a sent or lost message.
@@ -64,15 +58,11 @@ public final class Execution {
     this.vigil = vigil;
   }
 
-  /**
-   * Returns a copy that reports each run to the given listener before it starts, so that a watchdog
-   * can detect hangs.
-   */
+  /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
   public Execution watchedBy(Vigil other) {
     return new Execution(scenario, protocols, keepGoing, other);
   }
 
-  /** The protocols that scenarios can name. */
   public Protocols protocols() {
     return protocols;
   }
@@ -82,7 +72,7 @@ public final class Execution {
     return execute(request, () -> false, progress).orElseThrow().run();
   }
 
-  /** Runs the scenario without tracing or recording ({@link RunRequest#plain}). */
+  /** Runs the scenario without tracing or recording. */
   public CompletedRun run(Progress progress) {
     return run(RunRequest.plain(), progress);
   }
@@ -174,10 +164,7 @@ public final class Execution {
 
   private record PreparedResult(CompletedRun run, PreparedRun prepared) {}
 
-  /**
-   * Runs the scenario while holding a memory reserve. Returns empty if {@code abandon} returned
-   * true at one of the run's checkpoints.
-   */
+  /** Runs the scenario with a memory reserve; empty if it was abandoned at a checkpoint. */
   private Optional<PreparedResult> execute(
       RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
@@ -220,10 +207,6 @@ public final class Execution {
     return Optional.of(new PreparedResult(run, prepared));
   }
 
-  /**
-   * Passes each trace entry to a {@link Witness} listener, together with the run's current
-   * fingerprint.
-   */
   private static final class WitnessAdapter implements Consumer<TraceEntry> {
     private final Witness witness;
     private @Nullable Simulation simulation;

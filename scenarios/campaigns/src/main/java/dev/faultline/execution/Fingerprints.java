@@ -6,16 +6,11 @@ import java.util.Locale;
 public final class Fingerprints {
   private Fingerprints() {}
 
-  /** Formats a fingerprint as sixteen hexadecimal digits. */
   public static String text(long fingerprint) {
     return String.format(Locale.ROOT, "%016x", fingerprint);
   }
 
-  /**
-   * Parses a fingerprint from hexadecimal digits.
-   *
-   * @throws NumberFormatException if the text is not a fingerprint
-   */
+  /** Parses a fingerprint, or throws a {@link NumberFormatException}. */
   public static long parse(String text) {
     return Long.parseUnsignedLong(text, 16);
   }

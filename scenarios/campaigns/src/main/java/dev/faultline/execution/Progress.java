@@ -1,14 +1,9 @@
 package dev.faultline.execution;
 
-/** A listener for the progress of a run. */
+/** A listener for the progress of a run or another task. */
 public interface Progress {
-  /** Ignores all progress. */
   Progress NONE = share -> {};
 
-  /**
-   * Reports the progress.
-   *
-   * @param share the completed share of the fault phase, in [0, 1]
-   */
+  /** Reports the completed share, in [0, 1]. For a run it is the share of the fault phase. */
   void at(double share);
 }

@@ -12,7 +12,6 @@ public final class ProgressAggregator {
     this.shares = new double[tasks];
   }
 
-  /** Returns the progress listener for one task. */
   public Progress of(int task) {
     return share -> update(task, share);
   }

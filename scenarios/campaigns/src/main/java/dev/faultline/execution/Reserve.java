@@ -27,7 +27,6 @@ public final class Reserve {
     }
   }
 
-  /** Releases the reserve for garbage collection. */
   public void release() {
     memory.clear();
   }

@@ -13,10 +13,7 @@ import dev.faultline.scenario.Scenario;
  */
 public record RunRecording(
     CompletedRun run, Recording recording, PreparedRun prepared, Protocols protocols) {
-  /**
-   * Returns the data that is needed to explain the run step by step: its result, events, servers,
-   * invariants and service.
-   */
+  /** Returns the data from which the run is explained step by step. */
   public Account account() {
     Scenario scenario = run.scenario();
     return new Account(

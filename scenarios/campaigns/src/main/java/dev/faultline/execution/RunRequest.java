@@ -17,7 +17,6 @@ import java.util.function.Consumer;
  */
 public record RunRequest(
     Options options, boolean stopsAtViolation, Optional<Execution.Witness> witness) {
-  /** Requests a run without tracing or recording. */
   public static RunRequest plain() {
     return new RunRequest(Options.DEFAULT, false, Optional.empty());
   }
@@ -27,10 +26,7 @@ public record RunRequest(
     return new RunRequest(Options.DEFAULT.withContents(true), false, Optional.empty());
   }
 
-  /**
-   * Requests a run whose fingerprint covers message contents, as {@link #withContents} does, and
-   * which passes every step to the given listener.
-   */
+  /** Requests a run as {@link #withContents} does, and passes every step to the listener. */
   public static RunRequest witnessedBy(Execution.Witness witness) {
     return new RunRequest(Options.DEFAULT.withContents(true), false, Optional.of(witness));
   }

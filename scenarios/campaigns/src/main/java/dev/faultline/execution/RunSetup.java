@@ -31,7 +31,6 @@ public final class RunSetup {
     this.prepared = scenario.prepare(protocols);
   }
 
-  /** Returns the deployment, the settings and the checks of the run. */
   public PreparedRun prepared() {
     return prepared;
   }
@@ -51,7 +50,6 @@ public final class RunSetup {
     return simulation;
   }
 
-  /** Creates the simulation without additional observers. */
   public Simulation start(Options options) {
     return start(options, List.of());
   }

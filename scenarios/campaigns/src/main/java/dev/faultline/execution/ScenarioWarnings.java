@@ -72,10 +72,7 @@ public final class ScenarioWarnings {
         .isPresent();
   }
 
-  /**
-   * Returns the fault budgets of the system when it has exactly these members. If the protocol
-   * rejects that membership, it returns those of the initial system.
-   */
+  /** Returns the fault budgets with these members, or the initial ones if the protocol refuses. */
   private static Budgets budgets(SystemSection system, List<NodeId> members, Protocols protocols) {
     try {
       return Budgets.of(protocols.deploy(system.withServers(members, List.of())));

@@ -16,27 +16,13 @@ final class StepComparison implements Execution.Witness {
   private String eventText = "";
   private long event;
 
-  /**
-   * The first point at which two runs differ.
-   *
-   * @param event the number of the event
-   * @param time virtual nanoseconds
-   * @param what the event, in words, as this run saw it
-   * @param here the first step that differs, in this run
-   * @param there the same step in the other run
-   */
   record Difference(long event, long time, String what, String here, String there) {}
 
-  /**
-   * Creates a comparison with the printed steps of another run.
-   *
-   * @param others the steps of the other run, one per line, as {@link #line} formats them
-   */
+  /** Compares with the steps of another run, one per line as {@link #line} formats them. */
   StepComparison(BufferedReader others) {
     this.others = others;
   }
 
-  /** Formats a step as one line. */
   static String line(TraceEntry entry, long fingerprint) {
     return Fingerprints.text(fingerprint) + " " + StepText.of(entry);
   }
@@ -88,10 +74,7 @@ final class StepComparison implements Execution.Witness {
     return end < 0 ? line : line.substring(0, end);
   }
 
-  /**
-   * Returns the first difference between the two runs, if any. It is also a difference if the other
-   * run has further steps after this one has ended.
-   */
+  /** Returns the first difference, which may be a step of the other run after this one's end. */
   Optional<Difference> difference(long end) {
     if (difference == null) {
       String there = next();

@@ -64,10 +64,7 @@ public final class Verification {
     this.result = result;
   }
 
-  /**
-   * Returns the summary of a run that the two JVMs compare first: one intermediate fingerprint
-   * (checkpoint) per line, then the result.
-   */
+  /** Returns what the two JVMs compare first: one checkpoint per line, then the result. */
   public static String report(CompletedRun run, String result) {
     return run.checkpoints().stream()
         .map(Verification::line)

@@ -4,12 +4,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
 import java.util.Optional;
 
-/**
- * A listener that is told about each simulation that a thread is about to run, so that a watchdog
- * on another thread can detect hangs.
- */
+/** A listener for each simulation that a thread starts, so that a watchdog can detect hangs. */
 public interface Vigil {
-  /** Ignores all runs. */
   Vigil NONE = (scenario, simulation) -> {};
 
   /**

@@ -48,10 +48,7 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return ends(value).mapToDouble(end -> number(end).doubleValue()).average().orElseThrow();
   }
 
-  /**
-   * Parses a value such as {@code 1.5s} to a number in the standard unit of its kind: milliseconds
-   * for a time, and per second for a rate.
-   */
+  /** Parses a value such as {@code 1.5s} to a number: milliseconds, or per second for a rate. */
   public static BigDecimal number(String value) {
     return Quantity.parse(value).orElseThrow().standard().number();
   }
@@ -61,9 +58,7 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return Quantity.parse(value).map(quantity -> quantity.standard().toString()).orElse(value);
   }
 
-  /**
-   * Returns the last segment of the setting's path, such as {@code rate} for {@code workload.rate}.
-   */
+  /** Returns the last segment of the path, such as {@code rate} for {@code workload.rate}. */
   public String key() {
     return path.substring(path.lastIndexOf('.') + 1);
   }

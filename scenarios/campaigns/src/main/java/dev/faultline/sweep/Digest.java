@@ -29,7 +29,6 @@ public final class Digest {
     return this;
   }
 
-  /** Adds what a file contains. */
   public void addContents(Path file) throws IOException {
     try (OutputStream sink = new DigestOutputStream(OutputStream.nullOutputStream(), sha)) {
       Files.copy(file, sink);

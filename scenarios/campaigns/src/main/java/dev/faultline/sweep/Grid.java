@@ -45,10 +45,7 @@ public final class Grid {
     along.ifPresent(axes::addLast);
   }
 
-  /**
-   * Returns the number of value combinations in a grid with these {@code --vary} options, without
-   * building it.
-   */
+  /** Returns the number of points in a grid with these options, without building it. */
   public static BigInteger size(List<Variation> variations) {
     return variations.stream().map(Variation::count).reduce(BigInteger.ONE, BigInteger::multiply);
   }
@@ -58,18 +55,12 @@ public final class Grid {
     return List.copyOf(axes);
   }
 
-  /**
-   * Returns the x-axis. It is empty if no axis has sortable values; each line is then a single
-   * point.
-   */
+  /** Returns the x-axis. If no axis has sortable values, each line is a single point. */
   public Optional<Axis> along() {
     return along;
   }
 
-  /**
-   * Returns all axes except the x-axis. Each combination of their values is one line of the sweep's
-   * chart.
-   */
+  /** Returns all axes except the x-axis. Each combination of their values is one chart line. */
   public List<Axis> across() {
     return axes().subList(0, axes.size() - (along.isPresent() ? 1 : 0));
   }
@@ -96,10 +87,7 @@ public final class Grid {
     return place;
   }
 
-  /**
-   * Returns all combinations of values, each with one value per axis. The value on the x-axis
-   * varies fastest.
-   */
+  /** Returns all combinations of one value per axis. The x-axis varies fastest. */
   List<List<String>> combinations() {
     List<List<String>> all = List.of(List.of());
     for (Axis axis : axes) {
@@ -125,20 +113,14 @@ public final class Grid {
         .toList();
   }
 
-  /**
-   * Returns the display name of an axis: the last segment of its setting's path, or the whole path
-   * if another axis has the same last segment.
-   */
+  /** Returns the last segment of the axis's path, or the whole path if that is ambiguous. */
   public String name(Axis axis) {
     return axes.stream().filter(other -> other.key().equals(axis.key())).count() > 1
         ? axis.path()
         : axis.key();
   }
 
-  /**
-   * Returns the name of the chart line that a combination of values belongs to, such as {@code p2c,
-   * nodes 10}; empty if the sweep has a single line.
-   */
+  /** Names the line of these values, such as {@code p2c, nodes 10}; empty if it is the only one. */
   String lineName(List<String> values) {
     return IntStream.range(0, across().size())
         .filter(i -> axes.get(i).values().size() > 1 || along.isEmpty())

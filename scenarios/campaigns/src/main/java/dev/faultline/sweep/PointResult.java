@@ -20,10 +20,7 @@ import java.util.stream.Stream;
  * @param seeds the planned number of runs
  */
 public record PointResult(Point point, List<RunSummary> runs, long seeds) {
-  /**
-   * Compares two grid points, the better first: by whether an invariant was violated, then by p99
-   * latency, then by availability.
-   */
+  /** Orders points best first: by violated invariants, then p99 latency, then availability. */
   static int rank(PointResult one, PointResult other) {
     return Comparator.comparing((PointResult each) -> each.standing() == Standing.BROKEN)
         .thenComparingDouble(each -> each.hasTraffic() ? each.latency(99).middle() : Double.NaN)
@@ -54,10 +51,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return withTraffic().findAny().isPresent();
   }
 
-  /**
-   * Returns a latency percentile as its median and range over the seeds. See {@link
-   * RunSummary#percentile}.
-   */
+  /** Returns the median and range of a {@linkplain RunSummary#percentile percentile} over seeds. */
   public SeedSpread latency(double percent) {
     return SeedSpread.aroundMedian(withTraffic().mapToDouble(run -> run.percentile(percent)));
   }
@@ -90,10 +84,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
                     : -figure.span().value()));
   }
 
-  /**
-   * Returns the worst value that a gate measured (see {@link #worst}), together with its minimum
-   * and maximum over all seeds.
-   */
+  /** Returns the {@link #worst} value of a gate with its minimum and maximum over all seeds. */
   public Optional<SeedSpread> aroundWorst(String gate) {
     DoubleSummaryStatistics all =
         judged(gate).mapToDouble(figure -> figure.span().value()).summaryStatistics();
@@ -109,10 +100,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return runs.stream().filter(run -> run.due() > 0);
   }
 
-  /**
-   * Summarizes the check results of this grid point in a few words, such as {@code missed:
-   * latency.p99 (2 of 5 seeds)}.
-   */
+  /** Summarizes the checks, such as {@code missed: latency.p99 (2 of 5 seeds)}. */
   public String checks() {
     if (runs.isEmpty()) {
       return "not run";

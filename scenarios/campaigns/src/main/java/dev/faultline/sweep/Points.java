@@ -25,17 +25,10 @@ public final class Points {
   private final String code;
   private final ScenarioLoader loader;
 
-  /**
-   * Interns workloads, so that grid points with equal workloads share one instance. A workload may
-   * list a million arrival times.
-   */
+  /** Lets grid points share equal workloads, each of which may list a million arrival times. */
   private final Map<WorkloadSettings, WorkloadSettings> workloads = new HashMap<>();
 
-  /**
-   * Creates a loader of grid points that ignores notes on data files.
-   *
-   * @param code a hash of the program and of the user's classes
-   */
+  /** Creates a loader that ignores the notes on data files. */
   public Points(Protocols protocols, String code) {
     this(protocols, code, remark -> {});
   }

@@ -26,10 +26,7 @@ public record Quantity(BigDecimal number, String unit) {
         : Optional.empty();
   }
 
-  /**
-   * Converts a time to milliseconds and a rate to per second, the units that tables use. Other
-   * quantities are returned unchanged.
-   */
+  /** Converts a time to milliseconds and a rate to per second, the units of tables. */
   public Quantity standard() {
     return switch (unit) {
       case "ns", "us", "µs", "s", "m", "h" -> in("ms");
@@ -42,10 +39,7 @@ public record Quantity(BigDecimal number, String unit) {
     return standard().unit.equals(other.standard().unit);
   }
 
-  /**
-   * Returns {@code count} evenly spaced quantities from this one to {@code last}, in the smaller of
-   * the two units.
-   */
+  /** Returns {@code count} evenly spaced quantities up to {@code last}, in the smaller unit. */
   List<Quantity> stepsTo(Quantity last, int count) {
     String common = size(unit) <= size(last.unit) ? unit : last.unit;
     BigDecimal from = in(common).number;

@@ -10,15 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Determines the check status of a run in a sweep, distinguishing missed performance thresholds
- * from violated invariants.
- */
+/** Classifies a run of a sweep, telling missed thresholds from violated invariants. */
 final class RunClassifier {
-  /**
-   * The label that is listed among the failed checks if operations never started because all
-   * clients were busy. Passing under only part of the load proves nothing.
-   */
+  /** Listed as a failed check if busy clients skipped operations: partial load proves nothing. */
   private static final String TOO_FEW_CLIENTS = "too few clients";
 
   private static final String SATURATED = "saturated";
@@ -72,10 +66,7 @@ final class RunClassifier {
     };
   }
 
-  /**
-   * Returns whether an entry of {@link #failed} is the name of a check, rather than the label "too
-   * few clients" or "saturated".
-   */
+  /** Returns whether an entry of {@link #failed} names a check, rather than skipped operations. */
   static boolean isCheck(String name) {
     return !name.equals(TOO_FEW_CLIENTS) && !name.equals(SATURATED);
   }

@@ -168,7 +168,6 @@ public record RunSummary(
         Harm.NONE);
   }
 
-  /** Summarizes a run. */
   public static RunSummary of(CompletedRun run) {
     RunResult result = run.result();
     RunClassifier classifier = new RunClassifier(run);
@@ -198,10 +197,7 @@ public record RunSummary(
         WorstSloGateMeasurement.of(result));
   }
 
-  /**
-   * Returns the value that a gate with {@code window} or {@code during} measured in this run, given
-   * the gate's {@linkplain WorstSloGateMeasurement#key key}.
-   */
+  /** Returns the measurement of the gate with this {@linkplain WorstSloGateMeasurement#key key}. */
   public Optional<WorstSloGateMeasurement> judgedBy(String gate) {
     return judged.stream().filter(figure -> figure.key().equals(gate)).findFirst();
   }

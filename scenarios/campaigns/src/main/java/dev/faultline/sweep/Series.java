@@ -16,10 +16,7 @@ public record Series(String name, List<PointResult> points) {
     return points.reversed().stream().filter(PointResult::holds).findFirst().map(Series::value);
   }
 
-  /**
-   * Returns the lowest x-axis value such that all checks pass on all seeds at that value and at
-   * every higher one tried.
-   */
+  /** Returns the lowest x-axis value from which on all checks pass on all seeds. */
   public Optional<String> holdsFrom() {
     return points.reversed().stream()
         .takeWhile(PointResult::holds)
@@ -27,10 +24,7 @@ public record Series(String name, List<PointResult> points) {
         .map(Series::value);
   }
 
-  /**
-   * Returns whether the results along the x-axis never go from failing back to passing. Points that
-   * need more runs are ignored.
-   */
+  /** Returns whether no point passes after one that fails. Unfinished points are ignored. */
   public boolean isMonotone() {
     return points.stream()
         .filter(point -> !point.isOpen())

@@ -20,21 +20,16 @@ import java.util.stream.Stream;
 public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer> at) {
   /** One run of a sweep: a grid point and a seed. */
   public record Run(Point point, long seed) {
-    /** Returns the key under which the result of this run is cached. See {@link Point#key}. */
     public String key() {
       return point.key(seed);
     }
   }
 
-  /**
-   * Returns the index of the x-axis value at which the lines of the sweep are ranked and shown in
-   * detail. It defaults to the highest value.
-   */
+  /** Returns the x-axis index at which lines are ranked and detailed; by default the highest. */
   public int focus() {
     return at.orElse(grid.pointsPerLine() - 1);
   }
 
-  /** Returns the name of the scenario. */
   public String name() {
     return points.getFirst().scenario().name();
   }
@@ -51,15 +46,11 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer
     return eachSeed().flatMap(seed -> urgent.stream().map(point -> new Run(point, seed))).toList();
   }
 
-  /** How many runs there are. */
   public long size() {
     return points.size() * seeds.count();
   }
 
-  /**
-   * Returns whether the sweep varies only its x-axis. Its points are then compared with each other,
-   * instead of its lines.
-   */
+  /** Returns whether only the x-axis varies, so that points are compared instead of lines. */
   public boolean isOneLine() {
     return grid.along().isPresent() && points.size() == grid.pointsPerLine();
   }

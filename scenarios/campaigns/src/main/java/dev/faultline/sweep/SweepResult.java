@@ -36,10 +36,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         .count();
   }
 
-  /**
-   * Returns the distinct gates with {@code window} or {@code during} in the scenarios of all grid
-   * points.
-   */
+  /** Returns the distinct gates with {@code window} or {@code during} of all grid points. */
   public List<SweepView.Gate> gates() {
     Map<String, SweepView.Gate> gates = new LinkedHashMap<>();
     for (Point point : sweep.points()) {
@@ -85,10 +82,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     return line.points().get(sweep.focus());
   }
 
-  /**
-   * Names the x-axis value at which lines are ranked, such as {@code rate 900/s}; empty if the
-   * sweep has no x-axis.
-   */
+  /** Names the x-axis value at which lines are ranked, such as {@code rate 900/s}, if any. */
   public Optional<String> focusName() {
     return sweep
         .grid()
@@ -96,9 +90,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         .map(axis -> sweep.grid().name(axis) + " " + axis.values().get(sweep.focus()));
   }
 
-  /**
-   * Returns the lines of the sweep, the best first, ranked by their results at {@link Sweep#focus}.
-   */
+  /** Returns the lines, the best first, by their results at {@link Sweep#focus}. */
   public List<Series> ranking() {
     return lines.stream().sorted(Comparator.comparing(this::focus, PointResult::rank)).toList();
   }

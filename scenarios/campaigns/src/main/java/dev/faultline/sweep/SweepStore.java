@@ -5,12 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Stores the runs of a sweep, so that an interrupted sweep can resume. The default methods store
- * nothing.
- */
+/** Stores the runs of a sweep, so that an interrupted sweep can resume. */
 public interface SweepStore {
-  /** Stores nothing. */
   SweepStore NONE = new SweepStore() {};
 
   /** Returns the stored runs by their keys. */

@@ -23,11 +23,7 @@ public final class Variation {
   private final String path;
   private final List<String> items;
 
-  /**
-   * Parses the text of a {@code --vary} option.
-   *
-   * @throws InputException when the text does not have the form {@code PATH=a,b,c}
-   */
+  /** Parses the option's value, or throws an {@link InputException}. */
   public Variation(String text) {
     int equals = text.indexOf('=');
     this.text = text;
@@ -59,10 +55,7 @@ public final class Variation {
     return new BigInteger(count);
   }
 
-  /**
-   * Returns the sweep axis for this option, with all ranges expanded to single values. The caller
-   * must have checked that {@link #count()} is not too large.
-   */
+  /** Expands the ranges to an axis. The caller must check first that {@link #count()} is small. */
   Axis axis() {
     List<String> values = items.stream().flatMap(this::values).toList();
     Set<String> seen = new HashSet<>();

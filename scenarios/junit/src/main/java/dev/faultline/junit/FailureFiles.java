@@ -44,11 +44,7 @@ final class FailureFiles {
     this.out = out;
   }
 
-  /**
-   * Returns the files of one test.
-   *
-   * @param test the name of its subfolder; empty for none
-   */
+  /** Returns the files of the test with this subfolder; the empty name stands for none. */
   static FailureFiles below(String test) {
     Path root =
         Path.of(System.getProperty("faultline.out", defaultRoot().toString())).toAbsolutePath();

@@ -20,10 +20,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/**
- * The jqwik generators of single faults. Each fault has a finite duration, so a protocol tolerates
- * any number of them.
- */
+/** The jqwik generators of single faults. Each fault ends, so any number of them is tolerated. */
 final class FaultArbitraries {
   private static final Duration MAX_DELAY = Duration.ofSeconds(2);
   private static final int MAX_MESSAGES = 20;
@@ -38,11 +35,7 @@ final class FaultArbitraries {
   /** The effect of a fault, and the prefix of its id. */
   private record Kind(String word, Effect effect) {}
 
-  /**
-   * Creates a generator of faults for these servers.
-   *
-   * @param length the duration of the fault phase
-   */
+  /** Generates faults for these servers within a fault phase of this {@code length}. */
   FaultArbitraries(List<NodeId> servers, Budgets budgets, Duration length) {
     this.servers = servers;
     this.budgets = budgets;

@@ -88,10 +88,7 @@ public final class FaultlineArbitraries {
             }));
   }
 
-  /**
-   * Generates random workloads. The scenario's own workload is kept instead if it lists explicit
-   * operations, which refer to its clients, or if it has no workload.
-   */
+  /** Generates workloads, unless the scenario has none or lists operations for its own clients. */
   private Arbitrary<Optional<WorkloadSettings>> clients() {
     return base.workload().isPresent() && base.operations().isEmpty()
         ? workloads().map(Optional::of)

@@ -67,10 +67,6 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
     }
   }
 
-  /**
-   * The JUnit callback for one test invocation. It fails the invocation before the test method runs
-   * if the result has a problem, and otherwise injects the {@link SimulationReport}.
-   */
   private record ResultCallback(TestResult finding)
       implements BeforeEachCallback, ParameterResolver {
     @Override

@@ -158,10 +158,7 @@ public final class Simulations {
     return swarm || scenario.fuzz().isPresent();
   }
 
-  /**
-   * Returns the scenario for each seed. Only the shrunk scenario's own seed must report its witness
-   * facts, because other seeds run differently.
-   */
+  /** Only the shrunk scenario's own seed must reach its witness; other seeds run differently. */
   private static LongFunction<Scenario> witnessOnlyOnOwnSeed(Scenario minimal) {
     Scenario plain = minimal.edited(draft -> draft.found = Optional.empty());
     return seed -> seed == minimal.seed() ? minimal : plain.withSeed(seed);

@@ -5,10 +5,8 @@ import org.opentest4j.AssertionFailedError;
 
 /** One entry of a test report: a failed seed, or the summary of all seeds. */
 sealed interface TestResult {
-  /** Returns the display name in test reports. */
   String title();
 
-  /** Returns the failure message; empty if the entry passes. */
   Optional<String> problem();
 
   /** Fails the test if there is a problem. The stack trace is omitted, as it would not help. */
@@ -20,7 +18,6 @@ sealed interface TestResult {
     }
   }
 
-  /** A seed that did not end as expected. */
   record FailedSeed(String title, String message) implements TestResult {
     @Override
     public Optional<String> problem() {
@@ -28,7 +25,6 @@ sealed interface TestResult {
     }
   }
 
-  /** The summary of all seeds, which is the last entry of a test. */
   record AllSeeds(String title, SimulationReport report, Optional<String> problem)
       implements TestResult {}
 }

@@ -174,10 +174,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     return failed.isEmpty() ? all : all + ", " + failed.size() + " failed";
   }
 
-  /**
-   * Returns a message if the scenario reproduces an earlier failure, but the run did not include
-   * the check that failed then.
-   */
+  /** Returns a message if the run omits the check that its minimal scenario once violated. */
   private static Optional<String> unchecked(SeedRun run) {
     return run.scenario()
         .found()

@@ -23,10 +23,7 @@ public final class CampaignBudget {
     this.campaigns = campaigns;
   }
 
-  /**
-   * Returns the settings of the next campaign. Its time limit is the remaining time divided by the
-   * number of remaining campaigns.
-   */
+  /** Returns the settings of the next campaign, with an equal share of the remaining time. */
   public CampaignSettings settings() {
     CampaignSettings settings = each;
     if (each.stopAfter().isPresent()) {

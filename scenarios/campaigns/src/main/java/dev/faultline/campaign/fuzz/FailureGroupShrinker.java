@@ -41,13 +41,9 @@ final class FailureGroupShrinker {
 
   private static final Duration FIRST_TIME = Duration.ofSeconds(15);
 
-  /**
-   * The least CPU time for which an attempt to shrink a failure is started; a shorter one would
-   * achieve nothing.
-   */
+  /** The least CPU time for which shrinking is started; less would achieve nothing. */
   private static final Duration MIN_TIME = Duration.ofSeconds(1);
 
-  /** Shrinks one failure. */
   private interface Work {
     Optional<Minimal> shrink(Vigil vigil, Progress progress);
   }
@@ -59,9 +55,7 @@ final class FailureGroupShrinker {
   private final CancellableTasks tasks;
   private final List<Hang> hangs = new ArrayList<>();
 
-  /**
-   * The smallest failing scenario found so far for each failure group, by the index of the group.
-   */
+  /** The smallest failing scenario so far, by the index of its failure group. */
   private final SortedMap<Integer, Minimal> minimals = new TreeMap<>();
 
   private final Set<Integer> givenUp = new TreeSet<>();
@@ -84,10 +78,7 @@ final class FailureGroupShrinker {
             CancellableTasks.LONG_GRACE);
   }
 
-  /**
-   * Shrinks one failing run of each failure group, and returns the groups with their minimal
-   * scenarios, in order.
-   */
+  /** Shrinks one run of each failure group, and returns the results in the same order. */
   List<FuzzFailure> shrink(List<FailureGroup> groups) {
     budget.next();
     if (!groups.isEmpty()) {
@@ -131,10 +122,7 @@ final class FailureGroupShrinker {
     return one.compareTo(other) < 0 ? one : other;
   }
 
-  /**
-   * Returns the indexes of the failure groups whose shrinking was cut short and can continue in the
-   * remaining time. Groups whose scenario has the most steps come first.
-   */
+  /** Returns the indexes of the groups to shrink further in the time left, most steps first. */
   private List<Integer> unfinished() {
     List<Integer> unfinished =
         minimals.entrySet().stream()
@@ -159,7 +147,6 @@ final class FailureGroupShrinker {
     run(unfinished, work, groups);
   }
 
-  /** Runs one shrinking task for each of the given groups, and records the results. */
   private void run(List<Integer> numbers, List<Work> work, List<FailureGroup> groups) {
     List<Shift.End<Optional<Minimal>>> ends;
     try (ProgressMonitor.Task bar = listener.startTask("shrinking")) {
@@ -189,10 +176,7 @@ final class FailureGroupShrinker {
     };
   }
 
-  /**
-   * Records the outcome of shrinking one failure group. If the task did not complete, the group
-   * keeps its previous result.
-   */
+  /** Records a task's outcome. If the task did not complete, the group keeps its last result. */
   private void recordOutcome(int group, String name, Shift.End<Optional<Minimal>> end) {
     switch (end) {
       case Shift.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
@@ -219,7 +203,7 @@ final class FailureGroupShrinker {
     listener.note(name + stays + why);
   }
 
-  /** Returns the candidate scenarios that hung. */
+  /** Returns the hangs that occurred in candidate scenarios. */
   List<Hang> hangs() {
     return hangs;
   }

@@ -116,7 +116,7 @@ public final class FuzzCampaign {
     return within;
   }
 
-  /** Gives the warnings of a single run if some seeds run the scenario, or all keep parts of it. */
+  /** Reports the warnings of {@code run} for the sections of the scenario that seeds keep. */
   private void warnOfKeptSections(Swarm swarm) {
     if (UnmodifiedSeedSelector.applies(scenario)) {
       warnAsRun(

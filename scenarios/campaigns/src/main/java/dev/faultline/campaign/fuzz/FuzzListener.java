@@ -9,16 +9,14 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Follows a {@link FuzzCampaign}, and can cancel it. The campaign writes no results itself: a
- * listener that stores them as they arrive loses nothing if the process is killed later.
+ * A listener for a {@link FuzzCampaign}, which can also cancel it. The campaign writes no files; a
+ * listener that stores results as they arrive loses nothing if the process is killed.
  */
 public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
   /** Receives a warning about the plan, before the search starts. */
   default void warning(String warning) {}
 
-  /**
-   * Receives an informational sentence for the campaign's report. It does not affect the verdict.
-   */
+  /** Receives a sentence for the campaign's report that does not affect the verdict. */
   default void note(String note) {}
 
   /**
@@ -47,7 +45,7 @@ public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
    */
   default void nondeterminism(NondeterministicSeed found) throws IOException {}
 
-  /** Is called when the determinism canary could not compare the runs. */
+  /** Is called when the runs could not be compared with those of a second JVM. */
   default void canaryFailed(IOException cause) {}
 
   @Override

@@ -34,10 +34,7 @@ public record FuzzPlan(
     List<Path> corpus,
     Optional<Shrinking> shrinking,
     Optional<CampaignDeterminismChecker> canary) {
-  /**
-   * The default share of a campaign's seeds that may be undecided in a pass; see {@link
-   * #maxUndecided}.
-   */
+  /** The default of {@link #maxUndecided}. */
   public static final Share DEFAULT_MAX_UNDECIDED = Share.parse("1%");
 
   /**
@@ -62,10 +59,7 @@ public record FuzzPlan(
     return new Seeds(first, seed - first + 1);
   }
 
-  /**
-   * Describes the campaign's first {@code seeds} seeds for users: which parts of the scenario stay
-   * fixed, which are drawn at random, and what is checked. The result maps labels to sentences.
-   */
+  /** Describes what the first seeds keep, draw at random and check, as sentences by label. */
   public SequencedMap<String, String> describe(long seeds) {
     SequencedMap<String, String> text =
         CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);

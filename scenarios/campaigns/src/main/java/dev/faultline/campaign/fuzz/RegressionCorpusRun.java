@@ -55,11 +55,7 @@ final class RegressionCorpusRun {
     }
   }
 
-  /**
-   * Returns whether the user cancelled the campaign (Ctrl-C), which abandons the runs in progress.
-   * After the time limit it keeps further scenarios from starting, but runs in progress still
-   * finish.
-   */
+  /** Returns whether to abandon runs in progress. After the time limit, no further run starts. */
   private boolean isInterrupted(Crew crew, CampaignSettings settings, long began) {
     if (settings.isUp(began)) {
       crew.dismiss();
@@ -104,7 +100,6 @@ final class RegressionCorpusRun {
         .orElseGet(() -> String.join(", ", run.result().undecided()));
   }
 
-  /** Returns the scenarios that still fail. */
   List<RegressionFailure> regressions() {
     return regressions;
   }

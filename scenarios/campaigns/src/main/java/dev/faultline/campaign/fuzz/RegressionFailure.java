@@ -6,10 +6,8 @@ import java.nio.file.Path;
 
 /** A scenario of the regression corpus that still fails. */
 public sealed interface RegressionFailure {
-  /** Returns the scenario file. */
   Path file();
 
-  /** Returns the name of the failed check. */
   String check();
 
   /** The scenario violates a check. */

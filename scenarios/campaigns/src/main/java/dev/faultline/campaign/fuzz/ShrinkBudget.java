@@ -19,17 +19,12 @@ public final class ShrinkBudget {
     this.campaigns = campaigns;
   }
 
-  /**
-   * Starts the next campaign's shrinking, and allots it an equal share of the remaining CPU time.
-   */
+  /** Allots the next campaign an equal share of the remaining CPU time. */
   void next() {
     share.set(left.get() / Math.max(1, campaigns--));
   }
 
-  /**
-   * Returns the CPU time for shrinking each failure: the current campaign's remaining time, divided
-   * by the number of failures.
-   */
+  /** Returns the current campaign's remaining CPU time, divided by the number of failures. */
   Duration among(int failures) {
     return Duration.ofNanos(Math.max(0, share.get()) / failures);
   }

@@ -42,10 +42,7 @@ public record CampaignReport(
     plan = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(plan));
   }
 
-  /**
-   * Creates a report without the description of what the campaign varied and checked ({@code
-   * plan}).
-   */
+  /** Creates a report with an empty {@code plan}. */
   public CampaignReport(
       String scenario,
       String version,

@@ -10,16 +10,10 @@ import java.util.List;
  * Markdown. Source: GitHub Docs, "Workflow commands for GitHub Actions".
  */
 public final class GitHubText {
-  /**
-   * The maximum number of annotations that are printed, because GitHub shows no more per workflow
-   * step.
-   */
+  /** GitHub shows no more annotations than this per workflow step. */
   private static final int MAX_ANNOTATIONS = 10;
 
-  /**
-   * The maximum number of findings per campaign that a job summary shows in detail, because GitHub
-   * limits a summary to one megabyte.
-   */
+  /** The findings per campaign that are shown in detail, as GitHub limits a summary to 1 MB. */
   private static final int MAX_DETAILS = 20;
 
   private GitHubText() {}
@@ -52,7 +46,6 @@ public final class GitHubText {
     return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
   }
 
-  /** Returns the job summary in Markdown. */
   public static String summary(List<CampaignReport> reports) {
     StringBuilder text = new StringBuilder();
     reports.forEach(report -> summarize(report, text));

@@ -31,7 +31,6 @@ public final class JUnitXml {
     xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
   }
 
-  /** Returns the XML document for the campaigns. */
   public static String of(List<CampaignReport> reports) {
     try {
       JUnitXml document = new JUnitXml();

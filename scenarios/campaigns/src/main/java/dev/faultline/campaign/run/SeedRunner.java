@@ -14,7 +14,6 @@ public final class SeedRunner {
   private final Protocols protocols;
   private final Vigil vigil;
 
-  /** Creates a runner for scenarios that use these protocols. */
   public SeedRunner(Protocols protocols) {
     this(protocols, Vigil.NONE);
   }
@@ -24,24 +23,16 @@ public final class SeedRunner {
     this.vigil = vigil;
   }
 
-  /**
-   * Returns a copy that reports each run to the given listener before it starts, so that a watchdog
-   * can detect hangs.
-   */
+  /** Returns a copy that also reports each run to this listener, such as a watchdog. */
   public SeedRunner watchedBy(Vigil other) {
     return new SeedRunner(protocols, other);
   }
 
-  /** The protocols that scenarios can name. */
   public Protocols protocols() {
     return protocols;
   }
 
-  /**
-   * Runs a scenario to its end.
-   *
-   * @param observers additional observers of every fact
-   */
+  /** Runs a scenario to its end, and passes every fact to the given observers too. */
   public SeedRun run(Scenario scenario, FactObserver... observers) {
     RunSetup setup = new RunSetup(scenario, protocols, vigil);
     Census census = new Census(setup.prepared().deployment().sometimes());

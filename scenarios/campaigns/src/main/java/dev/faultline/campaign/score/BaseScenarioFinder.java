@@ -19,21 +19,14 @@ import java.util.TreeMap;
  * scenario that fixes the conditions which trigger the flaw.
  */
 public final class BaseScenarioFinder {
-  /**
-   * The names of the library scenarios that users try first, relative to the library folder of a
-   * protocol.
-   */
+  /** The scenarios in a protocol's library folder that users are likely to fuzz first. */
   private static final List<String> ORDINARY = List.of("minority-partition", "calm");
 
   private final Map<String, Path> library;
   private final ScenarioLoader loader;
   private final Protocols protocols;
 
-  /**
-   * Creates a finder of base scenarios.
-   *
-   * @param library the files of the scenario library by their names
-   */
+  /** Creates a finder that searches {@code library}, the scenario files by name. */
   public BaseScenarioFinder(Map<String, Path> library, Protocols protocols) {
     this.library = library;
     this.loader = new ScenarioLoader(protocols);
@@ -55,10 +48,7 @@ public final class BaseScenarioFinder {
     return new Bases(plain(protocol), profiles, scenario -> Tolerance.permits(scenario, protocols));
   }
 
-  /**
-   * Returns the library scenario that a user would fuzz first for this protocol, or a scenario with
-   * all defaults if the library has none.
-   */
+  /** Returns the library scenario that a user would fuzz first, or else one with all defaults. */
   public Ordinary ordinary(String protocol) {
 
     return ORDINARY.stream()

@@ -27,12 +27,7 @@ record BaselineRuns(
     return new BaselineRuns(SeedCounts.NONE, List.of(), new TreeMap<>());
   }
 
-  /**
-   * Runs the protocol without flaws under consecutive seeds, and records which flaws would have
-   * changed each run.
-   *
-   * @param drawn gives the scenario of a seed
-   */
+  /** Runs the correct protocol under consecutive seeds; {@code drawn} gives their scenarios. */
   static BaselineRuns of(
       Protocol<?> protocol, LongFunction<Scenario> drawn, long first, int seeds) {
     SeedCounts counts = SeedCounts.NONE;
@@ -52,7 +47,6 @@ record BaselineRuns(
     return new BaselineRuns(counts, alarms, differing);
   }
 
-  /** Merges this result with one for later seeds. */
   BaselineRuns and(BaselineRuns later) {
     List<SeedRun> all = new ArrayList<>(alarms);
     all.addAll(later.alarms);

@@ -28,10 +28,7 @@ public record Bases(
     return base.edited(draft -> draft.system = draft.system.withFlaw(Optional.of(flaw.id())));
   }
 
-  /**
-   * Returns the scenario that sets up the conditions for a flaw, but with the flaw disabled. It is
-   * empty if there is no such scenario, or if it exceeds the protocol's fault budget.
-   */
+  /** Returns the flaw's profile with the flaw disabled, if it is within the fault budget. */
   Optional<Scenario> correct(Flaw flaw) {
     return profile(flaw)
         .map(profile ->
@@ -39,10 +36,7 @@ public record Bases(
         .filter(tolerated);
   }
 
-  /**
-   * Returns the flaw's profile, if it has one: the scenario that fixes the conditions which trigger
-   * the flaw.
-   */
+  /** Returns the scenario that sets up the conditions which trigger the flaw, if there is one. */
   public Optional<Scenario> profile(Flaw flaw) {
     return Optional.ofNullable(profiles.get(flaw.id()));
   }

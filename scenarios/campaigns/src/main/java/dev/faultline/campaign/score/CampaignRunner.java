@@ -20,18 +20,12 @@ import java.util.function.BooleanSupplier;
 
 /** Runs single-threaded campaigns, as {@code fuzz} does. */
 final class CampaignRunner {
-  /** How long a handler may run before it counts as hanging. */
   private static final Duration HANG_TIMEOUT = Duration.ofSeconds(60);
 
   private final SeedRunner runner;
   private final CampaignWatcher watcher;
 
-  /**
-   * Creates a runner of campaigns that can be cancelled.
-   *
-   * @param interruption is polled; when it returns true, the campaign ends with a {@link
-   *     CancellationException}
-   */
+  /** Once {@code interruption} returns true, campaigns throw a {@link CancellationException}. */
   CampaignRunner(SeedRunner runner, BooleanSupplier interruption) {
     this.runner = runner;
     this.watcher =

@@ -25,8 +25,8 @@ public final class DefaultCampaigns {
   private static final int BATCH_SIZE = 50;
 
   /**
-   * The minimum number of runs with a flaw per campaign, even if an earlier run finds the flaw.
-   * Only seeds whose run the flaw changes are run, so there may be fewer.
+   * The runs with the flaw per campaign, even if an earlier run finds it. There are fewer if the
+   * flaw changes fewer seeds.
    */
   private static final int MIN_AFFECTED_RUNS = 10;
 
@@ -91,10 +91,7 @@ public final class DefaultCampaigns {
     return swarm.apply(plan.ordinary().scenario(), seed);
   }
 
-  /**
-   * Merges the results of batches of seeds into one result per campaign. Each campaign consists of
-   * {@code ofCampaign} consecutive batches.
-   */
+  /** Merges each {@code ofCampaign} consecutive batches into the result of one campaign. */
   private List<BaselineRuns> surveys(List<BaselineRuns> batches, int ofCampaign) {
     List<BaselineRuns> surveys = new ArrayList<>();
     for (int from = 0; from < batches.size(); from += ofCampaign) {
@@ -139,10 +136,7 @@ public final class DefaultCampaigns {
         Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0));
   }
 
-  /**
-   * Groups the results of single campaigns by flaw. The results must be in the order in which
-   * {@link #encounters} creates their tasks.
-   */
+  /** Groups results by flaw. They must be in the order of the tasks of {@link #encounters}. */
   private List<DefaultTally> tallies(List<Encounter> encounters) {
     List<DefaultTally> tallies = new ArrayList<>();
     for (Flaw flaw : plan.flaws().subList(0, encounters.size() / plan.campaigns())) {

@@ -3,10 +3,7 @@ package dev.faultline.campaign.score;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Formats as JSON how quickly {@code fuzz} with default settings finds each flaw, including the
- * result of every single campaign.
- */
+/** Formats a {@link DefaultScore} as JSON, with the result of every campaign. */
 final class DefaultFuzzScoreJson {
   private DefaultFuzzScoreJson() {}
 

@@ -28,7 +28,6 @@ public record DefaultPlan(
     flaws = List.copyOf(flaws);
   }
 
-  /** Returns the base scenario with the flaw enabled. */
   Scenario with(Flaw flaw) {
     return ordinary
         .scenario()

@@ -15,7 +15,7 @@ public record DefaultTally(Flaw flaw, List<Encounter> encounters) {
     encounters = List.copyOf(encounters);
   }
 
-  /** Returns the number of seeds that each campaign needed to find the flaw. */
+  /** Returns the search for the flaw in each campaign, up to the first failure. */
   Tally hunts() {
     return new Tally(flaw, Search.RANDOM, encounters.stream().map(Encounter::hunt).toList());
   }
@@ -25,10 +25,7 @@ public record DefaultTally(Flaw flaw, List<Encounter> encounters) {
     return (double) sum(Encounter::differing) / seeds;
   }
 
-  /**
-   * Returns the share of runs that fail among those that the flaw changes, in [0, 1]; 0 if there
-   * are no such runs.
-   */
+  /** Returns the share of failures among the runs that the flaw changes; 0 if there are none. */
   double fails() {
     return (double) sum(Encounter::failed) / Math.max(1, sum(Encounter::tried));
   }

@@ -17,10 +17,7 @@ final class FlawTrackingProtocol<C extends Record> implements Protocol<C> {
     this.protocol = protocol;
   }
 
-  /**
-   * Returns the ids of the flaws that would have changed at least one run made with this protocol
-   * wrapper.
-   */
+  /** Returns the ids of the flaws that would have changed a run of this instance. */
   List<String> differing() {
     return List.copyOf(differing);
   }

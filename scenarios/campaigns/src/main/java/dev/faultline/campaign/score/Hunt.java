@@ -21,7 +21,6 @@ public record Hunt(int seeds, Optional<Caught> caught, long events, long wallNan
    */
   public record Caught(String check, Scenario scenario, long events) {}
 
-  /** Returns whether the flaw was found. */
   public boolean isCaught() {
     return caught.isPresent();
   }

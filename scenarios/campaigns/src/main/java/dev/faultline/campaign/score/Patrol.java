@@ -28,10 +28,7 @@ public record Patrol(
     alarms = List.copyOf(alarms);
   }
 
-  /**
-   * Adds the seed counts, false alarms, events and time of another control campaign to those of
-   * this one. The result keeps the search strategy and the base scenario name of this one.
-   */
+  /** Adds up the results of two campaigns, and keeps the strategy and profile of this one. */
   Patrol and(Patrol next) {
     return new Patrol(
         search,

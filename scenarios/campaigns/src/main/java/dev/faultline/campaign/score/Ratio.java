@@ -63,18 +63,12 @@ public record Ratio(double value, double low, double high) {
     return seeds;
   }
 
-  /**
-   * Returns whether the strategy is significantly faster than random search: the whole confidence
-   * interval is above 1.
-   */
+  /** Returns whether the strategy is significantly faster than random search. */
   public boolean isBetter() {
     return low > 1;
   }
 
-  /**
-   * Returns whether the strategy is significantly slower than random search: the whole confidence
-   * interval is below 1.
-   */
+  /** Returns whether the strategy is significantly slower than random search. */
   public boolean isWorse() {
     return high < 1;
   }

@@ -37,10 +37,7 @@ public record Score(
         || patrols.stream().anyMatch(patrol -> patrol.counts().passed() == 0);
   }
 
-  /**
-   * Returns the median of a flaw's shrunk failures when they are sorted by the comparator; empty if
-   * none was shrunk.
-   */
+  /** Returns the median of a flaw's shrunk failures in the given order; empty if there are none. */
   Optional<Shrunk> medianShrunk(Flaw flaw, Comparator<Shrunk> order) {
     List<Shrunk> sorted = shrunk.getOrDefault(flaw.id(), List.of()).stream().sorted(order).toList();
     return sorted.isEmpty() ? Optional.empty() : Optional.of(sorted.get((sorted.size() - 1) / 2));
@@ -51,19 +48,13 @@ public record Score(
     return tallies.stream().filter(tally -> tally.search() == search).toList();
   }
 
-  /**
-   * Returns the speedup of a search strategy over random search, across all flaws; empty if random
-   * search did not run.
-   */
+  /** Returns a strategy's speedup over random search for all flaws, if random search ran. */
   public Optional<Ratio> overall(Search search) {
     List<Tally> random = of(Search.RANDOM);
     return random.isEmpty() ? Optional.empty() : Optional.of(Ratio.of(random, of(search)));
   }
 
-  /**
-   * Returns the speedup of one search strategy over random search for one flaw; empty if random
-   * search did not run.
-   */
+  /** Returns a strategy's speedup over random search for one flaw, if random search ran. */
   public Optional<Ratio> ratio(Tally tally) {
     return of(Search.RANDOM).stream()
         .filter(random -> random.flaw().equals(tally.flaw()))

@@ -23,10 +23,7 @@ public final class ScoreJson {
     this.score = score;
   }
 
-  /**
-   * Returns the score as a JSON object, without the section on what {@code fuzz} finds with default
-   * settings.
-   */
+  /** Returns the score as a JSON object, without the section on the default campaign. */
   public static String of(Score score, String version, String command, String machine) {
     return of(Optional.empty(), score, version, command, machine);
   }
@@ -80,10 +77,6 @@ public final class ScoreJson {
     }
   }
 
-  /**
-   * Returns the name of the scenario that sets up the conditions for this flaw; null if there is
-   * none.
-   */
   private @Nullable String profile(Flaw flaw) {
     return score.plan().bases().profile(flaw).map(Scenario::name).orElse(null);
   }

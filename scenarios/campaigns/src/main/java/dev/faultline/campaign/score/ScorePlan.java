@@ -29,10 +29,7 @@ public record ScorePlan(
     int cleanSeeds,
     long baseSeed,
     int jobs) {
-  /**
-   * The lowest seed to use for published scores. Lower seeds were used to tune the scenario
-   * generator and the search strategies.
-   */
+  /** The lowest seed for published scores. Lower seeds were used to tune the fuzzer. */
   public static final long FIRST_REPORTED_SEED = 1_000_000;
 
   public ScorePlan {
@@ -40,34 +37,22 @@ public record ScorePlan(
     searches = List.copyOf(searches);
   }
 
-  /**
-   * Returns whether the plan includes seeds that were used to tune the fuzzer: those below {@link
-   * #FIRST_REPORTED_SEED}.
-   */
+  /** Returns whether the plan includes seeds that were used to tune the fuzzer. */
   public boolean usesTuningSeeds() {
     return baseSeed < FIRST_REPORTED_SEED;
   }
 
-  /**
-   * Returns the flaw-specific base scenarios with their flaws disabled, omitting those that exceed
-   * the protocol's fault budget.
-   */
+  /** Returns the flaws' profiles that are within the fault budget, with the flaws disabled. */
   List<Scenario> profiles() {
     return flaws.stream().flatMap(flaw -> bases.correct(flaw).stream()).toList();
   }
 
-  /**
-   * Returns how many of the seeds that test the correct protocol use the base scenario with all
-   * defaults.
-   */
+  /** Returns how many of the {@link #cleanSeeds} use the base scenario with all defaults. */
   int plainSeeds() {
     return cleanSeeds - seedsOfProfile() * profiles().size();
   }
 
-  /**
-   * Returns how many of the seeds that test the correct protocol use each flaw-specific base
-   * scenario.
-   */
+  /** Returns how many of the {@link #cleanSeeds} use each of the {@link #profiles}. */
   int seedsOfProfile() {
     return cleanSeeds / 2 / Math.max(1, profiles().size());
   }

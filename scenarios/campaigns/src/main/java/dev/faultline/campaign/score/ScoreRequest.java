@@ -65,10 +65,7 @@ public record ScoreRequest(
             .findFirst();
   }
 
-  /**
-   * Returns the plan for measuring what {@code fuzz} finds with default settings, starting from a
-   * scenario that a user would try first.
-   */
+  /** Returns the plan for measuring what {@code fuzz} finds with default settings. */
   public DefaultPlan defaultPlan(Protocol<?> scored, Ordinary ordinary) {
     return new DefaultPlan(
         scored,

@@ -22,10 +22,7 @@ public final class ScoreTable {
     this.plan = score.plan();
   }
 
-  /**
-   * Returns the score as Markdown tables, without the section on what {@code fuzz} finds with
-   * default settings.
-   */
+  /** Returns the score as Markdown tables, without the section on the default campaign. */
   public static String of(Score score, String version, String command, String machine) {
     return of("", score, version, command, machine);
   }

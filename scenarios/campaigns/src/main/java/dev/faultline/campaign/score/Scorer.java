@@ -29,7 +29,6 @@ public final class Scorer {
   private final Function<Scenario, OptionalInt> shrink;
   private final BooleanSupplier interruption;
 
-  /** Creates a scorer that cannot be interrupted. */
   public Scorer(
       ScorePlan plan,
       BiFunction<Scenario, Long, Scenario> swarm,
@@ -89,10 +88,7 @@ public final class Scorer {
     return hunts;
   }
 
-  /**
-   * Groups the results of single campaigns by flaw and search strategy. The results must be in the
-   * order in which {@link #hunts} creates their tasks.
-   */
+  /** Groups results by flaw and strategy. They must be in the order of {@link #hunts}. */
   private List<Tally> tallies(List<Hunt> hunts) {
     List<Tally> tallies = new ArrayList<>();
     int done = hunts.size() / (plan.searches().size() * plan.campaigns());
@@ -134,10 +130,7 @@ public final class Scorer {
     return patrols;
   }
 
-  /**
-   * Merges adjacent results of the correct protocol that have the same search strategy and base
-   * scenario.
-   */
+  /** Merges adjacent results that have the same search strategy and base scenario. */
   private static List<Patrol> merged(List<Patrol> patrols) {
     List<Patrol> merged = new ArrayList<>();
     for (Patrol patrol : patrols) {

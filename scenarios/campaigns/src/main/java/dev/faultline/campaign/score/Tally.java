@@ -63,10 +63,7 @@ public record Tally(Flaw flaw, Search search, List<Hunt> hunts) {
         .toList();
   }
 
-  /**
-   * Formats how often each check found the flaw ({@link #checks}), for example {@code "linearizable
-   * 4×, raft/log-matching 1×"}.
-   */
+  /** Formats {@link #checks}, such as {@code linearizable 4×, raft/log-matching 1×}. */
   String foundBy() {
     return checks().stream()
         .map(check -> check.getKey() + " " + check.getValue() + "×")

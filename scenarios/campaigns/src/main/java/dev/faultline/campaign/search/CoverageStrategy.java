@@ -19,16 +19,10 @@ import java.util.stream.IntStream;
  * AFLFast (Böhme, Pham and Roychoudhury, CCS 2016). Half of the seeds draw a new scenario instead.
  */
 final class CoverageStrategy implements Strategy {
-  /**
-   * The maximum number of scenarios in the corpus. Beyond it, the scenario whose coverage is least
-   * rare is evicted.
-   */
+  /** Beyond this many scenarios, the one whose coverage is least rare is evicted. */
   private static final int MAX_CORPUS_SIZE = 256;
 
-  /**
-   * The number of random corpus scenarios that compete to be mutated; the one with the rarest
-   * coverage wins.
-   */
+  /** A mutation starts from the rarest of this many randomly chosen corpus scenarios. */
   private static final int TOURNAMENT_SIZE = 4;
 
   private static final long RANDOM_KEY = Hash.of("coverage");
@@ -42,12 +36,7 @@ final class CoverageStrategy implements Strategy {
 
   private record CorpusEntry(Scenario scenario, BitSet combinations) {}
 
-  /**
-   * Creates a strategy with an empty corpus.
-   *
-   * @param permitted tests whether a mutated scenario may run, because a mutation may exceed the
-   *     fault budget
-   */
+  /** A mutated scenario runs only if {@code permitted}, because it may exceed the fault budget. */
   CoverageStrategy(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
     this.swarm = swarm;
     this.permitted = permitted;
@@ -73,10 +62,7 @@ final class CoverageStrategy implements Strategy {
     return best.scenario();
   }
 
-  /**
-   * Returns how many runs reached the rarest coverage point of this corpus scenario; lower means
-   * rarer.
-   */
+  /** Returns how many runs reached the rarest coverage point of a corpus entry. */
   private int rarity(CorpusEntry one) {
     return one.combinations().stream().map(combination -> reached[combination]).min().orElse(0);
   }

@@ -16,30 +16,18 @@ import java.util.Map;
 final class FactPathCoverage implements FactObserver {
   private static final int SLOTS = 1 << 12;
 
-  /**
-   * The number of buckets for how often a pair of fact kinds occurred: one for each power of two in
-   * an int.
-   */
+  /** The buckets for how often a pair of fact kinds occurred: one per power of two in an int. */
   private static final int BUCKETS = 32;
 
-  /**
-   * The number of possible coverage points. A point combines the hash slot of a pair of fact kinds
-   * with the bucket of how often the pair occurred.
-   */
+  /** The number of possible coverage points: one per hash slot and bucket. */
   static final int COMBINATIONS = SLOTS * BUCKETS;
 
   private final int[] counts = new int[SLOTS];
 
-  /**
-   * Caches the hash of each fact's class name. The map is never iterated, so its order cannot
-   * affect determinism.
-   */
+  /** The hash of each fact's class name. Never iterated. */
   private final Map<Class<?>, Long> kinds = new HashMap<>();
 
-  /**
-   * The hashed kind of the last fact that each node reported. The map is never iterated, so its
-   * order cannot affect determinism.
-   */
+  /** The hashed kind of the last fact that each node reported. Never iterated. */
   private final Map<NodeId, Long> lastOfNode = new HashMap<>();
 
   private long last;
@@ -57,10 +45,7 @@ final class FactPathCoverage implements FactObserver {
     counts[(int) Hash.mix(combination) & (SLOTS - 1)]++;
   }
 
-  /**
-   * Returns the coverage points that the run reached: one bit for each pair of consecutive fact
-   * kinds and its bucketed count. Equal runs give equal sets.
-   */
+  /** Returns the coverage points that the run reached, one bit each. */
   BitSet combinations() {
     BitSet combinations = new BitSet(COMBINATIONS);
     for (int slot = 0; slot < SLOTS; slot++) {

@@ -4,10 +4,7 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.scenario.Scenario;
 import java.util.function.LongFunction;
 
-/**
- * Random search: draws an independent scenario for each seed, and ignores the results of earlier
- * runs.
- */
+/** Random search: draws an independent scenario for each seed, and learns nothing. */
 final class RandomStrategy implements Strategy {
   private final LongFunction<Scenario> swarm;
 

@@ -15,10 +15,7 @@ final class ScenarioMutator {
   private enum Change {
     /** Replaces the seed, and so all random draws. */
     SEED,
-    /**
-     * Reseeds the run from a random time on, so that it is the same before that time and differs
-     * afterwards.
-     */
+    /** Changes the random draws from a random time on. */
     FUTURE,
     NETWORK,
     DISK,

@@ -14,10 +14,7 @@ public enum Search {
       return new RandomStrategy(swarm);
     }
   },
-  /**
-   * Probabilistic concurrency testing: delays follow random priorities, which change at a few
-   * random times in each run.
-   */
+  /** Probabilistic concurrency testing: delays follow random priorities that sometimes change. */
   PCT {
     @Override
     public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
@@ -48,11 +45,7 @@ public enum Search {
     return false;
   }
 
-  /**
-   * Creates a strategy for one campaign that permits every mutated scenario.
-   *
-   * @see #over(LongFunction, Predicate)
-   */
+  /** Creates a strategy for one campaign that permits every mutated scenario. */
   public Strategy over(LongFunction<Scenario> swarm) {
     return over(swarm, scenario -> true);
   }

@@ -17,20 +17,14 @@ import dev.faultline.scenario.Scenario;
 public interface Strategy {
   /** A scenario to run, and the observer that collects feedback for the strategy. */
   record Trial(Scenario scenario, FactObserver observer) {
-    /**
-     * Wraps a scenario with an observer that does nothing, for a strategy that needs no feedback.
-     */
+    /** Creates a trial whose observer does nothing. */
     public static Trial of(Scenario scenario) {
       return new Trial(scenario, (fact, node, time, event) -> {});
     }
   }
 
-  /** The scenario of the next seed. */
   Trial next(long seed);
 
-  /**
-   * Receives the result of running a scenario that this strategy chose for the current batch of
-   * seeds.
-   */
+  /** Receives the result of a trial of the current batch of seeds. */
   void learn(Trial trial, SeedRun run);
 }

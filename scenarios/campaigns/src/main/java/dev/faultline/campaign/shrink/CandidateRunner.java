@@ -27,7 +27,7 @@ final class CandidateRunner {
    */
   private static final long MAX_RESERVED_RUNS = 5_000;
 
-  /** The wall-clock time that the last phase of shrinking may still take after an interruption. */
+  /** The wall-clock time that the last phase of shrinking may take after an interruption. */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Protocols protocols;
@@ -39,13 +39,10 @@ final class CandidateRunner {
   private final BooleanSupplier interruption;
   private final long began = ProcessorTime.ofThread();
 
-  /**
-   * The candidate scenarios that did not reproduce the failure since the last one that did, so that
-   * they are not run again. The set is never iterated, so its order cannot affect determinism.
-   */
+  /** The candidates rejected since the last accepted one, which are not rerun. Never iterated. */
   private final Set<Scenario> passed = new HashSet<>();
 
-  /** The run limit of the current phase of shrinking; the next field is its CPU deadline. */
+  /** The run limit of the current phase of shrinking. */
   private long limit;
 
   private long deadline;
@@ -107,10 +104,7 @@ final class CandidateRunner {
     return failed;
   }
 
-  /**
-   * Returns whether all faults and operations start before the run ends, and the scenario has
-   * clients if it checks linearizability.
-   */
+  /** Checks that all faults and operations start in time, and that linearizability has clients. */
   private static boolean isConsistent(Scenario scenario) {
     long end = scenario.duration().toNanos();
     return ScenarioEdits.times(scenario).stream().allMatch(time -> time < end)
@@ -140,10 +134,7 @@ final class CandidateRunner {
     return simulation(scenario, options).orElseThrow().run();
   }
 
-  /**
-   * Returns the progress of shrinking in [0, 1]: the used share of the run limit or of the CPU time
-   * limit, whichever is greater.
-   */
+  /** Returns the used share of the run limit or the CPU time limit, whichever is greater. */
   private double share() {
     double ofTime = (double) (ProcessorTime.ofThread() - began) / effort.time().toNanos();
     return Math.min(1, Math.max(ofTime, (double) runs / limit));
@@ -164,17 +155,14 @@ final class CandidateRunner {
     return outOfTime || runs >= limit;
   }
 
-  /**
-   * Ends the search for smaller scenarios, and makes the reserved runs and time available to the
-   * last phase, which tidies the result.
-   */
+  /** Ends the search, and releases the runs and time that were reserved for the last phase. */
   void finish() {
     limit = effort.runs();
     deadline = began + effort.time().toNanos();
     outOfTime = false;
   }
 
-  /** Returns whether the time limit, rather than the run limit, ended the search. */
+  /** Returns which limit, if any, has ended the current phase of shrinking. */
   boolean isOutOfTime() {
     return outOfTime;
   }

@@ -14,10 +14,7 @@ import java.util.List;
 final class CandidateSettingsGenerator {
   private static final Duration FASTEST = Duration.ofMillis(1);
 
-  /**
-   * The longest message latency that is drawn. It is long enough for two servers to act before they
-   * hear from each other.
-   */
+  /** A latency that is long enough for two servers to act before they hear from each other. */
   private static final Duration SLOWEST = Duration.ofMillis(30);
 
   private final SettingsShrinker settings;
@@ -45,10 +42,7 @@ final class CandidateSettingsGenerator {
     return simpler.isEmpty() ? List.of(scenario) : simpler;
   }
 
-  /**
-   * Three times out of four, returns a copy in which all messages have the same random latency;
-   * otherwise the scenario itself.
-   */
+  /** Three times out of four, gives all messages the same random latency. */
   private static Scenario withLatency(Scenario scenario, KeyedRandom random) {
     if (random.nextInt(4) == 0) {
       return scenario;
@@ -57,7 +51,6 @@ final class CandidateSettingsGenerator {
     return scenario.edited(draft -> draft.network = steady(scenario.network(), latency));
   }
 
-  /** Returns a copy of the network with a constant latency. */
   static NetworkSection steady(NetworkSection network, Duration latency) {
     return new NetworkSection(
             new Distribution.Constant(latency),

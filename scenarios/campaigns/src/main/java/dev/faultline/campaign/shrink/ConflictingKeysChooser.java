@@ -22,11 +22,7 @@ final class ConflictingKeysChooser implements Chooser {
   private final int first;
   private int latest;
 
-  /**
-   * Creates the chooser for the arguments of one operation.
-   *
-   * @param number the position of the operation among those generated, from 1
-   */
+  /** Creates the chooser for one operation; {@code number} is its position, from 1. */
   ConflictingKeysChooser(Kind kind, int number, KeyedRandom random) {
     this.number = number;
     this.random = random;
@@ -39,10 +35,7 @@ final class ConflictingKeysChooser implements Chooser {
     return keys.size() > 1 || keys.stream().anyMatch(field -> field.type() == List.class);
   }
 
-  /**
-   * Returns the work time of an operation: a constant 10 ms, which is no shorter than the default
-   * latency of a message.
-   */
+  /** Returns 10 ms, which is no shorter than the default latency of a message. */
   @Override
   public Duration work() {
     return Duration.ofMillis(10);

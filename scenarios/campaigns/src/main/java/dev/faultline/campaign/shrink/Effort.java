@@ -18,20 +18,15 @@ public record Effort(long runs, Duration time) {
     }
   }
 
-  /**
-   * Returns the CPU time limit, as {@link #time} does. The name dates from when the limit was
-   * wall-clock time.
-   */
+  /** An alias of {@link #time}, which is CPU time despite this name. */
   public Duration wall() {
     return time;
   }
 
-  /** Returns a copy with another run limit. */
   public Effort withRuns(long other) {
     return new Effort(other, time);
   }
 
-  /** Returns a copy with another time limit. */
   public Effort within(Duration other) {
     return new Effort(runs, other);
   }

@@ -12,20 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Turns a failed run into the scenario that shrinking starts from, in which every fault and
- * operation is listed explicitly.
- */
+/** Turns a failed run into a scenario that lists every fault and operation explicitly. */
 final class ExplicitScenarioBuilder {
   /** How long a run continues after a violation, so that the violation falls within it. */
   private static final Duration MARGIN = Duration.ofMillis(1);
 
   private ExplicitScenarioBuilder() {}
 
-  /**
-   * Rewrites a failed run as a scenario that lists its faults and operations, and returns the
-   * smallest such version that still fails.
-   */
+  /** Returns the smallest explicit version of a failed run that still fails. */
   static Optional<ScenarioWithResult> start(
       ScenarioWithResult run, TargetFailure failure, CandidateRunner runner) {
     return forms(run, failure).flatMap(form -> runner.attempt(form).stream()).findFirst();

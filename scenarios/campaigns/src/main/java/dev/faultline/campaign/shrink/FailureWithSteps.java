@@ -10,10 +10,7 @@ import java.util.stream.LongStream;
  *     reached a limit
  */
 record FailureWithSteps(ScenarioWithResult sample, List<Step> steps, boolean complete) {
-  /**
-   * The number of other seeds under which the scenario is tried. The next constant limits how many
-   * of the failing ones have their steps counted.
-   */
+  /** The number of other seeds under which the scenario is tried. */
   private static final long SEEDS = 1_000;
 
   private static final int MAX_EXAMINED = 10;
@@ -23,7 +20,7 @@ record FailureWithSteps(ScenarioWithResult sample, List<Step> steps, boolean com
     return new FailureWithSteps(sample, steps, !runner.isExhausted());
   }
 
-  /** Tries a few other seeds, and returns the failing run with the fewest steps. */
+  /** Tries other seeds, and returns the run with the fewest steps among the first that fail. */
   FailureWithSteps underBestSeed(CandidateRunner runner) {
     return LongStream.rangeClosed(1, SEEDS)
         .mapToObj(sample.scenario()::withSeed)

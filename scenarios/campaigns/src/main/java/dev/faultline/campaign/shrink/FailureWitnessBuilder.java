@@ -57,10 +57,7 @@ final class FailureWitnessBuilder {
         : words(violation.evidence().getLast().node(), violation.evidence().getLast().fact());
   }
 
-  /**
-   * Returns those fact descriptions in {@code words} that also occur in {@code reached} in the same
-   * order.
-   */
+  /** Returns the items of {@code words} that occur in {@code reached} in the same order. */
   static List<String> inOrder(List<String> words, List<String> reached) {
     List<String> found = new ArrayList<>();
     int next = 0;

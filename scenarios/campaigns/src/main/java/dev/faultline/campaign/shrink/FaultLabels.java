@@ -37,10 +37,7 @@ final class FaultLabels {
     return span.from() == event.time() && span.kind().equals(event.type());
   }
 
-  /**
-   * Describes the fault that an event starts. Returns empty for a skipped fault, and for one that
-   * shrinking added to drop an unneeded message.
-   */
+  /** Describes the fault that an event starts, unless it was skipped or only prunes a message. */
   Optional<String> words(Handled event) {
     return Optional.ofNullable(spans.get(event.id()))
         .filter(span -> !span.id().startsWith(MessageDeliveryPruner.LOST))

@@ -34,10 +34,7 @@ final class FaultWeakener {
                     new FaultAction(action.id(), action.anchor(), action.lasts(), effect)));
   }
 
-  /**
-   * Returns copies of the scenario in which one fault is replaced: one copy for each replacement
-   * that the function offers for each fault.
-   */
+  /** Returns one copy of the scenario for each replacement of each of its faults. */
   static List<Scenario> replaced(
       Scenario scenario, Function<FaultAction, Stream<FaultAction>> replacements) {
     List<FaultAction> actions = ScenarioEdits.actions(scenario);

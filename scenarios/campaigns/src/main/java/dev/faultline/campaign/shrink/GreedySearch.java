@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A greedy shrinking pass: it repeatedly takes the first candidate scenario that is valid and still
- * fails, regardless of its {@link ScenarioCostFunction}.
+ * A shrinking pass that repeatedly takes the first valid candidate that still fails, whatever its
+ * cost.
  *
  * @param neighbours generates strictly smaller candidates, smallest first, so the search ends
  */

@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A greedy shrinking pass: it repeatedly takes the first candidate scenario that still fails and
- * has a lower {@link ScenarioCostFunction}. The number of runs is limited, so that other passes get
- * their turn.
+ * A shrinking pass that repeatedly takes the first candidate that still fails and costs less. Its
+ * runs are limited, so that other passes get their turn.
  *
  * @param neighbours generates the candidates for a scenario, simplest first
  */

@@ -12,16 +12,10 @@ import java.util.Optional;
  * are listed; if it needs the load itself, the generated workload is reduced.
  */
 record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
-  /**
-   * The maximum number of operations that a run may have to be rewritten with an explicit operation
-   * list. It is limited because each candidate scenario copies the list.
-   */
+  /** The most operations that are turned into a list, which each candidate scenario copies. */
   private static final int MAX_RECORDED = 20_000;
 
-  /**
-   * The maximum number of operations that a shrunk scenario lists. A longer list is harder to read
-   * than the workload settings that generate it.
-   */
+  /** The most operations in a shrunk scenario. More are harder to read than a workload. */
   private static final int MAX_LISTED = 50;
 
   private static final int CHUNKS = 16;
@@ -39,10 +33,7 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
     return usual.retention() == Retention.SUMMARY ? usual : usual.keeping(Retention.SUMMARY);
   }
 
-  /**
-   * Shrinks the failing scenario to a short list of operations if possible, and otherwise to a
-   * lighter generated workload.
-   */
+  /** Shrinks to a short list of operations if possible, and otherwise to a lighter workload. */
   ScenarioWithResult reduce(ScenarioWithResult failing) {
     return listed(failing)
         .orElseGet(() -> {
@@ -62,10 +53,7 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
         .filter(thin -> length(thin) <= MAX_LISTED);
   }
 
-  /**
-   * Removes large chunks from a long list of operations, and repeats for as long as each round
-   * removes at least a quarter of them.
-   */
+  /** Removes large chunks of operations for as long as a round removes at least a quarter. */
   private ScenarioWithResult removeChunks(ScenarioWithResult listed) {
     if (length(listed) <= MAX_LISTED) {
       return listed;

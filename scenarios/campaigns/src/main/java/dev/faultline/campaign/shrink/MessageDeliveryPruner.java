@@ -48,10 +48,7 @@ final class MessageDeliveryPruner {
     this.story = ViolationStepLister.of(sample, runner);
   }
 
-  /**
-   * Returns the steps of a failing run that remain after all messages that the violation does not
-   * need are dropped.
-   */
+  /** Returns the steps of a failing run that remain after all unneeded messages are dropped. */
   static ViolationStepLister needed(ScenarioWithResult sample, CandidateRunner runner) {
     MessageDeliveryPruner deliveries = new MessageDeliveryPruner(sample, runner);
     boolean lost = true;
@@ -80,10 +77,7 @@ final class MessageDeliveryPruner {
     return any;
   }
 
-  /**
-   * Returns the last {@code count} delivered messages that are not yet known to be necessary for
-   * the violation, the latest first.
-   */
+  /** Returns the last delivered messages that are not known to be needed, the latest first. */
   private List<Message> last(int count) {
     return story.deliveries().reversed().stream()
         .filter(message -> !needed.contains(Key.of(message)))

@@ -17,27 +17,19 @@ import java.util.stream.Stream;
  * its own fault, and the network becomes reliable. Unnecessary faults are then removed.
  */
 final class MessageFaultsPass implements ShrinkPass {
-  /**
-   * The thresholds to try, largest first, for turning a slow message into an explicit delay fault.
-   * A message gets such a fault if its latency exceeds the base latency by more than the threshold.
-   */
+  /** The extra latencies above which a message gets an explicit delay fault, largest first. */
   private static final List<Duration> DELAY_THRESHOLDS =
       List.of(Duration.ofMillis(50), Duration.ofMillis(10), Duration.ofMillis(3), Duration.ZERO);
 
   private static final int MAX_FAULTS = 1_500;
 
-  /** The default latency of a message. */
   private static final long DEFAULT_LATENCY_NANOS = Duration.ofMillis(1).toNanos();
 
   private final Scenario defaults;
   private final ShrinkPass fewer;
   private final ScenarioCostFunction cost;
 
-  /**
-   * Creates the pass that makes network noise explicit.
-   *
-   * @param fewer the pass that afterwards removes unnecessary faults
-   */
+  /** Creates the pass; {@code fewer} afterwards removes the faults that are not needed. */
   MessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCostFunction cost) {
     this.defaults = defaults;
     this.fewer = fewer;
@@ -107,10 +99,7 @@ final class MessageFaultsPass implements ShrinkPass {
     return new FaultAction("message-" + number, sent, Optional.empty(), effect);
   }
 
-  /**
-   * Returns the fault that reproduces what happened to a message: a drop if it was never delivered,
-   * a duplication, or a delay. It is empty if the message arrived once and on time.
-   */
+  /** Returns how a message was lost, duplicated or delayed; empty if it arrived once, on time. */
   private static Optional<Fate> fate(Message message, long latency, long threshold) {
     List<Long> arrivals = message.arrivals();
     if (arrivals.isEmpty()) {

@@ -30,23 +30,16 @@ public record Minimal(
     steps = List.copyOf(steps);
   }
 
-  /** Returns the first violation. */
   public Violation violation() {
     return result.violations().getFirst();
   }
 
-  /**
-   * Returns whether the minimal scenario still generates its operations from a workload instead of
-   * listing them. No required steps are listed in that case.
-   */
+  /** Returns whether the scenario still has a generated workload, and so no list of steps. */
   public boolean keepsLoad() {
     return steps.isEmpty() && scenario.workload().isPresent() && scenario.drawsOperations();
   }
 
-  /**
-   * Combines this result with the result of shrinking it further. It keeps the smaller scenario and
-   * adds up the runs.
-   */
+  /** Combines this result with that of shrinking it further: the smaller scenario, all runs. */
   Minimal followedBy(Minimal next) {
     Minimal best = keepsLoad() || next.steps.size() <= steps.size() ? next : this;
     return new Minimal(
@@ -55,7 +48,7 @@ public record Minimal(
 
   /** Why the search ended. */
   public enum End {
-    /** Shrinking finished: none of the smaller scenarios that were tried reproduces the failure. */
+    /** None of the smaller scenarios that were tried reproduces the failure. */
     SMALLEST,
     /** The run limit was reached. */
     OUT_OF_RUNS,

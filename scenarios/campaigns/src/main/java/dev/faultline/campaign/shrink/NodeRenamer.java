@@ -12,12 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Finds and renames the nodes that a fault's {@code Effect} refers to, including those in nested
- * records and lists.
- */
+/** Renames the nodes in a fault's effect, including those in nested records and lists. */
 final class NodeRenamer {
-  /** Maps each node that remains in the scenario to its new name. */
   private final Map<NodeId, NodeId> names;
 
   private NodeRenamer(Map<NodeId, NodeId> names) {
@@ -55,10 +51,7 @@ final class NodeRenamer {
     };
   }
 
-  /**
-   * Renames the nodes in a list, and drops the removed ones. Returns empty if that would empty the
-   * list, because an empty list often means all nodes.
-   */
+  /** Renames the nodes in a list. Fails if none remains, as an empty list often means all nodes. */
   private Optional<Object> list(List<?> list) {
     List<Object> items = new ArrayList<>();
     list.forEach(item -> rewritten(item).ifPresent(items::add));

@@ -93,10 +93,7 @@ final class OperationSimplifier {
     return names;
   }
 
-  /**
-   * Returns copies of the scenario in which the clients are renumbered, or one client's operations
-   * are moved to the first client.
-   */
+  /** Returns copies with the clients renumbered, or with one client merged into the first. */
   private static Stream<Scenario> fewerClients(Scenario scenario) {
     Map<NodeId, NodeId> first = firstClients(scenario);
     List<Scenario> fewer = new ArrayList<>(List.of(withClients(scenario, first)));
@@ -135,9 +132,7 @@ final class OperationSimplifier {
         action.effect().aimedAt(new Target.Named(others)));
   }
 
-  /**
-   * Returns copies of the scenario in which exactly one operation is replaced with a simpler one.
-   */
+  /** Returns copies of the scenario in which one operation is replaced with a simpler one. */
   private static Stream<Scenario> simplerOperations(Scenario scenario, Service service) {
     return scenario.operations().stream()
         .flatMap(operation ->

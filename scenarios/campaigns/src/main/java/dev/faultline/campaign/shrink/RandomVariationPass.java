@@ -23,10 +23,7 @@ import java.util.TreeMap;
 final class RandomVariationPass implements ShrinkPass {
   private static final long RANDOM_KEY = Hash.of("redraw");
 
-  /**
-   * The minimum number of random variations that are tried before the pass gives up. A scenario
-   * with a higher {@link ScenarioCostFunction} gets more.
-   */
+  /** The fewest variations that the pass tries. A scenario with a higher cost gets more. */
   private static final long MIN_TRIALS = 1_500;
 
   private static final long LATEST_BEGIN = Duration.ofMillis(600).toNanos();
@@ -45,11 +42,7 @@ final class RandomVariationPass implements ShrinkPass {
   private final ScenarioCostFunction cost;
   private long trial;
 
-  /**
-   * Creates a pass that tries random variations of a failing scenario.
-   *
-   * @param trial the number of the first variation, which seeds the random draws
-   */
+  /** Creates the pass; {@code trial} numbers the first variation and seeds its random draws. */
   RandomVariationPass(SettingsShrinker settings, ScenarioCostFunction cost, long trial) {
     this.environments = new CandidateSettingsGenerator(settings);
     this.cost = cost;
@@ -180,10 +173,7 @@ final class RandomVariationPass implements ShrinkPass {
       return new Timeline(times, first, longestGap, scale);
     }
 
-    /**
-     * Returns the time in the original run that corresponds to the start of the new one, in virtual
-     * nanoseconds. Earlier facts have no counterpart in the new run.
-     */
+    /** Returns the virtual nanosecond of the original run at which the new one starts. */
     long begin() {
       return begin;
     }

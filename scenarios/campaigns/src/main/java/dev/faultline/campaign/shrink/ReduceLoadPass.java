@@ -24,10 +24,7 @@ final class ReduceLoadPass {
 
   private ReduceLoadPass() {}
 
-  /**
-   * Returns a pass that repeats all reductions of a scenario with a generated workload until none
-   * helps. Those that shorten the run come first.
-   */
+  /** Returns a pass that repeats all reductions until none helps, shortening the run first. */
   static ShrinkPass passes(SettingsShrinker settings, Protocols protocols) {
     return FixedPointPass.of(
         new GreedySearch(ReduceLoadPass::shorter),
@@ -43,10 +40,7 @@ final class ReduceLoadPass {
     return scenario.edited(draft -> draft.faults = faults);
   }
 
-  /**
-   * Returns copies of the scenario with a shorter duration. The times of the faults are either
-   * unchanged or scaled in proportion.
-   */
+  /** Returns shorter copies of the scenario, with the fault times unchanged or scaled to match. */
   private static Stream<Scenario> shorter(Scenario scenario) {
     return DIVISORS.stream()
         .filter(by -> scenario.duration().dividedBy(by).compareTo(SHORTEST) >= 0)
@@ -94,10 +88,7 @@ final class ReduceLoadPass {
     });
   }
 
-  /**
-   * Returns copies with fewer servers and a proportionally lower request rate, so that no new
-   * overload arises.
-   */
+  /** Returns copies with fewer servers, and a rate lowered to match so that no overload arises. */
   private static Stream<Scenario> fewerServers(Scenario scenario) {
     List<NodeId> servers = scenario.system().firstTier();
     WorkloadSettings load = scenario.workload().orElseThrow();
@@ -119,10 +110,7 @@ final class ReduceLoadPass {
         .map(other -> with(scenario, other));
   }
 
-  /**
-   * Returns workloads with simpler request arrivals: random arrivals at the same mean rate, or a
-   * shorter list of arrival times.
-   */
+  /** Returns workloads with random arrivals at the same mean rate, or fewer listed arrivals. */
   private static Stream<WorkloadSettings> simplerArrivals(WorkloadSettings load, Duration end) {
     Stream<WorkloadSettings> random =
         load.rate().stream().map(rate -> at(load, rate, Optional.empty()));

@@ -105,10 +105,7 @@ final class RelativeFaultRewriter {
         kind, Optional.of(fact.node()), (int) earlier + 1, Duration.ofNanos(time - fact.time()));
   }
 
-  /**
-   * Half of the time, moves a fault that starts at the n-th occurrence of its trigger to a random
-   * occurrence from 1 to n. Otherwise returns the fault unchanged.
-   */
+  /** Half of the time, moves a fault from the n-th occurrence of its trigger to one from 1 to n. */
   static FaultAction atSomeOccurrence(FaultAction action, KeyedRandom random) {
     if (random.nextBoolean()) {
       return action;

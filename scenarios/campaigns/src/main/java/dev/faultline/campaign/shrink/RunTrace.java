@@ -20,10 +20,7 @@ final class RunTrace implements Consumer<TraceEntry> {
   private final List<Reported> facts = new ArrayList<>();
   private final List<Message> messages = new ArrayList<>();
 
-  /**
-   * The sent messages by sending event, sender, receiver, type and content, for matching deliveries
-   * to them. The map is never iterated, so its order cannot affect determinism.
-   */
+  /** The sent messages, for matching deliveries to them. Never iterated. */
   private final Map<Key, Message> latest = new HashMap<>();
 
   private record Key(long event, NodeId from, NodeId to, String type, String content) {}
@@ -49,7 +46,6 @@ final class RunTrace implements Consumer<TraceEntry> {
       return sent.type();
     }
 
-    /** When it was sent. */
     long time() {
       return sent.time();
     }

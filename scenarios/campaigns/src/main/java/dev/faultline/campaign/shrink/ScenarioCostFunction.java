@@ -26,10 +26,7 @@ final class ScenarioCostFunction {
   private static final long SETTING = 50;
   private static final long NOISE = 300;
 
-  /**
-   * The cost penalty for a safety violation that occurs only in the recovery phase, because it
-   * takes longer to understand.
-   */
+  /** The cost of a safety violation in the recovery phase, which takes longer to understand. */
   private static final long LATE_VIOLATION = 300;
 
   private static final long EVENT = 3;
@@ -38,11 +35,7 @@ final class ScenarioCostFunction {
 
   private final Scenario defaults;
 
-  /**
-   * Creates a cost function that charges for each setting that differs from its default.
-   *
-   * @param defaults a scenario with the same protocol and all defaults
-   */
+  /** Charges for each setting that differs from that of {@code defaults}. */
   ScenarioCostFunction(Scenario defaults) {
     this.defaults = defaults;
   }
@@ -75,10 +68,7 @@ final class ScenarioCostFunction {
             * SettingsShrinker.differences(scenario.system().config(), defaults.system().config());
   }
 
-  /**
-   * Returns the cost points for this number of servers, with a surcharge if the number is even or
-   * not the default.
-   */
+  /** Returns the cost of this many servers, which is higher if it is even or not the default. */
   private long servers(int servers) {
     return SERVER * servers
         + (servers == defaults.system().nodes().size() ? 0 : SERVER)

@@ -19,16 +19,13 @@ import java.util.stream.Stream;
 final class ScenarioEdits {
   private ScenarioEdits() {}
 
-  /**
-   * Returns the scenario's explicit faults: those that occur once, as opposed to recurring ones.
-   */
+  /** Returns the scenario's explicit faults: those that occur once. */
   static List<FaultAction> actions(Scenario scenario) {
     return scenario.faults().stream()
         .flatMap(fault -> fault instanceof Fault.Once once ? Stream.of(once.action()) : Stream.of())
         .toList();
   }
 
-  /** Returns a copy with these explicit faults. */
   static Scenario withActions(Scenario scenario, List<FaultAction> actions) {
     return scenario.edited(
         draft -> draft.faults = actions.stream().<Fault>map(Fault.Once::new).toList());
@@ -72,7 +69,6 @@ final class ScenarioEdits {
         .toList();
   }
 
-  /** Returns a copy of the fault that starts at another time. */
   static FaultAction at(FaultAction action, Duration time) {
     return new FaultAction(action.id(), new Anchor.At(time), action.lasts(), action.effect());
   }
@@ -114,7 +110,6 @@ final class ScenarioEdits {
     return Duration.ofNanos(move.applyAsLong(time.toNanos()));
   }
 
-  /** Returns a copy of the fault with another duration. */
   static FaultAction lasting(FaultAction action, Optional<Duration> lasts) {
     return new FaultAction(action.id(), action.anchor(), lasts, action.effect());
   }

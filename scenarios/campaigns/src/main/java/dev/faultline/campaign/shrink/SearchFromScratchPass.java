@@ -32,10 +32,7 @@ final class SearchFromScratchPass implements ShrinkPass {
   private static final long MIN_TRIALS = 2_000;
   private static final long MAX_TRIALS = 10_000;
 
-  /**
-   * The number of random scenarios that the brief search tries, which is enough for an easily
-   * reproduced bug.
-   */
+  /** The number of scenarios that the brief search tries; enough for an easily reproduced bug. */
   private static final long BRIEF_TRIALS = 300;
 
   private static final int SEEDS = 1_000;
@@ -46,8 +43,7 @@ final class SearchFromScratchPass implements ShrinkPass {
       new Activity(List.of(1, 2, 3, 6, 12, 20), List.of(0, 1, 3, 6, 12, 20), Duration.ofSeconds(2));
 
   /**
-   * The possible numbers of operations in a low-activity candidate if linearizability is checked.
-   * They are higher than usual, so that some operations fall at the right time.
+   * Replaces the counts of {@link #QUIET} for linearizability, which needs well-timed operations.
    */
   private static final List<Integer> CHECKED_OPERATIONS = List.of(2, 2, 3, 6, 10);
 
@@ -89,11 +85,9 @@ final class SearchFromScratchPass implements ShrinkPass {
   }
 
   /**
-   * Creates a pass that tries thousands of random scenarios, different from those that {@link
-   * #brief} tries.
+   * Creates a pass that tries thousands of scenarios, other than those of {@link #brief}.
    *
-   * @param enough a failing scenario with at most this {@link ScenarioCostFunction} is left
-   *     unchanged
+   * @param enough the cost at or below which a failing scenario is left unchanged
    * @param trial the number of the first trial, which seeds the random draws
    */
   static SearchFromScratchPass thorough(
@@ -102,8 +96,7 @@ final class SearchFromScratchPass implements ShrinkPass {
   }
 
   /**
-   * Creates a pass that tries only a few hundred random scenarios, so that it is worth running
-   * however large the failing scenario still is.
+   * Creates a pass that tries a few hundred scenarios, which is cheap at any stage of shrinking.
    */
   static SearchFromScratchPass brief(
       SettingsShrinker settings, ScenarioCostFunction cost, long trial) {

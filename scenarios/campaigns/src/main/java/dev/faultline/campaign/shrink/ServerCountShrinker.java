@@ -20,10 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Generates shrinking candidates: copies of a scenario with fewer servers. The remaining servers
- * are renumbered.
- */
+/** Generates copies of a scenario with fewer servers, which are renumbered. */
 final class ServerCountShrinker {
   private ServerCountShrinker() {}
 
@@ -35,10 +32,7 @@ final class ServerCountShrinker {
         .toList();
   }
 
-  /**
-   * Returns the scenario reduced to {@code size} randomly chosen servers of its first tier, which
-   * are renumbered in random order.
-   */
+  /** Keeps {@code size} random servers of the first tier, and renumbers them in random order. */
   static Scenario drawn(Scenario scenario, int size, KeyedRandom random) {
     List<NodeId> left = new ArrayList<>(scenario.system().firstTier());
     SortedMap<NodeId, NodeId> names = new TreeMap<>();
@@ -48,10 +42,7 @@ final class ServerCountShrinker {
     return of(scenario, names, scenario.system().spares());
   }
 
-  /**
-   * Returns a few smaller numbers of servers or clients to try, in the range [least, present),
-   * smallest first.
-   */
+  /** Returns a few numbers of servers or clients to try in [least, present), smallest first. */
   static Stream<Integer> counts(int least, int present) {
     return Stream.of(least, 1, 2, present / 10, present / 2, present * 3 / 4)
         .filter(count -> count >= least && count < present)
@@ -64,10 +55,7 @@ final class ServerCountShrinker {
     return protocols.guarded(scenario.system().protocol()).tiers().stream().skip(1);
   }
 
-  /**
-   * Returns copies of the scenario in which one tier other than the first, such as the load
-   * balancers, has fewer servers, but at least one.
-   */
+  /** Returns copies in which one tier after the first has fewer servers, but at least one. */
   static Stream<Scenario> fewerInOtherTiers(Scenario scenario, Protocols protocols) {
     return otherTiers(scenario, protocols)
         .flatMap(tier -> {
@@ -77,10 +65,7 @@ final class ServerCountShrinker {
         });
   }
 
-  /**
-   * Returns a copy in which a tier has only {@code count} servers. Servers that explicit faults
-   * name are kept in preference to others.
-   */
+  /** Reduces a tier to {@code count} servers, preferring those that explicit faults name. */
   static Scenario keeping(Scenario scenario, List<NodeId> tier, int count) {
     NavigableMap<NodeId, NodeId> names = new TreeMap<>();
     named(scenario).forEach(node -> names.put(node, node));

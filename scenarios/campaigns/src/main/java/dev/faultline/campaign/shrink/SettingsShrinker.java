@@ -24,18 +24,11 @@ final class SettingsShrinker {
 
   private final Scenario defaults;
 
-  /**
-   * A getter and a setter for one section of a scenario's settings, such as the network or the
-   * disks.
-   */
+  /** The getter and setter for one section of a scenario, such as the network. */
   private record Section(
       Function<Scenario, Record> get, BiFunction<Scenario, Record, Scenario> set) {}
 
-  /**
-   * Creates a helper that resets settings to those of {@code defaults}.
-   *
-   * @param defaults a scenario with the same protocol and all defaults
-   */
+  /** Resets to the settings of {@code defaults}, a scenario with the same protocol. */
   SettingsShrinker(Scenario defaults) {
     this.defaults = defaults;
   }
@@ -55,18 +48,12 @@ final class SettingsShrinker {
         });
   }
 
-  /**
-   * Replaces the workload settings with the defaults, keeping just enough clients for the listed
-   * operations.
-   */
+  /** Resets the workload to the defaults, with just enough clients for the listed operations. */
   private Scenario withoutWorkload(Scenario scenario) {
     return scenario.edited(draft -> draft.workload = ScenarioEdits.clients(scenario, defaults));
   }
 
-  /**
-   * Returns copies of the scenario in which a section or a single value is reset to its default,
-   * the largest changes first.
-   */
+  /** Returns copies with a section or one value reset to its default, largest changes first. */
   List<Scenario> simpler(Scenario scenario) {
     List<Scenario> simpler = new ArrayList<>(List.of(plain(scenario), withoutWorkload(scenario)));
     for (Section section : SECTIONS) {

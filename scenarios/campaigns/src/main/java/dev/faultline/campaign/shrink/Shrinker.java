@@ -24,10 +24,7 @@ import java.util.stream.LongStream;
  * <p>The result depends only on the scenario and the run limit, unless the time runs out.
  */
 public final class Shrinker {
-  /**
-   * The {@link ScenarioCostFunction} at or below which a scenario is small enough to skip the
-   * thorough search from scratch. Such a scenario has one or two relevant lines and a short run.
-   */
+  /** The cost at or below which the thorough search is skipped: a short run, one or two lines. */
   private static final long TARGET_COST = 400;
 
   /**
@@ -39,18 +36,12 @@ public final class Shrinker {
 
   private static final long SEEDS = 60;
 
-  /**
-   * The {@link ScenarioCostFunction} above which a shrunk scenario is treated as a poor local
-   * minimum, so that shrinking restarts with other random choices.
-   */
+  /** The cost above which a result counts as a poor local minimum, and shrinking restarts. */
   private static final long RESTART_COST = 900;
 
   private static final int SEARCHES = 3;
 
-  /**
-   * The offset between the trial numbers, which seed the random choices, of two shrinking attempts.
-   * No attempt uses that many trials, so attempts never repeat each other.
-   */
+  /** The gap between the trial numbers of two searches, so that they never repeat each other. */
   private static final long TRIAL_OFFSET = 1_000_000;
 
   private final Protocols protocols;
@@ -59,11 +50,7 @@ public final class Shrinker {
   private final Vigil vigil;
   private final BooleanSupplier interruption;
 
-  /**
-   * Creates a shrinker with the given run and time limits.
-   *
-   * @param version the program version, which the minimal scenario records
-   */
+  /** Creates a shrinker, which writes the program's {@code version} into minimal scenarios. */
   public Shrinker(Protocols protocols, String version, Effort effort) {
     this(protocols, version, effort, Vigil.NONE, () -> false);
   }
@@ -81,32 +68,21 @@ public final class Shrinker {
     this.interruption = interruption;
   }
 
-  /**
-   * Returns a copy that reports each run to the given listener before it starts, so that a watchdog
-   * can detect hangs.
-   */
+  /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
   public Shrinker watchedBy(Vigil other) {
     return new Shrinker(protocols, version, effort, other, interruption);
   }
 
-  /** Returns a copy with other limits. */
   public Shrinker with(Effort other) {
     return new Shrinker(protocols, version, other, vigil, interruption);
   }
 
-  /**
-   * Returns a copy that can be cancelled. Soon after the condition becomes true, it stops shrinking
-   * and returns the best result so far.
-   */
+  /** Returns a copy that stops with its best result soon after the condition becomes true. */
   public Shrinker until(BooleanSupplier other) {
     return new Shrinker(protocols, version, effort, vigil, other);
   }
 
-  /**
-   * Shrinks a scenario.
-   *
-   * @return empty if the scenario violates no check
-   */
+  /** Shrinks a scenario; returns empty if it violates no check. */
   public Optional<Minimal> shrink(Scenario scenario) {
     return shrink(scenario, Progress.NONE);
   }
@@ -146,10 +122,7 @@ public final class Shrinker {
     return scenario.retention() == Retention.FULL ? scenario : scenario.keeping(Retention.FULL);
   }
 
-  /**
-   * Returns the number that seeds the first random variation of a scenario. It is 0, except for an
-   * already shrunk scenario, which gets a different number so that new variations are tried.
-   */
+  /** Returns the first trial number: 0, or a hash for a shrunk scenario, to get new variations. */
   private long firstTrial(Scenario scenario) {
     if (scenario.found().isEmpty()) {
       return 0;
@@ -210,10 +183,7 @@ public final class Shrinker {
     return minimal(failing, finishing.shrink(smallest, runner), searched, runner);
   }
 
-  /**
-   * Returns the test for which candidate scenarios may run: those within the protocol's fault
-   * budget, or all if the failing scenario already exceeds it.
-   */
+  /** Permits the candidates within the fault budget, or all if the failing scenario exceeds it. */
   private Predicate<Scenario> permitted(Scenario failing) {
     return Tolerance.permits(failing, protocols)
         ? scenario -> Tolerance.permits(scenario, protocols)

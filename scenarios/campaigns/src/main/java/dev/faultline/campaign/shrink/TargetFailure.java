@@ -51,11 +51,7 @@ record TargetFailure(
     return new TargetFailure(check, "", Optional.empty(), atRest || check.equals(LIVENESS));
   }
 
-  /**
-   * Returns whether a run fails in the same way.
-   *
-   * @param servers the number of servers in the run
-   */
+  /** Returns whether a run with this number of servers fails in the same way. */
   boolean isMetBy(RunResult result, int servers) {
     return of(result)
         .filter(other -> check.equals(other.check))

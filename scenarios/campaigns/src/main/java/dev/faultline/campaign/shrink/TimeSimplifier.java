@@ -26,9 +26,7 @@ final class TimeSimplifier {
 
   private static final long FINEST_DELAY = Duration.ofMillis(5).toNanos();
 
-  /**
-   * The durations to try for the time between the last fault or operation and the end of the run.
-   */
+  /** The times to try between the last fault or operation and the end of the run. */
   private static final List<Duration> TAILS =
       Stream.of(20, 50, 100, 200, 500, 1000, 2000, 5000).map(Duration::ofMillis).toList();
 
@@ -44,10 +42,7 @@ final class TimeSimplifier {
         .toList();
   }
 
-  /**
-   * Returns copies of the scenario in which the gap before one fault or operation is shorter, so
-   * that it and everything after it happen earlier.
-   */
+  /** Returns copies in which one fault or operation, and everything after it, happens earlier. */
   static List<Scenario> sooner(Scenario scenario) {
     List<Long> times = ScenarioEdits.times(scenario);
     List<Scenario> sooner = new ArrayList<>();
@@ -63,10 +58,7 @@ final class TimeSimplifier {
     return sooner;
   }
 
-  /**
-   * Returns copies of the scenario in which one operation starts later, because an operation that
-   * starts too early may have no effect.
-   */
+  /** Returns copies in which one operation starts later, as an early one may have no effect. */
   static List<Scenario> later(Scenario scenario) {
     return withOperationsAt(
         scenario,
@@ -77,10 +69,7 @@ final class TimeSimplifier {
                 .filter(time -> time.compareTo(scenario.duration()) < 0));
   }
 
-  /**
-   * Returns copies of the scenario in which one fault is shorter, for each fault the shortest
-   * first.
-   */
+  /** Returns copies in which one fault is shorter, for each fault the shortest first. */
   static List<Scenario> shorterFaults(Scenario scenario) {
     return FaultWeakener.replaced(
         scenario,
@@ -94,10 +83,7 @@ final class TimeSimplifier {
     return Stream.of(10, 4, 2).map(length::dividedBy).filter(part -> part.toNanos() > 0);
   }
 
-  /**
-   * Returns copies of the scenario in which one time or duration is rounded, for each the roundest
-   * first.
-   */
+  /** Returns copies in which one time or duration is rounded, for each the roundest first. */
   static List<Scenario> rounder(Scenario scenario) {
     List<Scenario> rounder = new ArrayList<>();
     rounder.addAll(FaultWeakener.replaced(scenario, TimeSimplifier::rounder));

@@ -30,26 +30,17 @@ final class ViolationStepLister {
   private final RunTrace trace;
   private final long end;
 
-  /**
-   * The facts that each event reported, as text; the next field has the events that led to a fact
-   * or a delivered message. Neither is iterated, so hash order cannot affect determinism.
-   */
+  /** The facts that each event reported, as text. No hash collection of this class is iterated. */
   private final Map<Long, List<String>> facts = new HashMap<>();
 
   private final Set<Long> consequential = new HashSet<>();
 
-  /**
-   * The disk syncs that each event caused; the next field has the operations of each client.
-   * Neither is iterated, so hash order cannot affect determinism.
-   */
+  /** The disk syncs that each event caused. */
   private final Map<Long, List<Handled>> syncs = new HashMap<>();
 
   private final Map<NodeId, List<Operation>> history = new HashMap<>();
 
-  /**
-   * The event ids of the disk syncs that are listed as separate steps, instead of with the step
-   * that wrote the data.
-   */
+  /** The disk syncs that are steps of their own, instead of part of the step that wrote. */
   private final Set<Long> lateSyncs = new HashSet<>();
 
   private final FaultLabels faults;
@@ -102,11 +93,7 @@ final class ViolationStepLister {
         .toList();
   }
 
-  /**
-   * Records which events had consequences and so are worth listing. An event had consequences if it
-   * reported a fact, sent a message that was delivered, or started a disk sync that had
-   * consequences.
-   */
+  /** Marks events that reported a fact, sent a delivered message, or started a marked disk sync. */
   private void markCause(Handled event) {
     if (facts.containsKey(event.id())) {
       consequential.add(event.id());
@@ -118,10 +105,7 @@ final class ViolationStepLister {
     }
   }
 
-  /**
-   * Finds the disk syncs that need a step of their own, because their node took another step
-   * between the write and the sync. Other syncs are listed with the step that wrote the data.
-   */
+  /** Finds the disk syncs whose node took another step between the write and the sync. */
   private void findLateSyncs() {
     Map<NodeId, Long> last = new HashMap<>();
     for (Handled event : trace.events()) {
@@ -174,10 +158,7 @@ final class ViolationStepLister {
     };
   }
 
-  /**
-   * Returns, as text, the facts that the event and its disk syncs reported, and the client
-   * responses that it delivered.
-   */
+  /** Returns the facts of the event and its disk syncs, and its responses to clients, as text. */
   private List<String> consequences(Handled event) {
     Stream<String> synced =
         syncs.getOrDefault(event.id(), List.of()).stream()

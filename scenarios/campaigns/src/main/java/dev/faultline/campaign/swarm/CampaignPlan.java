@@ -16,19 +16,11 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/**
- * Describes a campaign for users: which parts of its scenario stay fixed, which are drawn at
- * random, and what is checked.
- */
+/** Describes for users what a campaign keeps fixed, draws at random and checks. */
 public final class CampaignPlan {
   private CampaignPlan() {}
 
-  /**
-   * Returns the description of the campaign as a map from labels to sentences, in display order.
-   *
-   * @param first the first seed that was run
-   * @param count the number of seeds that were run
-   */
+  /** Describes {@code count} seeds from {@code first} as sentences by label, in display order. */
   public static SequencedMap<String, String> of(
       Scenario base, Protocols protocols, long first, long count) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base);

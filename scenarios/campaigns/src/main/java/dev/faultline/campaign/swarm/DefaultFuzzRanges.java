@@ -22,10 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeScaleNanos the time scale: the longest timeout in the protocol's configuration
  */
 record DefaultFuzzRanges(double timeScaleNanos) {
-  /**
-   * The time scale (normally the protocol's longest timeout) for a configuration without timeouts.
-   * The next two constants bound the time scale of other configurations.
-   */
+  /** The time scale for a configuration without timeouts. */
   private static final Duration DEFAULT_TIME_SCALE = Duration.ofMillis(100);
 
   private static final Duration SHORTEST = Duration.ofMillis(1);
@@ -34,10 +31,7 @@ record DefaultFuzzRanges(double timeScaleNanos) {
   /** The number of messages that a server may have to handle for one request. */
   private static final int MESSAGES_PER_REQUEST = 15;
 
-  /**
-   * The cluster sizes to draw from. Three servers are the most likely, and a single server is
-   * possible.
-   */
+  /** The cluster sizes to draw from. */
   static final Possible<Integer> NODES = new OneOf<>(List.of(1, 1, 2, 3, 3, 3, 3, 4, 4, 5, 5, 7));
 
   /** The numbers of spare servers to draw from, for a system that accepts admin commands. */
@@ -84,10 +78,7 @@ record DefaultFuzzRanges(double timeScaleNanos) {
     return ValueRangeSampler.duration(timeScaleNanos * factor);
   }
 
-  /**
-   * Draws a duration between {@code least} and {@code most} times the protocol's longest timeout,
-   * from a log-uniform distribution.
-   */
+  /** Draws a log-uniform duration between {@code least} and {@code most} time scales. */
   Duration drawn(double least, double most, Luck luck) {
     return times(luck.magnitude(least, most));
   }

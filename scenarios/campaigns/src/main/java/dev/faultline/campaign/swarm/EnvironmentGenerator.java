@@ -84,10 +84,7 @@ final class EnvironmentGenerator {
     return present ? Optional.of(bursts(luck)) : Optional.empty();
   }
 
-  /**
-   * Draws settings for bursts of message loss, which last from a single message to several protocol
-   * timeouts.
-   */
+  /** Draws bursts of message loss that last from a single message to several timeouts. */
   BurstLoss bursts(Luck luck) {
     return new BurstLoss(
         usual.drawn(0.1, 30, luck.at("good")),

@@ -24,10 +24,7 @@ import java.util.Optional;
 
 /** Draws the faults of a scenario: which kinds occur, how often, and for how long. */
 final class FaultGenerator {
-  /**
-   * The possible probabilities with which each fault kind is enabled. Each seed picks one, so that
-   * runs range from no fault kinds to many.
-   */
+  /** Each seed picks one of these as the probability with which a fault kind is enabled. */
   private static final List<Double> KIND_PROBABILITIES =
       List.of(0.0, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.5);
 
@@ -86,10 +83,7 @@ final class FaultGenerator {
     return faults;
   }
 
-  /**
-   * Draws the length of the fault-free period at the start of a run: long enough for the system to
-   * do some work, and at most half the run.
-   */
+  /** Draws the length of the fault-free start: enough for some work, and at most half the run. */
   private Duration quietStart(Luck luck) {
     Duration half = scene.duration().dividedBy(2);
     Duration drawn = usual.drawn(2, 8, luck);

@@ -72,10 +72,7 @@ record FaultParameterGenerator(
     return luck.at("target").pick(targets);
   }
 
-  /**
-   * Draws a fault target that is a whole region, zone or rack. The target is either one fixed site,
-   * or a random one of the same kind at each injection.
-   */
+  /** Draws a region, zone or rack: a fixed one, or a random one of its kind at each injection. */
   private Target site(Luck luck) {
     Site site = luck.at("site").pick(scene.sites());
     if (luck.at("same").chance(0.3)) {

@@ -21,32 +21,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Draws when a recurring fault is injected and how long it lasts. Short faults are frequent, and
- * long ones rare.
+ * Draws when and for how long a recurring fault is injected: short ones often, long ones rarely.
  */
 final class FaultScheduleGenerator {
   private static final double MIN_BRIEF_NANOS = 1e4;
   private static final double MAX_BRIEF_NANOS = 5e6;
   private static final List<Integer> WIDTHS = List.of(1, 2, 10);
 
-  /**
-   * The shortest interval between injections of a fault that is drawn: 20 ms, or less for a
-   * protocol with short timeouts. The longest interval exceeds the run.
-   */
+  /** The shortest interval between two injections, unless the protocol's timeouts are short. */
   private static final double MIN_INTERVAL_NANOS = 2e7;
 
   private static final double MAX_BRIEF_INTERVAL_NANOS = 1e9;
 
-  /**
-   * If a trigger injects its fault with a higher probability than this, a fault-free period between
-   * injections is always enforced.
-   */
+  /** A trigger that injects with a higher probability always leaves a fault-free gap afterwards. */
   private static final double NEARLY_ALWAYS = 0.2;
 
-  /**
-   * The maximum number of times that one recurring fault is injected in a run. More injections make
-   * runs slow and find few more bugs.
-   */
+  /** The most injections of one fault in a run. More make runs slow and find few more bugs. */
   private static final int MAX_INJECTIONS = 400;
 
   /**
@@ -68,12 +58,7 @@ final class FaultScheduleGenerator {
   private final boolean brief;
   private final boolean restarts;
 
-  /**
-   * Creates the generator for the schedule of one recurring fault.
-   *
-   * @param from the earliest start of the fault
-   * @param luck the source of random values for this fault
-   */
+  /** Creates the generator for one recurring fault, which starts no earlier than {@code from}. */
   FaultScheduleGenerator(
       Scene scene, DefaultFuzzRanges usual, Duration from, FaultKind kind, Luck luck) {
     this.scene = scene;

@@ -32,12 +32,7 @@ final class OptionalSettingGenerator {
   private final List<NodeId> servers;
   private final DefaultFuzzRanges pace;
 
-  /**
-   * Creates a generator of optional settings for these servers.
-   *
-   * @param pace the time scale for drawn timeouts; the clients' timeout is at least twice this
-   *     scale
-   */
+  /** Timeouts are drawn on the time scale of {@code pace}. Clients wait at least twice as long. */
   OptionalSettingGenerator(List<NodeId> servers, DefaultFuzzRanges pace) {
     this.servers = servers;
     this.pace = pace;

@@ -48,12 +48,7 @@ final class ScenarioGenerator {
   private final DefaultFuzzRanges usual;
   private final Luck luck;
 
-  /**
-   * Creates the generator for the scenario of one seed.
-   *
-   * @param beyondBudget whether more servers may stop permanently than the protocol tolerates
-   * @param luck the source of random values for the seed
-   */
+  /** With {@code beyondBudget}, more servers may stop permanently than the protocol tolerates. */
   ScenarioGenerator(
       Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, Luck luck) {
     this.protocols = protocols;
@@ -120,7 +115,6 @@ final class ScenarioGenerator {
         : Healing.ALL;
   }
 
-  /** Returns the service that clients use; empty if the protocol offers none. */
   private Optional<Service> service() {
     List<String> offered = protocols.guarded(base.system().protocol()).services();
     return base.workload()
@@ -200,10 +194,7 @@ final class ScenarioGenerator {
         placement.sites().stream().filter(site -> !site.servers().isEmpty()).toList());
   }
 
-  /**
-   * Returns the servers whose disks may be wiped: all except those in a group whose fault budget
-   * allows no lost disk.
-   */
+  /** Returns the servers whose group's fault budget allows a lost disk. */
   private static List<NodeId> losable(List<NodeId> servers, Deployment<?> deployment) {
     List<NodeId> losable = new ArrayList<>(servers);
     deployment
@@ -253,10 +244,7 @@ final class ScenarioGenerator {
         : List.of();
   }
 
-  /**
-   * Draws the faults of a run. If they could remove the last voting member of the cluster, it draws
-   * them again without {@code remove} commands.
-   */
+  /** Draws the faults, and redraws them without {@code remove} if no voter might remain. */
   private List<Fault> drawn(FaultGenerator draw, List<FaultKind> kinds, Scene scene) {
     List<Fault> drawn = draw.draw(kinds, luck.at("faults"));
     if (LastVoter.removal(scene.members(), drawn).isEmpty()) {
@@ -274,10 +262,7 @@ final class ScenarioGenerator {
         .toList();
   }
 
-  /**
-   * Returns whether the scenario's own faults are kept and can remove cluster members. Too few
-   * members may then remain to tolerate a lost disk.
-   */
+  /** Returns whether kept faults may leave too few members to tolerate a lost disk. */
   private boolean keepsFaultsThatRemoveMembers() {
     return pinned.includes(Kept.FAULTS)
         && base.faults().stream()

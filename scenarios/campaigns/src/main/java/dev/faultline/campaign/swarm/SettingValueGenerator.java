@@ -27,18 +27,12 @@ final class SettingValueGenerator {
   private static final List<Drift> CLOCK_ERRORS =
       List.of(Drift.parse("1%"), Drift.parse("10%"), Drift.parse("30%"));
 
-  /** The factor by which all timeouts are scaled. */
   private final double timeScale;
 
   private final ConfigGenerationMode bias;
   private final List<NodeId> servers;
 
-  /**
-   * Creates the generator for the protocol settings of one seed.
-   *
-   * @param servers the servers of the system, at least one
-   * @param luck the source of the random choices that all settings share
-   */
+  /** Creates the generator for the protocol settings of one seed; there is at least one server. */
   SettingValueGenerator(List<NodeId> servers, Luck luck) {
     this.servers = servers;
     this.bias = ConfigGenerationMode.draw(luck.at("mood"));
@@ -66,10 +60,7 @@ final class SettingValueGenerator {
     };
   }
 
-  /**
-   * Draws a value for an optional configuration section that the scenario omits. About half of the
-   * time it is one of the alternatives that the section's type offers, and otherwise empty.
-   */
+  /** Draws one of the variants of a section that the scenario omits, about half of the time. */
   Optional<?> drawSection(Varied defaults, Luck luck) {
     List<? extends Varied> variants = defaults.variants(servers);
     boolean absent =
@@ -77,10 +68,7 @@ final class SettingValueGenerator {
     return absent ? Optional.empty() : Optional.of(luck.pick(variants));
   }
 
-  /**
-   * Draws a value for a setting that lists servers. About half of the time it is a random subset of
-   * all servers, and otherwise the configured list.
-   */
+  /** Replaces a setting's list of servers with a random subset of all, about half of the time. */
   Object drawServers(Object listed, Luck luck) {
     if (isUnchanged(luck)) {
       return listed;

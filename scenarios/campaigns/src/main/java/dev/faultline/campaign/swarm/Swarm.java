@@ -26,7 +26,6 @@ public final class Swarm {
   private final Protocols protocols;
   private final boolean beyondBudget;
 
-  /** Creates a generator of random scenarios that use these protocols. */
   public Swarm(Protocols protocols) {
     this(protocols, false);
   }
@@ -44,10 +43,7 @@ public final class Swarm {
     return new Swarm(protocols, true);
   }
 
-  /**
-   * Returns one explanatory sentence for each fault kind that the {@code fuzz} section lists but
-   * that can never be injected into this system.
-   */
+  /** Explains each fault kind that {@code fuzz} lists but this system cannot get, in a sentence. */
   public List<String> neverDrawn(Scenario base) {
     List<String> named = base.fuzz().flatMap(FuzzSection::faults).orElse(List.of());
     Deployment<?> system = protocols.deploy(base.system());
@@ -60,10 +56,7 @@ public final class Swarm {
         .toList();
   }
 
-  /**
-   * What a campaign runs for a seed: the scenario {@linkplain UnmodifiedSeedSelector as it is
-   * written}, or one that is {@linkplain #draw drawn}.
-   */
+  /** Returns the scenario of a seed: {@linkplain UnmodifiedSeedSelector as written}, or drawn. */
   public Scenario scenario(Scenario base, long seed) {
     Scenario scenario =
         UnmodifiedSeedSelector.includes(base, seed)

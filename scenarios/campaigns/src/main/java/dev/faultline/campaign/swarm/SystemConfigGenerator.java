@@ -27,10 +27,7 @@ import java.util.TreeMap;
 final class SystemConfigGenerator {
   private static final int ATTEMPTS = 8;
 
-  /**
-   * The number of network round trips that a drawn timeout must exceed, so that there is time to
-   * serve the request.
-   */
+  /** A drawn timeout must exceed this many round trips, so that there is time to respond. */
   private static final int MIN_ROUND_TRIPS = 2;
 
   /** The probability that a seed has an upgrade with different settings. */
@@ -55,10 +52,7 @@ final class SystemConfigGenerator {
     return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
   }
 
-  /**
-   * For most seeds, fills in random values for some optional protocol settings that the scenario
-   * leaves unset.
-   */
+  /** For most seeds, draws values for some optional protocol settings that are unset. */
   private SystemSection withOmitted(SystemSection base, DefaultFuzzRanges pace, Luck luck) {
     if (!luck.chance(FILL_PROBABILITY)) {
       return base;
@@ -107,10 +101,7 @@ final class SystemConfigGenerator {
     return drawn.upgrade().equals(Optional.of(base.config())) ? base : drawn;
   }
 
-  /**
-   * Returns the system with one setting changed in the configuration that servers get when they are
-   * upgraded; empty if the protocol rejects the value.
-   */
+  /** Changes one setting of the upgraded configuration; empty if the protocol rejects the value. */
   private Optional<SystemSection> upgraded(SystemSection system, int setting, Object value) {
     Record config = system.upgrade().orElseThrow();
     return RecordShape.of(config.getClass())

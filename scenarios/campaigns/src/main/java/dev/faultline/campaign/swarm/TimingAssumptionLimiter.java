@@ -28,16 +28,10 @@ import java.util.Optional;
  * pauses servers.
  */
 final class TimingAssumptionLimiter {
-  /**
-   * The longest tolerated pause is divided by this to get the longest disk sync. A sync gets only a
-   * fraction, because it may have to wait for another sync.
-   */
+  /** A disk sync gets this fraction of the tolerated pause, as it may wait for another sync. */
   private static final int SYNCS_PER_PAUSE = 8;
 
-  /**
-   * The input for which {@code Distribution.sample} returns the median: the middle of the unsigned
-   * 64-bit range.
-   */
+  /** The input for which {@code Distribution.sample} returns the median: 2^63, unsigned. */
   private static final long MEDIAN_QUANTILE = Long.MIN_VALUE;
 
   private final Budgets budgets;
@@ -48,10 +42,7 @@ final class TimingAssumptionLimiter {
     this.timingBounds = budgets.timing();
   }
 
-  /**
-   * Removes the servers' per-message service time if the system assumes bounded pauses, because
-   * queueing delay has no bound.
-   */
+  /** Removes the service time if pauses must be bounded, because queueing delay has no bound. */
   SystemSection system(SystemSection drawn) {
     return timingBounds.pause().isPresent() ? drawn.withServiceTime(Optional.empty()) : drawn;
   }
@@ -141,10 +132,7 @@ final class TimingAssumptionLimiter {
     return tolerated;
   }
 
-  /**
-   * Shortens a recurring pause fault to less than the longest tolerated pause, leaving the rest of
-   * that time for disk syncs.
-   */
+  /** Shortens a recurring pause to less than the tolerated one, leaving time for disk syncs. */
   private static Fault shortened(Fault fault, Duration longest) {
     if (!(fault instanceof Fault.Repeated(FaultRule rule))) {
       throw new IllegalArgumentException("pauses are drawn as rules, got " + fault);

@@ -23,18 +23,12 @@ public final class UnmodifiedSeedSelector {
 
   private UnmodifiedSeedSelector() {}
 
-  /**
-   * Returns the first seed at or after this one that is selected to run the scenario as written. It
-   * wraps around on overflow.
-   */
+  /** Returns the first selected seed at or after this one. It wraps around on overflow. */
   public static long next(long seed) {
     return seed + Math.floorMod(1 - Math.floorMod(seed, ONE_IN), ONE_IN);
   }
 
-  /**
-   * Returns whether some seeds should run the scenario as written: it has faults or a workload that
-   * random scenarios would replace.
-   */
+  /** Returns whether the scenario has faults or a workload that drawn scenarios would replace. */
   public static boolean applies(Scenario base) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
     return (!base.faults().isEmpty() && !pinned.includes(Kept.FAULTS))

@@ -11,19 +11,13 @@ import java.time.Duration;
 
 /** Draws a value from a list or a range of possible values. */
 final class ValueRangeSampler {
-  /**
-   * The precision to which drawn values are rounded. Two significant digits are easy to read, and
-   * finer differences find no more bugs.
-   */
+  /** Two significant digits are easy to read, and finer differences find no more bugs. */
   private static final MathContext DIGITS = new MathContext(2);
 
   /** The probability that a range which starts at zero yields exactly zero. */
   private static final double ZERO_PROBABILITY = 0.5;
 
-  /**
-   * For a range that starts at zero, the smallest non-zero value that is drawn is its upper bound
-   * divided by this factor.
-   */
+  /** In a range from zero, the ratio of the upper bound to the smallest non-zero value drawn. */
   private static final double RANGE_RATIO = 100;
 
   private ValueRangeSampler() {}
@@ -68,7 +62,6 @@ final class ValueRangeSampler {
     return Math.min(high, Math.floor(size) + shift);
   }
 
-  /** Rounds to two significant digits. */
   static double rounded(double size) {
     return new BigDecimal(size).round(DIGITS).doubleValue();
   }

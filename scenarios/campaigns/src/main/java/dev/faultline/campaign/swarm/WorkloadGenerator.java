@@ -28,10 +28,7 @@ final class WorkloadGenerator {
   private static final List<Capacity> OPEN =
       List.of(Capacity.UNLIMITED, Capacity.UNLIMITED, new Capacity(4), Capacity.ONE);
 
-  /**
-   * The clients' timeout is divided by this to limit the typical work time of an operation, so that
-   * this many consecutive operations fit into the timeout.
-   */
+  /** This many operations of typical work time must fit into the clients' timeout. */
   private static final int WORKS_PER_TIMEOUT = 20;
 
   private final FuzzSection fuzz;

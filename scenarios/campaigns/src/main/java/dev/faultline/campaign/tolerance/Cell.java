@@ -46,10 +46,6 @@ public record Cell(
         example);
   }
 
-  /**
-   * Returns whether the run violated any safety check. It looks beyond the first violation, because
-   * a system that lost data may be reported as stalled first.
-   */
   private static boolean isUnsafe(SeedRun run) {
     return unsafe(run).isPresent();
   }

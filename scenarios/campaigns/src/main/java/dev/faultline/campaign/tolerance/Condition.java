@@ -15,10 +15,7 @@ public record Condition(String words, List<String> settings, boolean served) {
     settings = List.copyOf(settings);
   }
 
-  /**
-   * Returns a copy with one more scenario override. It is applied first, so the existing overrides
-   * take precedence over it.
-   */
+  /** Returns a copy with one more override, over which the existing ones take precedence. */
   Condition after(String setting) {
     return new Condition(
         words, Stream.concat(Stream.of(setting), settings.stream()).toList(), served);

@@ -22,10 +22,7 @@ final class FaultBudgetAssumptions {
   /** The downtime of a server that loses its disk, if the trial is long enough. */
   private static final Duration WIPE_DOWNTIME = Duration.ofMillis(200);
 
-  /**
-   * The factor by which a time bound of the fault budget is multiplied to test clearly beyond it,
-   * or divided to stay well within it.
-   */
+  /** A time bound is multiplied by this to test beyond it, and divided to stay well within it. */
   private static final int BOUND_FACTOR = 10;
 
   private final Budgets budgets;
@@ -43,12 +40,7 @@ final class FaultBudgetAssumptions {
     this.duration = duration;
   }
 
-  /**
-   * Returns all fault budget assumptions of a system with these servers, each with its test
-   * conditions.
-   *
-   * @param duration the length of one test run
-   */
+  /** Returns the assumptions of a system, with their conditions for runs of this duration. */
   static List<Assumption> of(Budgets budgets, List<NodeId> servers, Duration duration) {
     FaultBudgetAssumptions assumptions = new FaultBudgetAssumptions(budgets, servers, duration);
     assumptions.serverSets().forEach(assumptions::addServers);
@@ -91,10 +83,7 @@ final class FaultBudgetAssumptions {
     }
   }
 
-  /**
-   * Returns the sets of servers to test separately: one per server group if any group has its own
-   * fault budget, and otherwise a single set of all servers.
-   */
+  /** Returns one set per server group if any has its own budget, and otherwise one of all. */
   private List<ServerSet> serverSets() {
     FaultBudget whole = budgets.whole();
     boolean alike =
@@ -154,10 +143,7 @@ final class FaultBudgetAssumptions {
     return "{ at: " + time + ", " + effect + " }";
   }
 
-  /**
-   * Returns the YAML for faults that wipe the disks of {@code count} servers, one at a time. The
-   * last wipe is early enough to affect the run.
-   */
+  /** Returns YAML that wipes {@code count} disks one at a time, early enough to affect the run. */
   private String wipes(ServerSet kind, int count) {
     Duration first = duration.dividedBy(10);
     Duration apart = duration.multipliedBy(8).dividedBy(10L * count);
@@ -170,10 +156,7 @@ final class FaultBudgetAssumptions {
         .collect(Collectors.joining(", "));
   }
 
-  /**
-   * Adds the assumption that a fault may affect up to {@code most} servers. It is tested with that
-   * many servers and with one more.
-   */
+  /** Adds the assumption that a fault hits at most {@code most} servers; one more is beyond it. */
   private void upTo(ServerSet kind, String what, int most, IntFunction<String> faults) {
     Optional<Condition> inside =
         most == 0 ? Optional.empty() : Optional.of(affecting(kind, most, faults));

@@ -10,10 +10,7 @@ import java.util.stream.Stream;
  * @param beyond the results under the mildest condition that is not tolerated, if there is one
  */
 public record Row(Assumption assumption, Optional<Cell> inside, Optional<Cell> beyond) {
-  /**
-   * Returns the results inside and beyond the assumption's limit, omitting a side that was not
-   * tested.
-   */
+  /** Returns the results on the sides of the limit that were tested. */
   public Stream<Cell> cells() {
     return Stream.concat(inside.stream(), beyond.stream());
   }

@@ -20,10 +20,7 @@ public final class Trials {
   /** The minimum availability at which clients count as served. */
   private static final String MIN_AVAILABILITY = "50%";
 
-  /**
-   * The workload setting that provides 10 000 keys. It is used if operations use up keys, because
-   * nearly every operation then needs its own.
-   */
+  /** The keys for a service whose operations use up keys, so that nearly each needs its own. */
   private static final String MANY_KEYS = ", keys: { count: 10000 }";
 
   private final String protocol;
