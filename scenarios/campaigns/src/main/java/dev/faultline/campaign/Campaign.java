@@ -10,7 +10,8 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.Optional;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ public final class Campaign {
   private final SeedRunner runner;
   private final CampaignWatcher watcher;
   private final Crew crew;
+  private final int generationSize;
+  private final Predicate<SeedRun> isLast;
   private final Reserve reserve = new Reserve();
   private final long began = System.nanoTime();
 
@@ -50,12 +53,15 @@ public final class Campaign {
       Collection<String> facts,
       SeedRunner runner,
       CampaignWatcher watcher,
-      Crew crew) {
+      int generationSize,
+      Predicate<SeedRun> isLast) {
     this.settings = settings;
     this.strategy = strategy;
     this.runner = runner;
     this.watcher = watcher;
-    this.crew = crew;
+    this.generationSize = generationSize;
+    this.isLast = isLast;
+    this.crew = new Crew(settings.jobs());
     this.tally = new SeedOutcomeCounter(facts);
   }
 
@@ -71,18 +77,29 @@ public final class Campaign {
       Collection<String> facts,
       SeedRunner runner,
       CampaignWatcher watcher) {
-    try (Crew crew = new Crew(settings.jobs())) {
-      return new Campaign(settings, strategy, facts, runner, watcher, crew).runToEnd();
-    }
+    return new Campaign(settings, strategy, facts, runner, watcher, GENERATION, run -> false)
+        .runToEnd();
+  }
+
+  /**
+   * Runs a campaign one seed at a time, so that no seed after the last counted one is started.
+   *
+   * @param isLast receives each run in seed order, and returns true to end the campaign with {@link
+   *     CampaignEnd.EnoughFailures}
+   */
+  public static CampaignResult runUntil(
+      CampaignSettings settings, Strategy strategy, SeedRunner runner, Predicate<SeedRun> isLast) {
+    return new Campaign(settings, strategy, List.of(), runner, CampaignWatcher.NONE, 1, isLast)
+        .runToEnd();
   }
 
   private CampaignResult runToEnd() {
-    for (long from = 0; end == null && from < settings.seeds().count(); from += GENERATION) {
-      try {
-        runGeneration(settings.seeds().slice(from, GENERATION).toArray());
-      } catch (OutOfMemoryError full) {
-        end = new CampaignEnd.Broke(settings.seeds().first() + tally.counts().total(), full);
+    try (crew) {
+      for (long from = 0; end == null && from < settings.seeds().count(); from += generationSize) {
+        runGeneration(settings.seeds().slice(from, generationSize).toArray());
       }
+    } catch (OutOfMemoryError full) {
+      end = new CampaignEnd.Broke(settings.seeds().first() + tally.counts().total(), full);
     }
     return new CampaignResult(
         end == null ? new CampaignEnd.AllSeeds() : end,
@@ -129,9 +146,10 @@ public final class Campaign {
         }
       }
       case Shift.End.Skipped<SeedRun> skipped -> {
-        end = watcher.interrupts() ? new CampaignEnd.Interrupted() : new CampaignEnd.TimeUp();
+        boolean interrupted = watcher.interrupts() || Thread.currentThread().isInterrupted();
+        end = interrupted ? new CampaignEnd.Interrupted() : new CampaignEnd.TimeUp();
         // A later seed may have used the memory up before this one began.
-        outOfMemory = !watcher.interrupts() && !settings.isUp(began);
+        outOfMemory = !interrupted && !settings.isUp(began);
       }
       case Shift.End.Stuck<SeedRun>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
       case Shift.End.Threw<SeedRun>(Throwable thrown) -> {
@@ -185,15 +203,13 @@ public final class Campaign {
     events += run.result().events();
     simulatedNanos += run.result().end();
     clientBusy += run.result().clientBusy();
-    Optional<FailureGrouper.Added> added =
-        run.violation().map(violation -> groups.add(seed, run, violation));
-    if (added.isPresent() && added.get().smallest()) {
-      reportFailure(added.get().group());
-    }
+    run.violation()
+        .flatMap(violation -> groups.add(seed, run, violation))
+        .ifPresent(this::reportFailure);
     watcher.counted(tally.counts(), groups.size(), simulatedNanos);
-    if (end == null
-        && settings.stopAfter().isPresent()
-        && tally.counts().failed() >= settings.stopAfter().getAsLong()) {
+    boolean enough =
+        isLast.test(run) || tally.counts().failed() >= settings.stopAfter().orElse(Long.MAX_VALUE);
+    if (enough && end == null) {
       end = new CampaignEnd.EnoughFailures();
     }
   }

@@ -68,25 +68,20 @@ public final class CancellableTasks {
     BooleanSupplier abandoned = graceIsOver();
     int stuck = 0;
     try (Crew crew = new Crew(jobs)) {
-      List<Shift<Optional<T>>> shifts =
-          work.stream().map(task -> crew.submit(unlessInterrupted(task))).toList();
-      for (Shift<Optional<T>> shift : shifts) {
-        Shift.End<Optional<T>> end = shift.await(hangTimeout, abandoned);
-        if (end instanceof Shift.End.Stuck<Optional<T>>) {
+      List<Shift<T>> shifts = work.stream().map(task -> crew.submit(task, cancelled)).toList();
+      for (Shift<T> shift : shifts) {
+        Shift.End<T> end = shift.await(hangTimeout, abandoned);
+        if (end instanceof Shift.End.Stuck<T>) {
           if (++stuck >= jobs) {
             crew.dismiss();
           }
           crew.replaceOne();
         }
-        outcomes.add(outcome.apply(unwrap(end)));
+        outcomes.add(outcome.apply(end));
         progress.at((double) outcomes.size() / shifts.size());
       }
     }
     return outcomes;
-  }
-
-  private <T> Function<Vigil, Optional<T>> unlessInterrupted(Function<Vigil, T> task) {
-    return vigil -> cancelled.getAsBoolean() ? Optional.empty() : Optional.of(task.apply(vigil));
   }
 
   private BooleanSupplier graceIsOver() {
@@ -100,16 +95,6 @@ public final class CancellableTasks {
         }
         return since != 0 && System.nanoTime() - since > grace.toNanos();
       }
-    };
-  }
-
-  private static <T> Shift.End<T> unwrap(Shift.End<Optional<T>> end) {
-    return switch (end) {
-      case Shift.End.Done<Optional<T>>(Optional<T> result) ->
-          result.<Shift.End<T>>map(Shift.End.Done::new).orElseGet(Shift.End.Skipped::new);
-      case Shift.End.Skipped<Optional<T>> skipped -> new Shift.End.Skipped<>();
-      case Shift.End.Threw<Optional<T>>(Throwable thrown) -> new Shift.End.Threw<>(thrown);
-      case Shift.End.Stuck<Optional<T>>(Hang hang) -> new Shift.End.Stuck<>(hang);
     };
   }
 

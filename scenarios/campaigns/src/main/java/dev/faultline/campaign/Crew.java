@@ -1,12 +1,12 @@
 package dev.faultline.campaign;
 
 import dev.faultline.execution.Vigil;
-import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -15,16 +15,10 @@ import java.util.function.Function;
  */
 public final class Crew implements AutoCloseable {
   private final ThreadPoolExecutor threads;
-  private final ThreadInspector probe;
   private volatile boolean dismissed;
 
   /** Creates a pool of {@code jobs} threads; at least 1. */
   public Crew(int jobs) {
-    this(jobs, ThreadInspector.OF_JVM);
-  }
-
-  Crew(int jobs, ThreadInspector probe) {
-    this.probe = probe;
     this.threads =
         new ThreadPoolExecutor(
             jobs, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named());
@@ -44,10 +38,12 @@ public final class Crew implements AutoCloseable {
    * is passed, so that hangs can be detected.
    */
   public <T> Shift<T> submit(Function<Vigil, T> work) {
-    Shift<T> shift = new Shift<>(work, probe);
-    shift.submitted(
-        threads.submit(() -> dismissed ? Optional.empty() : Optional.of(shift.perform())));
-    return shift;
+    return submit(work, () -> false);
+  }
+
+  /** Submits a task that is skipped if {@code cancelled} returns true when its turn comes. */
+  <T> Shift<T> submit(Function<Vigil, T> work, BooleanSupplier cancelled) {
+    return new Shift<>(work, () -> dismissed || cancelled.getAsBoolean(), threads);
   }
 
   /** Adds a thread to replace one that was abandoned with a hung task. */

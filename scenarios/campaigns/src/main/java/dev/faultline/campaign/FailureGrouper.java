@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Groups the failing runs of a campaign by failure signature, in bounded memory. */
 final class FailureGrouper {
@@ -46,10 +47,8 @@ final class FailureGrouper {
     }
   }
 
-  record Added(FailureGroup group, boolean smallest) {}
-
   /** Adds a failing run, and returns its group if the run has the fewest events in it so far. */
-  Added add(long seed, SeedRun run, Violation violation) {
+  Optional<FailureGroup> add(long seed, SeedRun run, Violation violation) {
     Shape own = Shape.of(violation);
     Shape shape = groups.keySet().stream().filter(own::isLike).findFirst().orElse(own);
     if (groups.size() >= MAX_GROUPS && !groups.containsKey(shape)) {
@@ -57,8 +56,7 @@ final class FailureGrouper {
     }
     GroupBuilder group =
         groups.computeIfAbsent(shape, key -> new GroupBuilder(uniqueName(key), run));
-    boolean smallest = group.add(seed, run);
-    return new Added(group.snapshot(shape), smallest);
+    return group.add(seed, run) ? Optional.of(group.snapshot(shape)) : Optional.empty();
   }
 
   /** Returns the signature's file name, with a number appended if the name is taken. */

@@ -4,6 +4,7 @@ import dev.faultline.execution.Vigil;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -13,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The future of a task in a {@link Crew}. Waiting for it also detects a hang of the task. */
 public final class Shift<T> {
-  private final Function<Vigil, T> work;
-  private final ThreadInspector probe;
-  private @Nullable Future<Optional<T>> future;
+  private final Future<Optional<T>> future;
   private volatile Watchdog.@Nullable ActiveRun latest;
 
   /** The outcome of a task. */
@@ -33,16 +32,13 @@ public final class Shift<T> {
     record Stuck<T>(Hang hang) implements End<T> {}
   }
 
-  Shift(Function<Vigil, T> work, ThreadInspector probe) {
-    this.work = work;
-    this.probe = probe;
+  Shift(Function<Vigil, T> work, BooleanSupplier skipped, ExecutorService threads) {
+    future =
+        threads.submit(
+            () -> skipped.getAsBoolean() ? Optional.empty() : Optional.of(perform(work)));
   }
 
-  void submitted(Future<Optional<T>> to) {
-    future = to;
-  }
-
-  T perform() {
+  private T perform(Function<Vigil, T> work) {
     Thread thread = Thread.currentThread();
     try {
       return work.apply(
@@ -60,7 +56,7 @@ public final class Shift<T> {
    * @param abandoned is polled, and returns true when the result is no longer needed
    */
   public End<T> await(Duration patience, BooleanSupplier abandoned) {
-    Watchdog watchdog = new Watchdog(probe, patience);
+    Watchdog watchdog = new Watchdog(ThreadInspector.OF_JVM, patience);
     while (true) {
       boolean unwanted = abandoned.getAsBoolean();
       Optional<End<T>> end = poll();
@@ -78,9 +74,6 @@ public final class Shift<T> {
   }
 
   private Optional<End<T>> poll() {
-    if (future == null) {
-      throw new IllegalStateException("not submitted");
-    }
     try {
       return Optional.of(
           future

@@ -16,12 +16,8 @@ public final class WatchdogTaskRunner {
    * @throws HangException when one of them never ends
    */
   public static <T> T call(Duration hangTimeout, Function<Vigil, T> work) {
-    return result(end(hangTimeout, work));
-  }
-
-  public static <T> Shift.End<T> end(Duration hangTimeout, Function<Vigil, T> work) {
     try (Crew crew = new Crew(1)) {
-      return crew.submit(work).await(hangTimeout, () -> false);
+      return result(crew.submit(work).await(hangTimeout, () -> false));
     }
   }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -273,6 +274,49 @@ class CampaignTest {
     LongStream.rangeClosed(129, 130).forEach(seed -> expected.add("next " + seed));
     LongStream.rangeClosed(129, 130).forEach(seed -> expected.add("learn " + seed));
     assertThat(calls).isEqualTo(expected);
+  }
+
+  @Test
+  void runUntilStartsNoSeedAfterTheLast() {
+    List<String> calls = new ArrayList<>();
+    SeedRunner watched =
+        runner.watchedBy((scenario, simulation) ->
+            simulation.ifPresent(started -> calls.add("start " + scenario.seed())));
+
+    CampaignResult result =
+        Campaign.runUntil(
+            settings(50),
+            new Same(scenario(Behaviour.SOUND)),
+            watched,
+            run -> {
+              calls.add("end " + run.seed());
+              return run.seed() == 2;
+            });
+
+    assertThat(calls).containsExactly("start 1", "end 1", "start 2", "end 2");
+    assertThat(result.end()).isEqualTo(new CampaignEnd.EnoughFailures());
+    assertThat(result.counts()).isEqualTo(new SeedCounts(2, 0, 0, 0));
+  }
+
+  @Test
+  void anInterruptedThreadEndsTheCampaignAsInterrupted() {
+    Strategy strategy = new Same(scenario(Behaviour.SOUND));
+    Thread caller = Thread.currentThread();
+    Semaphore blocked = new Semaphore(0);
+    SeedRunner interrupting =
+        runner.watchedBy((scenario, simulation) -> {
+          if (simulation.isEmpty()) {
+            caller.interrupt();
+            blocked.acquireUninterruptibly();
+          }
+        });
+
+    CampaignResult result =
+        Campaign.run(settings(1), strategy, FACTS, interrupting, CampaignWatcher.NONE);
+    blocked.release();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(result.end()).isEqualTo(new CampaignEnd.Interrupted());
   }
 
   /** The same scenario under every seed. */

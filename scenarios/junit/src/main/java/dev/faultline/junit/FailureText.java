@@ -2,7 +2,6 @@ package dev.faultline.junit;
 
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.run.SeedRun;
-import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.Summary;
@@ -53,12 +52,8 @@ final class FailureText {
   private static String headline(SeedRun failed) {
     return failed
         .violation()
-        .map(FailureText::headline)
+        .map(violation -> violation.check() + ": " + violation.headline())
         .orElse("no rule was broken, but the scenario expects it");
-  }
-
-  private static String headline(Violation violation) {
-    return violation.check() + ": " + violation.headline();
   }
 
   private String reproduction(CompletedRun run, Execution execution) {

@@ -55,7 +55,9 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
     }
   }
 
-  private record Invocation(TestResult finding) implements TestTemplateInvocationContext {
+  /** Fails before the test method runs if the result has a problem, or else injects the report. */
+  private record Invocation(TestResult finding)
+      implements TestTemplateInvocationContext, BeforeEachCallback, ParameterResolver {
     @Override
     public String getDisplayName(int invocationIndex) {
       return finding.title();
@@ -63,12 +65,9 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
 
     @Override
     public List<Extension> getAdditionalExtensions() {
-      return List.of(new ResultCallback(finding));
+      return List.of(this);
     }
-  }
 
-  private record ResultCallback(TestResult finding)
-      implements BeforeEachCallback, ParameterResolver {
     @Override
     public void beforeEach(ExtensionContext context) {
       finding.raise();
@@ -81,12 +80,8 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-      return switch (finding) {
-        case TestResult.AllSeeds all -> all.report();
-        // The method of a failed seed is never reached.
-        case TestResult.FailedSeed failed ->
-            throw new IllegalStateException(failed.title() + " has no report");
-      };
+      // The method of a failed seed is never reached.
+      return finding.report().orElseThrow();
     }
   }
 }

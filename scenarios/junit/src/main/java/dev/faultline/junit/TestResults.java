@@ -1,19 +1,22 @@
 package dev.faultline.junit;
 
+import dev.faultline.campaign.Campaign;
+import dev.faultline.campaign.CampaignEnd;
+import dev.faultline.campaign.CampaignResult;
+import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgramExit;
 import dev.faultline.campaign.SeedOutcomeCounter;
 import dev.faultline.campaign.Seeds;
-import dev.faultline.campaign.Shift;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Search;
+import dev.faultline.campaign.search.Strategy;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.LastWords;
-import dev.faultline.execution.Reserve;
-import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
@@ -23,33 +26,39 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Spliterator;
 import java.util.Spliterators.AbstractSpliterator;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Runs seeds lazily as results are requested, and retains only what the report needs. */
+/**
+ * The results of a test, computed as they are requested. Each request runs a {@link Campaign} over
+ * the remaining seeds, up to the first that does not end as expected.
+ */
 final class TestResults extends AbstractSpliterator<TestResult> {
+  private static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);
+
   private final Seeds seeds;
   private final int stopAfter;
-  private final LongFunction<Scenario> scenarios;
+  private final Strategy strategy;
   private final Duration timeout;
   private final boolean regression;
   private final SeedRunner runner;
   private final FailureText text;
-
-  private final Reserve reserve = new Reserve();
-
-  /** The thread of the current or most recent run. */
-  private volatile Thread thread = Thread.currentThread();
 
   private final List<Long> failed = new ArrayList<>();
   private final SeedOutcomeCounter tally = new SeedOutcomeCounter(List.of());
   private List<String> doubtsOfFirst = List.of();
   private boolean expectsPass = true;
   private boolean finished;
+  private @Nullable SeedRun failedRun;
+  private volatile @Nullable Running running;
+
+  /** The current or most recent run, which is blamed if its thread calls {@code System.exit}. */
+  private record Running(Scenario scenario, Thread thread) {}
 
   /**
    * @param stopAfter the number of failed seeds that ends the test
@@ -70,10 +79,14 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     super(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL);
     this.seeds = seeds;
     this.stopAfter = stopAfter;
-    this.scenarios = scenarios;
-    this.timeout = timeout;
+    this.strategy = Search.RANDOM.over(scenarios);
+    // A single seed has no timeout, so that a debugger can stop in its handlers.
+    this.timeout = seeds.count() == 1 ? NO_TIMEOUT : timeout;
     this.regression = regression;
-    this.runner = new SeedRunner(protocols);
+    this.runner =
+        new SeedRunner(protocols)
+            .watchedBy(
+                (scenario, simulation) -> running = new Running(scenario, Thread.currentThread()));
     this.text = text;
   }
 
@@ -87,69 +100,52 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   }
 
   private Optional<TestResult> nextFailure() {
-    while (tally.counts().total() < seeds.count() && failed.size() < stopAfter) {
-      long seed = seeds.first() + tally.counts().total();
-      Scenario scenario = scenarios.apply(seed);
-      Optional<String> problem = problem(scenario);
-      if (problem.isPresent()) {
-        failed.add(seed);
-        return Optional.of(new TestResult.FailedSeed("seed " + seed, problem.get()));
-      }
+    long done = tally.counts().total();
+    if (done == seeds.count() || failed.size() == stopAfter) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    Seeds left = new Seeds(seeds.first() + done, seeds.count() - done);
+    CampaignSettings settings =
+        new CampaignSettings(left, Optional.empty(), 1, OptionalLong.empty(), timeout);
+    CampaignResult result =
+        LastWords.during(
+            () -> Campaign.runUntil(settings, strategy, runner, this::count), this::exitMessage);
+    // After a hang or with the heap exhausted, nothing more can be run.
+    finished = !result.endedNormally();
+    long next = seeds.first() + tally.counts().total();
+    return switch (result.end()) {
+      case CampaignEnd.Stuck(Hang hang) -> Optional.of(failure(next, text.of(hang)));
+      case CampaignEnd.Broke(long seed, Throwable thrown) when result.hasInternalError() ->
+          throw seeds.count() == 1
+              ? WatchdogTaskRunner.unchecked(thrown)
+              : new IllegalStateException("seed " + seed + " could not be run: " + thrown, thrown);
+      case CampaignEnd.Interrupted interrupted ->
+          throw new IllegalStateException("the test was interrupted");
+      default -> Optional.ofNullable(failedRun).map(run -> failure(next - 1, text.of(run)));
+    };
   }
 
-  private Optional<String> problem(Scenario scenario) {
-    // A single seed runs without the watchdog, so that a debugger can stop in its handlers.
-    return seeds.count() == 1
-        ? problem(reportingExit(scenario, () -> run(scenario, Vigil.NONE)))
-        : problem(scenario, reportingExit(scenario, () -> end(scenario)));
-  }
-
-  private <T> T reportingExit(Scenario scenario, Supplier<T> run) {
-    return LastWords.during(run, () -> ProgramExit.of(scenario, thread).map(text::of));
-  }
-
-  private SeedRun run(Scenario scenario, Vigil vigil) {
-    thread = Thread.currentThread();
-    return runner.watchedBy(vigil).run(scenario);
-  }
-
-  private Optional<String> problem(SeedRun run) {
-    if (Reserve.isNeededAfter(run.result())) {
-      finished = true;
-      reserve.release();
-    }
+  /** Adds a run to the totals of the test, and returns whether it is a test failure. */
+  private boolean count(SeedRun run) {
     if (tally.counts().total() == 0) {
       doubtsOfFirst =
           Stream.concat(doubts(run.result()).stream(), unchecked(run).stream()).toList();
     }
     tally.add(run);
     expectsPass = run.scenario().expect() instanceof Expectation.Pass;
-    return failed(run) ? Optional.of(text.of(run)) : Optional.empty();
+    failedRun = failed(run) ? run : null;
+    return failedRun != null;
   }
 
-  private Optional<String> problem(Scenario scenario, Shift.End<SeedRun> end) {
-    return switch (end) {
-      case Shift.End.Done<SeedRun>(SeedRun run) -> problem(run);
-      case Shift.End.Stuck<SeedRun>(Hang hang) -> {
-        finished = true;
-        yield Optional.of(text.of(hang));
-      }
-      case Shift.End.Threw<SeedRun>(Throwable thrown) ->
-          throw new IllegalStateException(
-              "seed " + scenario.seed() + " could not be run: " + thrown, thrown);
-      case Shift.End.Skipped<SeedRun> skipped ->
-          throw new IllegalStateException("the test was interrupted");
-    };
+  private TestResult failure(long seed, String message) {
+    failed.add(seed);
+    return new TestResult("seed " + seed, Optional.of(message), Optional.empty());
   }
 
-  /**
-   * Runs a scenario on a thread that can be abandoned if the run hangs. Each seed has its own
-   * thread pool, because the stream of results may not be read to its end.
-   */
-  private Shift.End<SeedRun> end(Scenario scenario) {
-    return WatchdogTaskRunner.end(timeout, vigil -> run(scenario, vigil));
+  private Optional<String> exitMessage() {
+    return Optional.ofNullable(running)
+        .flatMap(run -> ProgramExit.of(run.scenario(), run.thread()))
+        .map(text::of);
   }
 
   /**
@@ -165,7 +161,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private TestResult allSeeds() {
     finished = true;
     SimulationReport report = new SimulationReport(tally.counts(), failed, tally.coverage());
-    return new TestResult.AllSeeds(title(), report, doubts(report));
+    return new TestResult(title(), doubts(report), Optional.of(report));
   }
 
   private String title() {

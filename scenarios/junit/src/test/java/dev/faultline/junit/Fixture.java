@@ -57,6 +57,17 @@ final class Fixture {
     void comesToNoEnd() {}
   }
 
+  static class ExpectingViolations {
+    @SimulationTest(
+        scenario = FORGOTTEN_VOTE,
+        seeds = 3,
+        set = {"system.flaw=null", "duration=1s", "expect=violation"})
+    void findsNone(SimulationReport report) {
+      assertThat(report.counts().passed()).isEqualTo(3);
+      assertThat(report.failed()).containsExactly(1L, 2L, 3L);
+    }
+  }
+
   static class Factory {
     @TestFactory
     Stream<DynamicTest> flawed() {

@@ -92,6 +92,16 @@ class SimulationTestTest {
   }
 
   @Test
+  void aSeedThatPassesFailsIfAViolationIsExpected() {
+    List<Invocation> invocations = Invocations.of(Fixture.ExpectingViolations.class);
+    assertThat(invocations)
+        .extracting(Invocation::name)
+        .containsExactly("seed 1", "seed 2", "seed 3", "3 seeds from 1, 3 failed");
+    assertThat(invocations.getFirst().failure().orElseThrow()).startsWith("no rule was broken");
+    assertThat(invocations.getLast().failure()).isEmpty();
+  }
+
+  @Test
   void theMethodMayFail() {
     Invocation only = Invocations.of(Fixture.Disappointed.class).getFirst();
     assertThat(only.name()).isEqualTo("3 seeds from 1");

@@ -25,7 +25,12 @@ public final class SeedRunner {
 
   /** Returns a copy that also reports each run to this listener, such as a watchdog. */
   public SeedRunner watchedBy(Vigil other) {
-    return new SeedRunner(protocols, other);
+    return new SeedRunner(
+        protocols,
+        (scenario, simulation) -> {
+          vigil.sees(scenario, simulation);
+          other.sees(scenario, simulation);
+        });
   }
 
   public Protocols protocols() {
