@@ -2,7 +2,6 @@ package dev.faultline.comparison;
 
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.Recording;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
@@ -59,7 +58,8 @@ public final class Circumstances {
           draft.operations = recording.operations();
           draft.faults = recording.faults();
           draft.recovery = recording.recovery();
-          draft.recorded = recording.recorded().map(this::withoutFingerprint);
+          // It stays a recording, but another system has another fingerprint.
+          draft.recorded = recording.recorded().map(mark -> mark.withFingerprint(0));
           draft.fuzz = Optional.empty();
           draft.found = Optional.empty();
         });
@@ -67,10 +67,6 @@ public final class Circumstances {
     String text = new ScenarioWriter(protocols).print(same, Optional.empty());
     new ScenarioLoader(protocols).parse(text, label, List.of());
     return same;
-  }
-
-  private Recording withoutFingerprint(Recording mark) {
-    return mark.withFingerprint(0);
   }
 
   private void requireService(Scenario other, String label, Protocols protocols) {

@@ -10,10 +10,8 @@ import dev.faultline.scenario.tree.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -60,14 +58,9 @@ public final class ComparedScenarios {
   public SequencedMap<String, Scenario> load(
       List<String> names, List<String> settings, List<String> variants) {
     SequencedMap<String, Scenario> scenarios = new LinkedHashMap<>();
-    List<Scenario> loaded = new ArrayList<>();
-    Set<String> called = new LinkedHashSet<>();
-    for (String name : names) {
-      Scenario scenario = loader.load(finder.apply(name), settings);
-      loaded.add(scenario);
-      called.add(scenario.name());
-    }
-    boolean distinct = called.size() == loaded.size();
+    List<Scenario> loaded =
+        names.stream().map(name -> loader.load(finder.apply(name), settings)).toList();
+    boolean distinct = loaded.stream().map(Scenario::name).distinct().count() == loaded.size();
     for (int i = 0; i < loaded.size(); i++) {
       put(distinct ? loaded.get(i).name() : names.get(i), loaded.get(i), scenarios);
     }

@@ -178,7 +178,7 @@ public final class Execution {
     Options options = request.options().keepGoing(continues);
     Optional<WitnessAdapter> watcher = request.witness().map(WitnessAdapter::new);
     Simulation simulation = setup.start(watcher.map(options::tracing).orElse(options));
-    watcher.ifPresent(each -> each.watch(simulation));
+    watcher.ifPresent(each -> each.simulation = simulation);
     // The fault phase advances in steps of virtual time; pausing does not change a run.
     List<Checkpoint> checkpoints = new ArrayList<>();
     long step = scenario.duration().toNanos() / CHECKPOINTS;
@@ -213,10 +213,6 @@ public final class Execution {
 
     WitnessAdapter(Witness witness) {
       this.witness = witness;
-    }
-
-    void watch(Simulation started) {
-      simulation = started;
     }
 
     @Override

@@ -28,7 +28,8 @@ public record FirstDifference(long event, long time, String first, String second
     Stepper other = new Stepper(second, keepGoing, protocols);
     boolean going = true;
     while (going) {
-      if (!one.steps.equals(other.steps) || one.fingerprint() != other.fingerprint()) {
+      if (!one.steps.equals(other.steps)
+          || one.simulation.fingerprint() != other.simulation.fingerprint()) {
         return Optional.of(between(one, other));
       }
       boolean oneGoesOn = one.advance();
@@ -47,7 +48,8 @@ public record FirstDifference(long event, long time, String first, String second
     List<TraceEntry> entries = i < one.steps.size() ? one.steps : other.steps;
     if (i == entries.size()) {
       // The traces are equal but the fingerprints differ, which an operation causes.
-      return new FirstDifference(one.event(), one.time(), NOTHING, NOTHING);
+      return new FirstDifference(
+          one.simulation.events(), one.simulation.now().toNanos(), NOTHING, NOTHING);
     }
     TraceEntry entry = entries.get(i);
     return new FirstDifference(
@@ -84,18 +86,6 @@ public record FirstDifference(long event, long time, String first, String second
         going = simulation.now().toNanos() < end && simulation.step();
       }
       return going;
-    }
-
-    long fingerprint() {
-      return simulation.fingerprint();
-    }
-
-    long event() {
-      return simulation.events();
-    }
-
-    long time() {
-      return simulation.now().toNanos();
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.execution;
 
+import dev.faultline.execution.Verification.Finding.Different;
 import dev.faultline.trace.TraceEntry;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,11 +13,9 @@ final class StepComparison implements Execution.Witness {
   private static final String NOTHING = "nothing: the run is over";
 
   private final BufferedReader others;
-  private @Nullable Difference difference;
+  private @Nullable Different difference;
   private String eventText = "";
   private long event;
-
-  record Difference(long event, long time, String what, String here, String there) {}
 
   /** Compares with the steps of another run, one per line as {@link #line} formats them. */
   StepComparison(BufferedReader others) {
@@ -50,19 +49,19 @@ final class StepComparison implements Execution.Witness {
     }
   }
 
-  private Difference between(TraceEntry entry, String here, @Nullable String there) {
+  private Different between(TraceEntry entry, String here, @Nullable String there) {
     String mine = withoutFingerprint(here);
     String theirs = there == null ? NOTHING : withoutFingerprint(there);
     if (mine.equals(theirs)) {
       // A fingerprint covers all earlier events, so the previous event differed internally.
       String before = "fingerprint " + fingerprint(here) + " afterwards";
       String other = "fingerprint " + fingerprint(String.valueOf(there)) + " afterwards";
-      return new Difference(event, entry.time(), eventText, before, other);
+      return new Different(event, entry.time(), eventText, before, other);
     }
     if (entry instanceof TraceEntry.Handled handled) {
-      return new Difference(handled.id(), entry.time(), StepText.of(handled), mine, theirs);
+      return new Different(handled.id(), entry.time(), StepText.of(handled), mine, theirs);
     }
-    return new Difference(StepText.event(entry), entry.time(), eventText, mine, theirs);
+    return new Different(StepText.event(entry), entry.time(), eventText, mine, theirs);
   }
 
   private static String withoutFingerprint(String line) {
@@ -75,11 +74,11 @@ final class StepComparison implements Execution.Witness {
   }
 
   /** Returns the first difference, which may be a step of the other run after this one's end. */
-  Optional<Difference> difference(long end) {
+  Optional<Different> difference(long end) {
     if (difference == null) {
       String there = next();
       if (there != null) {
-        difference = new Difference(event, end, eventText, NOTHING, withoutFingerprint(there));
+        difference = new Different(event, end, eventText, NOTHING, withoutFingerprint(there));
       }
     }
     return Optional.ofNullable(difference);

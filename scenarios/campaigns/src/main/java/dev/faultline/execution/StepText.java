@@ -3,7 +3,6 @@ package dev.faultline.execution;
 import dev.faultline.trace.KernelSignalNames;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
-import java.util.Optional;
 
 /** Formats the steps of a run as text. */
 public final class StepText {
@@ -40,7 +39,7 @@ public final class StepText {
           handled.node()
               + " handles "
               + contents(handled.type(), handled.content())
-              + from(handled.peer());
+              + handled.peer().map(node -> " from " + node).orElse("");
       case TIMER ->
           KernelSignalNames.include(handled.type())
               ? handled.node() + " handles '" + handled.type() + "'"
@@ -49,7 +48,11 @@ public final class StepText {
       case SYNC_FAILED -> "a sync of " + handled.node() + " has failed";
       case OPERATION ->
           handled.node() + " is asked for " + contents(handled.type(), handled.content());
-      case FAULT -> "fault " + handled.type() + " begins" + on(handled.peer());
+      case FAULT ->
+          "fault "
+              + handled.type()
+              + " begins"
+              + handled.peer().map(node -> " on " + node).orElse("");
       case FAULT_END -> "fault " + handled.type() + " ends";
     };
   }
@@ -60,13 +63,5 @@ public final class StepText {
 
   private static String contents(String type, String content) {
     return content.isEmpty() ? type : content;
-  }
-
-  private static String from(Optional<NodeId> peer) {
-    return peer.map(node -> " from " + node).orElse("");
-  }
-
-  private static String on(Optional<NodeId> peer) {
-    return peer.map(node -> " on " + node).orElse("");
   }
 }

@@ -36,6 +36,7 @@ public final class Verification {
      *
      * @param event the number of the first event that differs
      * @param time of that event, virtual nanoseconds
+     * @param what the event as text, as this JVM saw it
      * @param here the step that differs, in this JVM
      * @param there the same step in the second JVM
      */
@@ -109,11 +110,8 @@ public final class Verification {
             new BufferedReader(new InputStreamReader(second.output(), StandardCharsets.UTF_8))) {
       StepComparison comparison = new StepComparison(steps);
       CompletedRun run = execution.run(RunRequest.witnessedBy(comparison), progress);
-      Optional<StepComparison.Difference> found = comparison.difference(run.result().end());
-      return found
-          .<Finding>map(
-              at -> new Finding.Different(at.event(), at.time(), at.what(), at.here(), at.there()))
-          .orElseGet(() -> new Finding.Elusive(firstDifference(mine, theirs)));
+      Optional<Finding.Different> found = comparison.difference(run.result().end());
+      return found.isPresent() ? found.get() : new Finding.Elusive(firstDifference(mine, theirs));
     }
   }
 

@@ -51,7 +51,7 @@ class StepComparisonTest {
 
     assertThat(comparison.difference(9))
         .contains(
-            new StepComparison.Difference(
+            new Verification.Finding.Different(
                 2, 5_000, "timer 'tick' of n1 fires", "n1 -> n2 is sent a", "n1 -> n2 is sent b"));
   }
 
@@ -72,7 +72,7 @@ class StepComparisonTest {
 
     assertThat(comparison.difference(9))
         .contains(
-            new StepComparison.Difference(
+            new Verification.Finding.Different(
                 1,
                 5_000,
                 "n1 starts",
@@ -91,7 +91,7 @@ class StepComparisonTest {
     longer.on(START, 1);
     assertThat(longer.difference(9))
         .contains(
-            new StepComparison.Difference(
+            new Verification.Finding.Different(
                 1, 9, "n1 starts", "nothing: the run is over", "timer 'tick' of n1 fires"));
   }
 

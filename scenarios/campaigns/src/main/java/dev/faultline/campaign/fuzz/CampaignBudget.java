@@ -45,6 +45,6 @@ public final class CampaignBudget {
 
   /** Returns whether the failure limit is reached, so that no further campaign may start. */
   public boolean isSpent() {
-    return each.stopAfter().isPresent() && failures >= each.stopAfter().getAsLong();
+    return failures >= each.stopAfter().orElse(Long.MAX_VALUE);
   }
 }

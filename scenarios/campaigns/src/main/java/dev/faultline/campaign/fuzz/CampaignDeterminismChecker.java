@@ -12,7 +12,6 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,14 +104,11 @@ public final class CampaignDeterminismChecker {
     List<String> files = new ArrayList<>();
     for (SampledRun run : sample) {
       Path file = place.resolve(files.size() + ".yaml");
-      Files.writeString(file, yaml(run.scenario()), StandardCharsets.UTF_8);
+      Files.writeString(
+          file, new ScenarioWriter(protocols).print(run.scenario(), Optional.empty()));
       files.add(file.toString());
     }
     return files;
-  }
-
-  private String yaml(Scenario scenario) {
-    return new ScenarioWriter(protocols).print(scenario, Optional.empty());
   }
 
   private Execution execution(Scenario scenario) {

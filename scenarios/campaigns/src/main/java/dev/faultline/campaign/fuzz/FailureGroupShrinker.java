@@ -16,6 +16,7 @@ import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +98,7 @@ final class FailureGroupShrinker {
   private void runFirstAttempts(List<FailureGroup> groups) {
     int affordable = (int) Math.max(1, budget.among(1).dividedBy(MIN_TIME));
     List<FailureGroup> tried = groups.subList(0, Math.min(groups.size(), affordable));
-    Duration time = shorter(FIRST_TIME, budget.among(tried.size()));
+    Duration time = Collections.min(List.of(FIRST_TIME, budget.among(tried.size())));
     Shrinker brief =
         shrinker.with(new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));
     List<Work> work = new ArrayList<>();
@@ -116,10 +117,6 @@ final class FailureGroupShrinker {
               + groups.size()
               + " groups of failures; use a longer --shrink-time, or run 'shrink'");
     }
-  }
-
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
   }
 
   /** Returns the indexes of the groups to shrink further in the time left, most steps first. */
@@ -159,9 +156,7 @@ final class FailureGroupShrinker {
               Progress.NONE);
     }
     for (int i = 0; i < numbers.size(); i++) {
-      int group = numbers.get(i);
-      String name = groups.get(group).fileName();
-      recordOutcome(group, name, ends.get(i));
+      recordOutcome(numbers.get(i), groups.get(numbers.get(i)).fileName(), ends.get(i));
     }
   }
 

@@ -23,8 +23,18 @@ import java.util.function.LongFunction;
  */
 record BaselineRuns(
     SeedCounts counts, List<SeedRun> alarms, SortedMap<String, List<Long>> differing) {
-  static BaselineRuns empty() {
-    return new BaselineRuns(SeedCounts.NONE, List.of(), new TreeMap<>());
+  /** Merges the results of consecutive batches of seeds. */
+  static BaselineRuns merge(List<BaselineRuns> batches) {
+    SeedCounts counts = SeedCounts.NONE;
+    List<SeedRun> alarms = new ArrayList<>();
+    SortedMap<String, List<Long>> differing = new TreeMap<>();
+    for (BaselineRuns batch : batches) {
+      counts = counts.plus(batch.counts);
+      alarms.addAll(batch.alarms);
+      batch.differing.forEach((flaw, seeds) ->
+          differing.computeIfAbsent(flaw, none -> new ArrayList<>()).addAll(seeds));
+    }
+    return new BaselineRuns(counts, alarms, differing);
   }
 
   /** Runs the correct protocol under consecutive seeds; {@code drawn} gives their scenarios. */
@@ -45,17 +55,6 @@ record BaselineRuns(
       }
     }
     return new BaselineRuns(counts, alarms, differing);
-  }
-
-  BaselineRuns and(BaselineRuns later) {
-    List<SeedRun> all = new ArrayList<>(alarms);
-    all.addAll(later.alarms);
-    SortedMap<String, List<Long>> seeds = new TreeMap<>();
-    for (BaselineRuns survey : List.of(this, later)) {
-      survey.differing.forEach(
-          (flaw, more) -> seeds.computeIfAbsent(flaw, none -> new ArrayList<>()).addAll(more));
-    }
-    return new BaselineRuns(counts.plus(later.counts), all, seeds);
   }
 
   /** Returns the seeds whose run the flaw would change, in order. */

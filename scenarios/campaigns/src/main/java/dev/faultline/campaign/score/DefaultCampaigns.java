@@ -66,8 +66,8 @@ public final class DefaultCampaigns {
       List<Encounter> encounters =
           done.size() < plan.campaigns() * batches
               ? List.of()
-              : workers.all(encounters(surveys(done, batches)));
-      BaselineRuns all = done.stream().reduce(BaselineRuns.empty(), BaselineRuns::and);
+              : workers.all(encounters(baselines(done, batches)));
+      BaselineRuns all = BaselineRuns.merge(done);
       return new DefaultScore(plan, tallies(encounters), all.counts(), all.alarms());
     }
   }
@@ -92,22 +92,20 @@ public final class DefaultCampaigns {
   }
 
   /** Merges each {@code ofCampaign} consecutive batches into the result of one campaign. */
-  private List<BaselineRuns> surveys(List<BaselineRuns> batches, int ofCampaign) {
-    List<BaselineRuns> surveys = new ArrayList<>();
+  private List<BaselineRuns> baselines(List<BaselineRuns> batches, int ofCampaign) {
+    List<BaselineRuns> baselines = new ArrayList<>();
     for (int from = 0; from < batches.size(); from += ofCampaign) {
-      surveys.add(
-          batches.subList(from, from + ofCampaign).stream()
-              .reduce(BaselineRuns.empty(), BaselineRuns::and));
+      baselines.add(BaselineRuns.merge(batches.subList(from, from + ofCampaign)));
     }
-    return surveys;
+    return baselines;
   }
 
-  private List<Supplier<Encounter>> encounters(List<BaselineRuns> surveys) {
+  private List<Supplier<Encounter>> encounters(List<BaselineRuns> baselines) {
     List<Supplier<Encounter>> encounters = new ArrayList<>();
     for (Flaw flaw : plan.flaws()) {
       for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
         long first = plan.firstSeed(campaign);
-        List<Long> differing = surveys.get(campaign).differing(flaw);
+        List<Long> differing = baselines.get(campaign).differing(flaw);
         encounters.add(() -> encounter(flaw, first, differing));
       }
     }
@@ -120,11 +118,11 @@ public final class DefaultCampaigns {
     }
     Scenario flawed = plan.with(flaw);
     // The campaign's seed is an index into the list of affected seeds.
-    Supplier<Strategy> strategy =
-        () -> Search.RANDOM.over(place -> swarm.apply(flawed, differing.get((int) place)));
-    Hunt hunt = campaigns.hunt(strategy.get(), 0, differing.size());
+    Strategy strategy =
+        Search.RANDOM.over(place -> swarm.apply(flawed, differing.get((int) place)));
+    Hunt hunt = campaigns.hunt(strategy, 0, differing.size());
     int more = Math.max(0, Math.min(MIN_AFFECTED_RUNS, differing.size()) - hunt.seeds());
-    long failed = more > 0 ? campaigns.counts(strategy.get(), hunt.seeds(), more).failed() : 0;
+    long failed = more > 0 ? campaigns.counts(strategy, hunt.seeds(), more).failed() : 0;
     int seeds =
         hunt.isCaught()
             ? Math.toIntExact(differing.get(hunt.seeds() - 1) - first + 1)

@@ -12,11 +12,7 @@ final class DefaultFuzzScoreJson {
     root.put("seedsPerCampaign", score.plan().seeds());
     root.put("found", score.found());
     root.put("medianSeeds", score.medianSeeds());
-    root.putObject("correct")
-        .put("seeds", score.correct().total())
-        .put("failed", score.correct().failed())
-        .put("undecided", score.correct().undecided())
-        .put("idle", score.correct().idle());
+    ScoreJson.write(score.correct(), root.putObject("correct"));
     ArrayNode flaws = root.putArray("flaws");
     score.tallies().forEach(tally -> flaw(tally, flaws.addObject()));
   }

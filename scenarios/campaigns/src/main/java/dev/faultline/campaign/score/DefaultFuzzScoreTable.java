@@ -17,8 +17,7 @@ final class DefaultFuzzScoreTable {
 
   static String of(DefaultScore score) {
     DefaultFuzzScoreTable table = new DefaultFuzzScoreTable(score);
-    table.text.line("## In the default campaign");
-    table.text.line("");
+    table.text.paragraph("## In the default campaign");
     if (!score.tallies().isEmpty()) {
       table.head();
       table.flaws();
@@ -28,16 +27,14 @@ final class DefaultFuzzScoreTable {
   }
 
   private void head() {
-    text.line(
+    text.paragraph(
         "What `fuzz` finds when it starts from an ordinary scenario with the flaw switched on:");
-    text.line("");
-    text.line(
+    text.paragraph(
         "    ./faultline fuzz "
             + plan.ordinary().name()
             + " --set system.flaw="
             + plan.flaws().getFirst().id());
-    text.line("");
-    text.line(
+    text.paragraph(
         "**"
             + score.found()
             + " of "
@@ -49,15 +46,13 @@ final class DefaultFuzzScoreTable {
             + " seeds, half of the flaws within "
             + seeds(score.medianSeeds())
             + ".**");
-    text.line("");
   }
 
   private void flaws() {
-    text.line("*Matters*: the share of seeds in which the flawed rule decides otherwise than the");
-    text.line(
-        "correct one, or acts. *Caught*: how many of those runs fail. Then seeds until the first");
-    text.line("failure.");
-    text.line("");
+    text.paragraph(
+        "*Matters*: the share of seeds in which the flawed rule decides otherwise than the",
+        "correct one, or acts. *Caught*: how many of those runs fail. Then seeds until the first",
+        "failure.");
     text.row("flaw", "matters", "caught", "median", "least", "most", "missed", "found by");
     text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "---");
     score.tallies().forEach(this::flaw);
@@ -99,12 +94,10 @@ final class DefaultFuzzScoreTable {
             counts.failed(),
             counts.undecided(),
             counts.idle()));
-    score.alarms().forEach(this::alarm);
+    for (SeedRun alarm : score.alarms()) {
+      String message = alarm.violation().orElseThrow().message();
+      text.line("- false alarm in seed " + alarm.seed() + ": " + message);
+    }
     text.line("");
-  }
-
-  private void alarm(SeedRun alarm) {
-    text.line(
-        "- false alarm in seed " + alarm.seed() + ": " + alarm.violation().orElseThrow().message());
   }
 }

@@ -11,6 +11,12 @@ final class MarkdownBuilder {
     text.append(line).append('\n');
   }
 
+  /** Appends the lines, and an empty one after them. */
+  void paragraph(String... lines) {
+    Stream.of(lines).forEach(this::line);
+    line("");
+  }
+
   void row(String... cells) {
     row(Stream.of(cells));
   }

@@ -1,12 +1,11 @@
 package dev.faultline.campaign.score;
 
 import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Flaw;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -66,7 +65,8 @@ public final class ScoreJson {
       ObjectNode flaw = flaws.addObject();
       flaw.put("flaw", tally.flaw().id());
       flaw.put("strategy", tally.search().toString());
-      flaw.put("profile", profile(tally.flaw()));
+      flaw.put(
+          "profile", score.plan().bases().profile(tally.flaw()).map(Scenario::name).orElse(null));
       flaw.put("caught", tally.caught());
       flaw.put("median", tally.seedsAt(0.5));
       if (tally.search() == score.plan().searches().get(0)) {
@@ -75,10 +75,6 @@ public final class ScoreJson {
       score.ratio(tally).ifPresent(ratio -> ratio(flaw.putObject("againstRandom"), ratio));
       campaigns(flaw.putArray("hunts"), tally.hunts());
     }
-  }
-
-  private @Nullable String profile(Flaw flaw) {
-    return score.plan().bases().profile(flaw).map(Scenario::name).orElse(null);
   }
 
   private static void shrunk(ArrayNode failures, List<Shrunk> shrunk) {
@@ -102,6 +98,11 @@ public final class ScoreJson {
         .put("wallMillis", hunt.wallNanos() / 1_000_000);
   }
 
+  static void write(SeedCounts counts, ObjectNode node) {
+    node.put("seeds", counts.total()).put("failed", counts.failed());
+    node.put("undecided", counts.undecided()).put("idle", counts.idle());
+  }
+
   private void overall(ArrayNode overall) {
     for (Search search : score.plan().searches()) {
       score
@@ -122,10 +123,7 @@ public final class ScoreJson {
       ObjectNode node = correct.addObject();
       node.put("strategy", patrol.search().toString());
       node.put("profile", patrol.profile().orElse(null));
-      node.put("seeds", patrol.counts().total());
-      node.put("failed", patrol.counts().failed());
-      node.put("undecided", patrol.counts().undecided());
-      node.put("idle", patrol.counts().idle());
+      write(patrol.counts(), node);
       node.put("events", patrol.events());
       node.put("wallMillis", patrol.wallNanos() / 1_000_000);
       alarms(node.putArray("falseAlarms"), patrol.alarms());

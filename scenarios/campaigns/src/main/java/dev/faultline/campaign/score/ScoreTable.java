@@ -53,8 +53,7 @@ public final class ScoreTable {
   }
 
   private void head(String version, String command, String machine) {
-    text.line("# How soon the bugs of " + plan.protocol() + " are found");
-    text.line("");
+    text.paragraph("# How soon the bugs of " + plan.protocol() + " are found");
     text.line(
         String.format(
             Locale.ROOT,
@@ -66,9 +65,7 @@ public final class ScoreTable {
     if (plan.usesTuningSeeds()) {
       text.line("Some of these seeds were used for tuning, so the figures are optimistic.");
     }
-    text.line("");
-    text.line("    " + command);
-    text.line("");
+    text.paragraph("", "    " + command);
   }
 
   private void flaws() {
@@ -76,18 +73,14 @@ public final class ScoreTable {
     if (score.tallies().isEmpty()) {
       return;
     }
-    text.line("## Under special conditions, searched by `" + search + "`");
-    text.line("");
+    text.paragraph("## Under special conditions, searched by `" + search + "`");
     text.line(
         String.format(
             Locale.ROOT, "Seeds until the first failure in %d campaigns.", plan.campaigns()));
-    text.line(
-        "*Time* is the median of a campaign. Each failure of the check that found the flaw most");
-    text.line(
-        "often is shrunk for at most a minute; *shrink* is the median time, *steps*" + " those");
-    text.line(
+    text.paragraph(
+        "*Time* is the median of a campaign. Each failure of the check that found the flaw most",
+        "often is shrunk for at most a minute; *shrink* is the median time, *steps* those",
         "that then have to happen, median and most: timers, requests, faults, needed messages.");
-    text.line("");
     text.row(
         "flaw", "median", "half of them", "most", "missed", "time", "shrink", "steps", "found by");
     text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "--:", "---");
@@ -154,14 +147,11 @@ public final class ScoreTable {
     if (others.isEmpty() || score.of(Search.RANDOM).isEmpty()) {
       return;
     }
-    text.line("## Strategies");
-    text.line("");
-    text.line(
-        "Median seeds, and how many times as many seeds `random` needs on average, with the 95 %");
-    text.line(
-        "confidence interval. Above 1 the strategy is better than `random`, below 1 worse; bold");
-    text.line("where the difference is significant.");
-    text.line("");
+    text.paragraph("## Strategies");
+    text.paragraph(
+        "Median seeds, and how many times as many seeds `random` needs on average, with the 95 %",
+        "confidence interval. Above 1 the strategy is better than `random`, below 1 worse; bold",
+        "where the difference is significant.");
     text.row(
         Stream.concat(Stream.of("flaw", "random"), others.stream().flatMap(ScoreTable::headings)));
     text.row(Stream.generate(() -> "--:").limit(2 + 2L * others.size()));
@@ -172,9 +162,7 @@ public final class ScoreTable {
             others.stream()
                 .flatMap(search ->
                     Stream.of("", score.overall(search).map(ScoreTable::formatRatio).orElse("")))));
-    text.line("");
-    text.line(best());
-    text.line("");
+    text.paragraph("", best());
   }
 
   private static Stream<String> headings(Search search) {
@@ -216,8 +204,7 @@ public final class ScoreTable {
     if (score.patrols().isEmpty()) {
       return;
     }
-    text.line("## The correct protocol");
-    text.line("");
+    text.paragraph("## The correct protocol");
     text.row(
         "strategy", "drawn", "seeds", "false alarms", "undecided", "idle", "events/s, one thread");
     text.row("---", "---", "--:", "--:", "--:", "--:", "--:");
@@ -250,6 +237,7 @@ public final class ScoreTable {
 
   private void baseline(Patrol patrol, String drawn) {
     SeedCounts counts = patrol.counts();
+    long eventsPerSecond = patrol.events() * 1000 / Math.max(1, patrol.wallNanos() / 1_000_000);
     text.row(
         patrol.search().toString(),
         drawn,
@@ -257,11 +245,7 @@ public final class ScoreTable {
         Long.toString(counts.failed()),
         Long.toString(counts.undecided()),
         Long.toString(counts.idle()),
-        grouped(patrol.events() * 1000 / Math.max(1, patrol.wallNanos() / 1_000_000)));
-  }
-
-  private static String grouped(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
+        String.format(Locale.ROOT, "%,d", eventsPerSecond));
   }
 
   private static String alarm(Patrol patrol, FailureGroup alarm) {

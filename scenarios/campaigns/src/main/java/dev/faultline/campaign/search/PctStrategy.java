@@ -19,15 +19,9 @@ import java.util.stream.Stream;
  * Probabilistic Guarantees of Finding Bugs", ASPLOS 2010. A bug of depth d needs d - 1 change
  * points; most bugs are shallow.
  */
-final class PctStrategy implements Strategy {
+record PctStrategy(LongFunction<Scenario> swarm) implements Strategy {
   private static final int MAX_CHANGE_POINTS = 4;
   private static final long RANDOM_KEY = Hash.of("pct");
-
-  private final LongFunction<Scenario> swarm;
-
-  PctStrategy(LongFunction<Scenario> swarm) {
-    this.swarm = swarm;
-  }
 
   @Override
   public Trial next(long seed) {

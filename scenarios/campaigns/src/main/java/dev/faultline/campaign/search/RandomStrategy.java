@@ -5,13 +5,7 @@ import dev.faultline.scenario.Scenario;
 import java.util.function.LongFunction;
 
 /** Random search: draws an independent scenario for each seed, and learns nothing. */
-final class RandomStrategy implements Strategy {
-  private final LongFunction<Scenario> swarm;
-
-  RandomStrategy(LongFunction<Scenario> swarm) {
-    this.swarm = swarm;
-  }
-
+record RandomStrategy(LongFunction<Scenario> swarm) implements Strategy {
   @Override
   public Trial next(long seed) {
     return Trial.of(swarm.apply(seed));

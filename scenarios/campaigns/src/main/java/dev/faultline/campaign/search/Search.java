@@ -8,31 +8,11 @@ import java.util.function.Predicate;
 /** The search strategies that users can choose. */
 public enum Search {
   /** Draws an independent random scenario for each seed. */
-  RANDOM {
-    @Override
-    public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
-      return new RandomStrategy(swarm);
-    }
-  },
+  RANDOM,
   /** Probabilistic concurrency testing: delays follow random priorities that sometimes change. */
-  PCT {
-    @Override
-    public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
-      return new PctStrategy(swarm);
-    }
-  },
+  PCT,
   /** Half of the seeds are random; the others mutate a run that reached new coverage. */
-  COVERAGE {
-    @Override
-    public boolean learns() {
-      return true;
-    }
-
-    @Override
-    public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
-      return new CoverageStrategy(swarm, permitted);
-    }
-  };
+  COVERAGE;
 
   /** Returns the name that the command line uses. */
   @Override
@@ -42,7 +22,7 @@ public enum Search {
 
   /** Returns whether the scenario of a seed depends on earlier seeds. */
   public boolean learns() {
-    return false;
+    return this == COVERAGE;
   }
 
   /** Creates a strategy for one campaign that permits every mutated scenario. */
@@ -56,5 +36,11 @@ public enum Search {
    * @param swarm generates the complete scenario for a seed
    * @param permitted tests whether a mutated scenario may run
    */
-  public abstract Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted);
+  public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
+    return switch (this) {
+      case RANDOM -> new RandomStrategy(swarm);
+      case PCT -> new PctStrategy(swarm);
+      case COVERAGE -> new CoverageStrategy(swarm, permitted);
+    };
+  }
 }

@@ -40,7 +40,7 @@ final class CandidateRunner {
   private final long began = ProcessorTime.ofThread();
 
   /** The candidates rejected since the last accepted one, which are not rerun. Never iterated. */
-  private final Set<Scenario> passed = new HashSet<>();
+  private final Set<Scenario> rejected = new HashSet<>();
 
   /** The run limit of the current phase of shrinking. */
   private long limit;
@@ -84,7 +84,7 @@ final class CandidateRunner {
    */
   Optional<ScenarioWithResult> attempt(Scenario candidate) {
     if (isExhausted()
-        || passed.contains(candidate)
+        || rejected.contains(candidate)
         || !isConsistent(candidate)
         || !isPermitted(candidate)) {
       return Optional.empty();
@@ -97,9 +97,9 @@ final class CandidateRunner {
             .filter(result -> failure.isMetBy(result, candidate.system().nodes().size()))
             .map(result -> new ScenarioWithResult(candidate, result));
     if (failed.isPresent()) {
-      passed.clear();
+      rejected.clear();
     } else {
-      passed.add(candidate);
+      rejected.add(candidate);
     }
     return failed;
   }
@@ -163,8 +163,11 @@ final class CandidateRunner {
   }
 
   /** Returns which limit, if any, has ended the current phase of shrinking. */
-  boolean isOutOfTime() {
-    return outOfTime;
+  Minimal.End end() {
+    if (!isExhausted()) {
+      return Minimal.End.SMALLEST;
+    }
+    return outOfTime ? Minimal.End.OUT_OF_TIME : Minimal.End.OUT_OF_RUNS;
   }
 
   /** Returns whether the failure is detected in the recovery phase. */

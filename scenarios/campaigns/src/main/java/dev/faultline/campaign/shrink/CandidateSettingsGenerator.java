@@ -11,17 +11,11 @@ import java.util.List;
  * Draws the network, disk, clock and protocol settings of a shrinking candidate. They are never
  * noisier than those of the failing scenario.
  */
-final class CandidateSettingsGenerator {
+record CandidateSettingsGenerator(SettingsShrinker settings) {
   private static final Duration FASTEST = Duration.ofMillis(1);
 
   /** A latency that is long enough for two servers to act before they hear from each other. */
   private static final Duration SLOWEST = Duration.ofMillis(30);
-
-  private final SettingsShrinker settings;
-
-  CandidateSettingsGenerator(SettingsShrinker settings) {
-    this.settings = settings;
-  }
 
   /**
    * Returns the scenario with randomly simplified settings. Most often they are reset to the

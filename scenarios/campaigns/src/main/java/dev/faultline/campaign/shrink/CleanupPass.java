@@ -13,16 +13,8 @@ import java.util.function.UnaryOperator;
  * Tidies a shrunk scenario: restores the original {@code recovery} setting, sorts faults and
  * operations by time, and renumbers the fault ids.
  */
-final class CleanupPass implements ShrinkPass {
+record CleanupPass(Scenario origin, ScenarioWriter writer) implements ShrinkPass {
   private static final String SUFFIX = "-minimal";
-
-  private final Scenario origin;
-  private final ScenarioWriter writer;
-
-  CleanupPass(Scenario origin, ScenarioWriter writer) {
-    this.origin = origin;
-    this.writer = writer;
-  }
 
   @Override
   public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {

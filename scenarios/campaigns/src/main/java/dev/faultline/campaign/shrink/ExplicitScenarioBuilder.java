@@ -22,7 +22,7 @@ final class ExplicitScenarioBuilder {
   /** Returns the smallest explicit version of a failed run that still fails. */
   static Optional<ScenarioWithResult> start(
       ScenarioWithResult run, TargetFailure failure, CandidateRunner runner) {
-    return forms(run, failure).flatMap(form -> runner.attempt(form).stream()).findFirst();
+    return versions(run, failure).flatMap(form -> runner.attempt(form).stream()).findFirst();
   }
 
   /**
@@ -30,7 +30,7 @@ final class ExplicitScenarioBuilder {
    * smaller ones have only the violated check, end right after the violation, or omit the recovery
    * phase.
    */
-  static Stream<Scenario> forms(ScenarioWithResult run, TargetFailure failure) {
+  private static Stream<Scenario> versions(ScenarioWithResult run, TargetFailure failure) {
     Scenario all = recording(run);
     Scenario focused = all.edited(draft -> draft.checks = failure.among(all));
     if (failure.needsRecovery()) {
@@ -95,13 +95,13 @@ final class ExplicitScenarioBuilder {
   }
 
   /** Returns a copy that ends shortly after the given time. */
-  static Scenario cut(Scenario scenario, long nanos) {
+  private static Scenario cut(Scenario scenario, long nanos) {
     Duration end = Duration.ofNanos(nanos).plus(MARGIN);
     return end.compareTo(scenario.duration()) < 0 ? endingAt(scenario, end) : scenario;
   }
 
   /** Returns a copy with another duration, without later faults and operations. */
-  static Scenario endingAt(Scenario scenario, Duration end) {
+  private static Scenario endingAt(Scenario scenario, Duration end) {
     Scenario cut =
         ScenarioEdits.withActions(
             scenario,

@@ -19,15 +19,7 @@ import java.util.stream.Stream;
  * the check's message if there are none. Elections between the conflicting facts are omitted: the
  * bug may cause them, so a regression test cannot require them.
  */
-final class FailureWitnessBuilder {
-  private final ScenarioWithResult sample;
-  private final CandidateRunner runner;
-
-  FailureWitnessBuilder(ScenarioWithResult sample, CandidateRunner runner) {
-    this.sample = sample;
-    this.runner = runner;
-  }
-
+record FailureWitnessBuilder(ScenarioWithResult sample, CandidateRunner runner) {
   /**
    * Returns the facts that lead to the violation, as text and in order. The last item is what must
    * not happen. For a violation in the quiescent state that item is the check's message, because

@@ -2,15 +2,12 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.Traits;
 import dev.faultline.values.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Replaces the faults of a scenario with weaker or simpler ones, one at a time. */
@@ -23,34 +20,14 @@ final class FaultWeakener {
    */
   static List<Scenario> neighbours(Scenario scenario) {
     List<NodeId> servers = scenario.system().servers();
-    return replaced(
+    return ScenarioEdits.withOneFault(
         scenario,
         action ->
             effects(action.effect())
                 .filter(effect ->
                     servers.containsAll(ScenarioEdits.targets(effect))
                         || !servers.containsAll(ScenarioEdits.targets(action.effect())))
-                .map(effect ->
-                    new FaultAction(action.id(), action.anchor(), action.lasts(), effect)));
-  }
-
-  /** Returns one copy of the scenario for each replacement of each of its faults. */
-  static List<Scenario> replaced(
-      Scenario scenario, Function<FaultAction, Stream<FaultAction>> replacements) {
-    List<FaultAction> actions = ScenarioEdits.actions(scenario);
-    List<Scenario> neighbours = new ArrayList<>();
-    for (int i = 0; i < actions.size(); i++) {
-      int place = i;
-      replacements
-          .apply(actions.get(i))
-          .filter(replacement -> !replacement.equals(actions.get(place)))
-          .forEach(replacement -> {
-            List<FaultAction> others = new ArrayList<>(actions);
-            others.set(place, replacement);
-            neighbours.add(ScenarioEdits.withActions(scenario, others));
-          });
-    }
-    return neighbours;
+                .map(effect -> ScenarioEdits.withEffect(action, effect)));
   }
 
   private static Stream<Effect> effects(Effect effect) {

@@ -1,11 +1,8 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.shrink.RunTrace.Message;
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +30,7 @@ final class MessageDeliveryPruner {
   private final Set<Key> needed = new HashSet<>();
 
   private ScenarioWithResult smallest;
-  private ViolationStepLister story;
+  private ViolationStepLister lister;
 
   private record Key(String from, String to, String type, long sent) {
     static Key of(Message message) {
@@ -45,7 +42,7 @@ final class MessageDeliveryPruner {
     this.runner = runner;
     this.violation = withoutTimes(sample);
     this.smallest = sample;
-    this.story = ViolationStepLister.of(sample, runner);
+    this.lister = ViolationStepLister.of(sample, runner);
   }
 
   /** Returns the steps of a failing run that remain after all unneeded messages are dropped. */
@@ -55,7 +52,7 @@ final class MessageDeliveryPruner {
     while (lost && !runner.isExhausted()) {
       lost = deliveries.dropFromTheEnd();
     }
-    return deliveries.story;
+    return deliveries.lister;
   }
 
   private boolean dropFromTheEnd() {
@@ -79,7 +76,7 @@ final class MessageDeliveryPruner {
 
   /** Returns the last delivered messages that are not known to be needed, the latest first. */
   private List<Message> last(int count) {
-    return story.deliveries().reversed().stream()
+    return lister.deliveries().reversed().stream()
         .filter(message -> !needed.contains(Key.of(message)))
         .limit(count)
         .toList();
@@ -87,31 +84,19 @@ final class MessageDeliveryPruner {
 
   private boolean tryDropping(List<Message> messages) {
     List<FaultAction> actions = new ArrayList<>(ScenarioEdits.actions(smallest.scenario()));
-    messages.forEach(message -> actions.add(loss(message, actions.size())));
+    messages.forEach(message -> actions.add(message.fault(LOST + actions.size(), new Fate.Drop())));
     Optional<ScenarioWithResult> same =
         runner
             .attempt(ScenarioEdits.withActions(smallest.scenario(), actions))
             .filter(other -> withoutTimes(other).equals(violation));
     Optional<ViolationStepLister> shorter =
         same.map(other -> ViolationStepLister.of(other, runner))
-            .filter(other -> other.steps().size() < story.steps().size());
+            .filter(other -> other.steps().size() < lister.steps().size());
     if (shorter.isPresent()) {
       smallest = same.get();
-      story = shorter.get();
+      lister = shorter.get();
     }
     return shorter.isPresent();
-  }
-
-  private static FaultAction loss(Message message, int number) {
-    Effect effect =
-        new Effect.MessageFault(
-            new Fate.Drop(),
-            List.of(message.from()),
-            List.of(message.to()),
-            Optional.of(message.type()),
-            1);
-    Anchor sent = new Anchor.At(Duration.ofNanos(message.time()));
-    return new FaultAction(LOST + number, sent, Optional.empty(), effect);
   }
 
   private static String withoutTimes(ScenarioWithResult sample) {

@@ -1,8 +1,6 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.shrink.RunTrace.Message;
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.scenario.Scenario;
@@ -15,8 +13,11 @@ import java.util.stream.Stream;
 /**
  * Replaces a noisy network with explicit message faults. Each lost, duplicated or slow message gets
  * its own fault, and the network becomes reliable. Unnecessary faults are then removed.
+ *
+ * @param fewer the pass that removes the unnecessary faults
  */
-final class MessageFaultsPass implements ShrinkPass {
+record MessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCostFunction cost)
+    implements ShrinkPass {
   /** The extra latencies above which a message gets an explicit delay fault, largest first. */
   private static final List<Duration> DELAY_THRESHOLDS =
       List.of(Duration.ofMillis(50), Duration.ofMillis(10), Duration.ofMillis(3), Duration.ZERO);
@@ -24,17 +25,6 @@ final class MessageFaultsPass implements ShrinkPass {
   private static final int MAX_FAULTS = 1_500;
 
   private static final long DEFAULT_LATENCY_NANOS = Duration.ofMillis(1).toNanos();
-
-  private final Scenario defaults;
-  private final ShrinkPass fewer;
-  private final ScenarioCostFunction cost;
-
-  /** Creates the pass; {@code fewer} afterwards removes the faults that are not needed. */
-  MessageFaultsPass(Scenario defaults, ShrinkPass fewer, ScenarioCostFunction cost) {
-    this.defaults = defaults;
-    this.fewer = fewer;
-    this.cost = cost;
-  }
 
   @Override
   public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
@@ -85,18 +75,10 @@ final class MessageFaultsPass implements ShrinkPass {
     for (Message message : trace.messages()) {
       if (!message.from().equals(message.to())) {
         fate(message, latency, threshold)
-            .ifPresent(fate -> faults.add(fault(message, fate, faults.size())));
+            .ifPresent(fate -> faults.add(message.fault("message-" + faults.size(), fate)));
       }
     }
     return faults;
-  }
-
-  private static FaultAction fault(Message message, Fate fate, int number) {
-    Effect effect =
-        new Effect.MessageFault(
-            fate, List.of(message.from()), List.of(message.to()), Optional.of(message.type()), 1);
-    Anchor sent = new Anchor.At(Duration.ofNanos(message.time()));
-    return new FaultAction("message-" + number, sent, Optional.empty(), effect);
   }
 
   /** Returns how a message was lost, duplicated or delayed; empty if it arrived once, on time. */

@@ -125,11 +125,7 @@ final class OperationSimplifier {
     }
     List<NodeId> others =
         targets.stream().map(node -> names.getOrDefault(node, node)).distinct().sorted().toList();
-    return new FaultAction(
-        action.id(),
-        action.anchor(),
-        action.lasts(),
-        action.effect().aimedAt(new Target.Named(others)));
+    return ScenarioEdits.withEffect(action, action.effect().aimedAt(new Target.Named(others)));
   }
 
   /** Returns copies of the scenario in which one operation is replaced with a simpler one. */

@@ -65,14 +65,10 @@ final class RandomVariationPass implements ShrinkPass {
       ScenarioWithResult sample, long trials, long points, CandidateRunner runner) {
     RelativeFaultRewriter anchors = new RelativeFaultRewriter(RunTrace.of(sample, runner));
     for (long i = 0; i < trials && !runner.isExhausted(); i++) {
+      KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, trial++));
       Optional<ScenarioWithResult> found =
           runner
-              .attempt(
-                  candidate(
-                      sample,
-                      anchors,
-                      runner.needsRecovery(),
-                      new KeyedRandom(Hash.combine(RANDOM_KEY, trial++))))
+              .attempt(candidate(sample, anchors, runner.needsRecovery(), random))
               .flatMap(other -> ExplicitScenarioBuilder.makeExplicit(other, runner))
               .filter(other -> cost.of(other) < points);
       if (found.isPresent()) {
@@ -95,8 +91,7 @@ final class RandomVariationPass implements ShrinkPass {
             .toList();
     List<PlannedOperation> operations =
         randomSubset(frame.operations(), random).stream()
-            .map(each ->
-                new PlannedOperation(timeline.moved(each.at()), each.client(), each.operation()))
+            .map(each -> ScenarioEdits.at(each, timeline.moved(each.at())))
             .toList();
     Duration end = timeline.end(sample.shows(), random).plusNanos(SLACK);
     Scenario candidate =

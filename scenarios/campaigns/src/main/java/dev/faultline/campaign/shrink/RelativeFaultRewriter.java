@@ -19,15 +19,7 @@ import java.util.function.Predicate;
  * preceding fact, and a named server becomes "the leader". The faults can then be injected in the
  * same situation of another run.
  */
-final class RelativeFaultRewriter {
-  private final RunTrace trace;
-  private final List<Reported> facts;
-
-  RelativeFaultRewriter(RunTrace trace) {
-    this.trace = trace;
-    this.facts = trace.facts();
-  }
-
+record RelativeFaultRewriter(RunTrace trace) {
   /** The kind of event that replaces a fault's fixed start time as its trigger. */
   enum TriggerKind {
     /** The last fact that one of the fault's target servers reported before the fault. */
@@ -54,9 +46,7 @@ final class RelativeFaultRewriter {
       return atSync(action, begin, time.toNanos());
     }
     return last(wanted(action.effect(), kind), begin, time.toNanos())
-        .map(fact ->
-            new FaultAction(
-                action.id(), after(fact, begin, time.toNanos()), action.lasts(), action.effect()))
+        .map(fact -> ScenarioEdits.withAnchor(action, after(fact, begin, time.toNanos())))
         .orElse(action);
   }
 
@@ -82,11 +72,11 @@ final class RelativeFaultRewriter {
             .count();
     Anchor anchor =
         new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, Optional.of(node), (int) earlier + 1);
-    return new FaultAction(action.id(), anchor, action.lasts(), action.effect());
+    return ScenarioEdits.withAnchor(action, anchor);
   }
 
   private Optional<Reported> last(Predicate<Reported> wanted, long begin, long end) {
-    return facts.stream()
+    return trace.facts().stream()
         .filter(fact -> fact.time() >= begin && fact.time() <= end && wanted.test(fact))
         .reduce((first, second) -> second);
   }
@@ -94,7 +84,7 @@ final class RelativeFaultRewriter {
   private Anchor after(Reported fact, long begin, long time) {
     String kind = fact.fact().getClass().getSimpleName();
     long earlier =
-        facts.stream()
+        trace.facts().stream()
             .takeWhile(other -> other != fact)
             .filter(other ->
                 other.time() >= begin
@@ -119,7 +109,7 @@ final class RelativeFaultRewriter {
           case Anchor.OnDisk disk ->
               new Anchor.OnDisk(disk.point(), disk.node(), 1 + random.nextInt(disk.nth()));
         };
-    return new FaultAction(action.id(), anchor, action.lasts(), action.effect());
+    return ScenarioEdits.withAnchor(action, anchor);
   }
 
   /** Retargets the fault at the leader, if its target is the most recently elected server. */
@@ -130,11 +120,7 @@ final class RelativeFaultRewriter {
     boolean hits =
         leader.isPresent() && ScenarioEdits.targets(action.effect()).equals(List.of(leader.get()));
     return hits
-        ? new FaultAction(
-            action.id(),
-            action.anchor(),
-            action.lasts(),
-            action.effect().aimedAt(new Target.Leader()))
+        ? ScenarioEdits.withEffect(action, action.effect().aimedAt(new Target.Leader()))
         : action;
   }
 }

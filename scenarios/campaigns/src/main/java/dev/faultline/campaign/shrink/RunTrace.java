@@ -1,5 +1,8 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
 import dev.faultline.simulation.Options;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
@@ -8,10 +11,12 @@ import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.trace.TraceEntry.Sent;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The events, facts and messages of one run, collected for shrinking. */
@@ -60,6 +65,13 @@ final class RunTrace implements Consumer<TraceEntry> {
     /** Returns the delivery times: none, one, or two for a duplicated message. */
     List<Long> arrivals() {
       return List.copyOf(arrivals);
+    }
+
+    /** Returns a fault that drops, duplicates or delays this message. */
+    FaultAction fault(String id, Effect.Fate fate) {
+      Effect effect =
+          new Effect.MessageFault(fate, List.of(from()), List.of(to()), Optional.of(type()), 1);
+      return new FaultAction(id, new Anchor.At(Duration.ofNanos(time())), Optional.empty(), effect);
     }
   }
 

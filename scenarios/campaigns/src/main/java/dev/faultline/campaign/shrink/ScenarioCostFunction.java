@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * The cost function of shrinking: how hard a failing scenario is to read, in points. Each fault and
  * operation costs points. Random behaviour, above all network noise, hides the cause and costs
  * more.
+ *
+ * @param defaults a scenario with the same protocol; each setting that differs from it has a cost
  */
-final class ScenarioCostFunction {
+record ScenarioCostFunction(Scenario defaults) {
   private static final long FAULT = 100;
   private static final long OPERATION = 60;
   private static final long CLIENT = 20;
@@ -32,13 +34,6 @@ final class ScenarioCostFunction {
   private static final long EVENT = 3;
   private static final long DIGIT = 1;
   private static final long LETTER = 1;
-
-  private final Scenario defaults;
-
-  /** Charges for each setting that differs from that of {@code defaults}. */
-  ScenarioCostFunction(Scenario defaults) {
-    this.defaults = defaults;
-  }
 
   long of(ScenarioWithResult sample) {
     Scenario scenario = sample.scenario();

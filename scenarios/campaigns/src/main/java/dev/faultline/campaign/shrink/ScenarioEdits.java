@@ -10,8 +10,10 @@ import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
@@ -70,7 +72,19 @@ final class ScenarioEdits {
   }
 
   static FaultAction at(FaultAction action, Duration time) {
-    return new FaultAction(action.id(), new Anchor.At(time), action.lasts(), action.effect());
+    return withAnchor(action, new Anchor.At(time));
+  }
+
+  static FaultAction withAnchor(FaultAction action, Anchor anchor) {
+    return new FaultAction(action.id(), anchor, action.lasts(), action.effect());
+  }
+
+  static FaultAction withEffect(FaultAction action, Effect effect) {
+    return new FaultAction(action.id(), action.anchor(), action.lasts(), effect);
+  }
+
+  static PlannedOperation at(PlannedOperation planned, Duration time) {
+    return new PlannedOperation(time, planned.client(), planned.operation());
   }
 
   /**
@@ -98,10 +112,7 @@ final class ScenarioEdits {
                     : action)
             .toList();
     List<PlannedOperation> operations =
-        scenario.operations().stream()
-            .map(each ->
-                new PlannedOperation(moved(each.at(), move), each.client(), each.operation()))
-            .toList();
+        scenario.operations().stream().map(each -> at(each, moved(each.at(), move))).toList();
     return withOperations(withActions(scenario, actions), operations)
         .edited(draft -> draft.duration = moved(scenario.duration(), move));
   }
@@ -112,5 +123,28 @@ final class ScenarioEdits {
 
   static FaultAction lasting(FaultAction action, Optional<Duration> lasts) {
     return new FaultAction(action.id(), action.anchor(), lasts, action.effect());
+  }
+
+  /** Returns one copy of the scenario for each replacement of each of its explicit faults. */
+  static List<Scenario> withOneFault(
+      Scenario scenario, Function<FaultAction, Stream<FaultAction>> replacements) {
+    return withOneReplaced(actions(scenario), replacements)
+        .map(actions -> withActions(scenario, actions))
+        .toList();
+  }
+
+  /** Returns one copy of the list for each replacement that changes one of its items. */
+  static <T> Stream<List<T>> withOneReplaced(List<T> items, Function<T, Stream<T>> replacements) {
+    List<List<T>> copies = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      for (T replacement : replacements.apply(items.get(i)).toList()) {
+        if (!replacement.equals(items.get(i))) {
+          List<T> copy = new ArrayList<>(items);
+          copy.set(i, replacement);
+          copies.add(copy);
+        }
+      }
+    }
+    return copies.stream();
   }
 }

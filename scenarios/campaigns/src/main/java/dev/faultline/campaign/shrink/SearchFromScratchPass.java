@@ -114,16 +114,13 @@ final class SearchFromScratchPass implements ShrinkPass {
     long trials = brief ? BRIEF_TRIALS : Math.min(MAX_TRIALS, MIN_TRIALS + points);
     for (long i = 0; i < trials && !runner.isExhausted(); i++) {
       KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, trial++));
+      Activity activity = i < trials / 3 ? QUIET : BUSY;
+      Scenario candidate =
+          candidate(
+              sample.scenario(), service, vocabulary, activity, runner.needsRecovery(), random);
       Optional<ScenarioWithResult> found =
           runner
-              .attempt(
-                  candidate(
-                      sample.scenario(),
-                      service,
-                      vocabulary,
-                      i < trials / 3 ? QUIET : BUSY,
-                      runner.needsRecovery(),
-                      random))
+              .attempt(candidate)
               .flatMap(other -> ExplicitScenarioBuilder.makeExplicit(other, runner))
               .filter(other -> cost.of(other) < points);
       if (found.isPresent()) {

@@ -7,8 +7,10 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
+import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -135,9 +137,7 @@ final class ServerCountShrinker {
     SortedMap<NodeId, NodeId> all = new TreeMap<>(names);
     smaller.nodes().stream().skip(names.size()).forEach(other -> all.put(other, other));
     IntStream.range(0, spares.size()).forEach(i -> all.put(spares.get(i), standingBy.get(i)));
-    Stream.iterate(1, i -> i + 1)
-        .limit(scenario.workload().map(load -> load.clients()).orElse(0))
-        .map(i -> NodeId.of("c" + i))
+    Roster.numbered("c", scenario.workload().map(WorkloadSettings::clients).orElse(0))
         .forEach(client -> all.put(client, client));
     List<FaultAction> actions =
         ScenarioEdits.actions(scenario).stream().flatMap(action -> renamed(action, all)).toList();
@@ -151,6 +151,6 @@ final class ServerCountShrinker {
   /** Renames the nodes of a fault, and drops the fault if it loses its targets. */
   private static Stream<FaultAction> renamed(FaultAction action, SortedMap<NodeId, NodeId> names) {
     return NodeRenamer.renamed(action.effect(), names).stream()
-        .map(effect -> new FaultAction(action.id(), action.anchor(), action.lasts(), effect));
+        .map(effect -> ScenarioEdits.withEffect(action, effect));
   }
 }

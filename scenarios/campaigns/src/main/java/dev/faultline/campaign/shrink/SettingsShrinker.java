@@ -4,7 +4,6 @@ import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.SystemSection;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ final class SettingsShrinker {
 
   /** Resets the network, disks, clocks, randomness and configuration to their defaults. */
   Scenario plain(Scenario scenario) {
-    return withoutWorkload(scenario)
+    return withDefaultWorkload(scenario)
         .edited(draft -> {
           draft.network = defaults.network();
           draft.disk = defaults.disk();
@@ -49,13 +48,14 @@ final class SettingsShrinker {
   }
 
   /** Resets the workload to the defaults, with just enough clients for the listed operations. */
-  private Scenario withoutWorkload(Scenario scenario) {
+  private Scenario withDefaultWorkload(Scenario scenario) {
     return scenario.edited(draft -> draft.workload = ScenarioEdits.clients(scenario, defaults));
   }
 
   /** Returns copies with a section or one value reset to its default, largest changes first. */
   List<Scenario> simpler(Scenario scenario) {
-    List<Scenario> simpler = new ArrayList<>(List.of(plain(scenario), withoutWorkload(scenario)));
+    List<Scenario> simpler =
+        new ArrayList<>(List.of(plain(scenario), withDefaultWorkload(scenario)));
     for (Section section : SECTIONS) {
       simpler.add(section.set().apply(scenario, section.get().apply(defaults)));
     }
@@ -108,15 +108,11 @@ final class SettingsShrinker {
   }
 
   static Scenario withoutServiceTime(Scenario scenario) {
-    return withSystem(scenario, scenario.system().withServiceTime(Optional.empty()));
-  }
-
-  private static Scenario withSystem(Scenario scenario, SystemSection system) {
-    return scenario.edited(draft -> draft.system = system);
+    return scenario.edited(draft -> draft.system = draft.system.withServiceTime(Optional.empty()));
   }
 
   static Scenario withConfig(Scenario scenario, Record config) {
-    return withSystem(scenario, scenario.system().withConfig(config));
+    return scenario.edited(draft -> draft.system = draft.system.withConfig(config));
   }
 
   private static Scenario withNetwork(Scenario scenario, Record network) {

@@ -169,7 +169,7 @@ public final class Shrinker {
             ? Optional.of(new LoadShrinker(failure, runner).reduce(failing))
             : ExplicitScenarioBuilder.start(failing, failure, runner);
     if (first.isPresent() && LoadShrinker.appliesTo(first.get().scenario(), protocols)) {
-      return withGenerator(
+      return withGeneratedLoad(
           failing,
           new ScenarioWithResult(finishing.named(first.get().scenario()), first.get().result()),
           runner);
@@ -178,7 +178,7 @@ public final class Shrinker {
         first
             .map(start -> search(start, writer.defaults(start.scenario()), runner, trial))
             .orElse(failing);
-    Minimal.End searched = end(runner);
+    Minimal.End searched = runner.end();
     runner.finish();
     return minimal(failing, finishing.shrink(smallest, runner), searched, runner);
   }
@@ -276,7 +276,7 @@ public final class Shrinker {
       Minimal.End searched,
       CandidateRunner runner) {
     FailureWithSteps traced = FailureWithSteps.of(smallest, runner);
-    Minimal.End end = searched == Minimal.End.SMALLEST ? end(runner) : searched;
+    Minimal.End end = searched == Minimal.End.SMALLEST ? runner.end() : searched;
     FailureWithSteps best = traced.underBestSeed(runner);
     List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
@@ -298,7 +298,7 @@ public final class Shrinker {
    * too many steps to list. A scenario that is too large for a scenario file is turned into a
    * recording.
    */
-  private Minimal withGenerator(
+  private Minimal withGeneratedLoad(
       ScenarioWithResult failing, ScenarioWithResult smallest, CandidateRunner runner) {
     Found found =
         new Found(
@@ -315,13 +315,6 @@ public final class Shrinker {
         smallest.result(),
         List.of(),
         runner.runs(),
-        end(runner));
-  }
-
-  private static Minimal.End end(CandidateRunner runner) {
-    if (runner.isOutOfTime()) {
-      return Minimal.End.OUT_OF_TIME;
-    }
-    return runner.isExhausted() ? Minimal.End.OUT_OF_RUNS : Minimal.End.SMALLEST;
+        runner.end());
   }
 }

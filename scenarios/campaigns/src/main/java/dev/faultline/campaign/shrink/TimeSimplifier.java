@@ -6,7 +6,6 @@ import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Durations;
-import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +70,7 @@ final class TimeSimplifier {
 
   /** Returns copies in which one fault is shorter, for each fault the shortest first. */
   static List<Scenario> shorterFaults(Scenario scenario) {
-    return FaultWeakener.replaced(
+    return ScenarioEdits.withOneFault(
         scenario,
         action ->
             action.lasts().stream()
@@ -86,7 +85,7 @@ final class TimeSimplifier {
   /** Returns copies in which one time or duration is rounded, for each the roundest first. */
   static List<Scenario> rounder(Scenario scenario) {
     List<Scenario> rounder = new ArrayList<>();
-    rounder.addAll(FaultWeakener.replaced(scenario, TimeSimplifier::rounder));
+    rounder.addAll(ScenarioEdits.withOneFault(scenario, TimeSimplifier::rounder));
     rounder.addAll(withOperationsAt(scenario, TimeSimplifier::round));
     rounder.addAll(rounderEnds(scenario));
     return rounder;
@@ -118,7 +117,7 @@ final class TimeSimplifier {
             .map(fate ->
                 new Effect.MessageFault(
                     fate, fault.from(), fault.to(), fault.message(), fault.count()))
-            .map(effect -> new FaultAction(action.id(), action.anchor(), action.lasts(), effect))
+            .map(effect -> ScenarioEdits.withEffect(action, effect))
         : Stream.of();
   }
 
@@ -134,20 +133,11 @@ final class TimeSimplifier {
   /** Returns copies of the scenario in which one operation is moved to another time. */
   private static List<Scenario> withOperationsAt(
       Scenario scenario, Function<Duration, Stream<Duration>> times) {
-    List<PlannedOperation> operations = scenario.operations();
-    List<Scenario> moved = new ArrayList<>();
-    for (int i = 0; i < operations.size(); i++) {
-      int place = i;
-      PlannedOperation operation = operations.get(i);
-      times
-          .apply(operation.at())
-          .forEach(at -> {
-            List<PlannedOperation> others = new ArrayList<>(operations);
-            others.set(place, new PlannedOperation(at, operation.client(), operation.operation()));
-            moved.add(ScenarioEdits.withOperations(scenario, others));
-          });
-    }
-    return moved;
+    return ScenarioEdits.withOneReplaced(
+            scenario.operations(),
+            each -> times.apply(each.at()).map(time -> ScenarioEdits.at(each, time)))
+        .map(operations -> ScenarioEdits.withOperations(scenario, operations))
+        .toList();
   }
 
   private static List<Scenario> rounderEnds(Scenario scenario) {

@@ -68,8 +68,7 @@ record DefaultFuzzRanges(double timeScaleNanos) {
       case Duration duration -> duration;
       case DurationRange range -> range.max();
       case Optional<?> given -> wait(given.orElse(null));
-      case null -> Duration.ZERO;
-      default -> Duration.ZERO;
+      case null, default -> Duration.ZERO;
     };
   }
 

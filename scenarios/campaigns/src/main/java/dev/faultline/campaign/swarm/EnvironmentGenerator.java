@@ -17,19 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Draws random network, disk and clock settings for a fuzzed scenario. */
-final class EnvironmentGenerator {
+record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   /** The probability of a network that never loses, duplicates or corrupts messages. */
   private static final double RELIABLE_PROBABILITY = 0.3;
 
   private static final double TCP_PROBABILITY = 0.1;
-
-  private final FuzzSection fuzz;
-  private final DefaultFuzzRanges usual;
-
-  EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
-    this.fuzz = fuzz;
-    this.usual = usual;
-  }
 
   NetworkSection network(List<NodeId> nodes, Luck luck) {
     boolean reliable = luck.at("faultless").chance(RELIABLE_PROBABILITY);

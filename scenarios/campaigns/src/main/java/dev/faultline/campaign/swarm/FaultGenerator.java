@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Draws the faults of a scenario: which kinds occur, how often, and for how long. */
-final class FaultGenerator {
+record FaultGenerator(Scene scene, EnvironmentGenerator world, DefaultFuzzRanges usual) {
   /** Each seed picks one of these as the probability with which a fault kind is enabled. */
   private static final List<Double> KIND_PROBABILITIES =
       List.of(0.0, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.5);
@@ -33,16 +33,6 @@ final class FaultGenerator {
 
   /** The probability that a run starts fault-free, so that the system builds up some state. */
   private static final double QUIET_START_PROBABILITY = 0.85;
-
-  private final Scene scene;
-  private final DefaultFuzzRanges usual;
-  private final EnvironmentGenerator world;
-
-  FaultGenerator(Scene scene, EnvironmentGenerator world, DefaultFuzzRanges usual) {
-    this.scene = scene;
-    this.usual = usual;
-    this.world = world;
-  }
 
   /**
    * Draws faults of a random subset of these kinds. Disk wipes are dropped if a fault reduces the
@@ -98,11 +88,9 @@ final class FaultGenerator {
     if (!kinds.contains(FaultKind.PARTITION) || luck.at("none").chance(0.2)) {
       return List.of();
     }
-    Anchor anchor = new Anchor.At(randomTime(luck.at("at")));
     Pool pool = new FaultParameterGenerator(scene, world, usual, false);
     Effect effect = new Effect.Partition(Cuts.partial(pool, luck.at("cut")));
-    return List.of(
-        new Fault.Once(new FaultAction("partition-0", anchor, Optional.empty(), effect)));
+    return List.of(once("partition-0", randomTime(luck.at("at")), Optional.empty(), effect));
   }
 
   /**
@@ -123,13 +111,16 @@ final class FaultGenerator {
 
   private static Fault driftFault(String name, List<NodeId> servers, Drift drift) {
     Effect effect = new Effect.ClockDrift(new Target.Named(servers), drift);
-    Anchor start = new Anchor.At(Duration.ZERO);
-    return new Fault.Once(new FaultAction("clock-" + name, start, Optional.empty(), effect));
+    return once("clock-" + name, Duration.ZERO, Optional.empty(), effect);
+  }
+
+  private static Fault once(String id, Duration at, Optional<Duration> lasts, Effect effect) {
+    return new Fault.Once(new FaultAction(id, new Anchor.At(at), lasts, effect));
   }
 
   /** Draws permanent crashes, which may hit any number of servers. */
   List<Fault> permanentCrashes(Luck luck) {
-    List<Fault> permanentCrashes = new ArrayList<>();
+    List<Fault> crashes = new ArrayList<>();
     int count = luck.at("count").pick(COUNTS);
     for (int i = 1; i <= count; i++) {
       Luck own = luck.at("stop", i);
@@ -141,16 +132,10 @@ final class FaultGenerator {
                       new Target.Minority(),
                       new Target.All(),
                       new Target.Leader()));
-      Anchor anchor = new Anchor.At(randomTime(own.at("at")));
-      permanentCrashes.add(
-          new Fault.Once(
-              new FaultAction(
-                  "crash-for-good-" + i,
-                  anchor,
-                  Optional.empty(),
-                  new Effect.Crash(target, false))));
+      Effect crash = new Effect.Crash(target, false);
+      crashes.add(once("crash-for-good-" + i, randomTime(own.at("at")), Optional.empty(), crash));
     }
-    return permanentCrashes;
+    return crashes;
   }
 
   /**
@@ -189,18 +174,11 @@ final class FaultGenerator {
     Duration returns = leaves.plus(usual.drawn(0.1, 10, luck.at("away")));
     Optional<Duration> commandTimeout = Optional.of(commandTimeout(luck).max());
     Effect add = new Effect.Order(new Ask.Add(false), member);
-    FaultAction removed =
-        new FaultAction(
-            "remove-" + (2 * number - 1),
-            new Anchor.At(leaves),
-            commandTimeout,
-            new Effect.Order(new Ask.Remove(), member));
+    Effect remove = new Effect.Order(new Ask.Remove(), member);
     return returns.compareTo(scene.duration()) < 0
         ? List.of(
-            new Fault.Once(removed),
-            new Fault.Once(
-                new FaultAction(
-                    "remove-" + 2 * number, new Anchor.At(returns), commandTimeout, add)))
+            once("remove-" + (2 * number - 1), leaves, commandTimeout, remove),
+            once("remove-" + 2 * number, returns, commandTimeout, add))
         : List.of();
   }
 
@@ -215,9 +193,7 @@ final class FaultGenerator {
    */
   private Fault wipe(String id, Luck who, Luck luck) {
     Target target = new Target.Named(List.of(who.pick(scene.losable())));
-    Anchor anchor = new Anchor.At(randomTime(luck.at("at")));
     Duration lasts = usual.drawn(0.01, 10, luck.at("for"));
-    return new Fault.Once(
-        new FaultAction(id, anchor, Optional.of(lasts), new Effect.Crash(target, true)));
+    return once(id, randomTime(luck.at("at")), Optional.of(lasts), new Effect.Crash(target, true));
   }
 }

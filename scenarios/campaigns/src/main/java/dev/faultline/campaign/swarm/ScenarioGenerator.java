@@ -86,18 +86,18 @@ final class ScenarioGenerator {
       draft.operations = List.of();
     }
     Deployment<?> deployment = protocols.deploy(draft.system);
-    TimingAssumptionLimiter clamp = new TimingAssumptionLimiter(Budgets.of(deployment));
+    TimingAssumptionLimiter limiter = new TimingAssumptionLimiter(Budgets.of(deployment));
     if (!pinned.includes(Kept.SYSTEM)) {
-      draft.system = clamp.system(draft.system);
+      draft.system = limiter.system(draft.system);
     }
-    fillEnvironment(draft, world, deployment.budget(), clamp);
+    fillEnvironment(draft, world, deployment.budget(), limiter);
     if (!pinned.includes(Kept.CHECKS)) {
       Optional<Service> used = draft.workload.flatMap(clients -> service);
       draft.checks = Judged.of(draft.system.protocol(), deployment, used).usual();
     }
     draft.recovery = recovery(draft.system);
     draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
-    draft.faults.addAll(clamp.faults(faults(draft, world, deployment)));
+    draft.faults.addAll(limiter.faults(faults(draft, world, deployment)));
   }
 
   /**
@@ -156,7 +156,7 @@ final class ScenarioGenerator {
       ScenarioDraft draft,
       EnvironmentGenerator world,
       FaultBudget budget,
-      TimingAssumptionLimiter clamp) {
+      TimingAssumptionLimiter limiter) {
     if (!pinned.includes(Kept.NETWORK)) {
       Luck own = luck.at("network");
       boolean slowest = fuzz.latency().isEmpty() && own.at("slowest").chance(0.5);
@@ -164,10 +164,10 @@ final class ScenarioGenerator {
           world
               .network(draft.system.servers(), own)
               .with(base.network().geography(), base.network().bandwidth());
-      draft.network = clamp.network(drawn, slowest);
+      draft.network = limiter.network(drawn, slowest);
     }
     if (!pinned.includes(Kept.DISK)) {
-      draft.disk = clamp.disk(world.disk(luck.at("disk")));
+      draft.disk = limiter.disk(world.disk(luck.at("disk")));
     }
     if (!pinned.includes(Kept.CLOCKS)) {
       ClockSettings drawn = world.clocks(luck.at("clocks"));

@@ -29,13 +29,13 @@ final class SettingValueGenerator {
 
   private final double timeScale;
 
-  private final ConfigGenerationMode bias;
+  private final ConfigGenerationMode mode;
   private final List<NodeId> servers;
 
   /** Creates the generator for the protocol settings of one seed; there is at least one server. */
   SettingValueGenerator(List<NodeId> servers, Luck luck) {
     this.servers = servers;
-    this.bias = ConfigGenerationMode.draw(luck.at("mood"));
+    this.mode = ConfigGenerationMode.draw(luck.at("mood"));
     this.timeScale = luck.at("tempo").pick(TIME_SCALES);
   }
 
@@ -50,7 +50,7 @@ final class SettingValueGenerator {
       case Duration wait -> scaled(wait, timeScale);
       case DurationRange range -> range(range, luck.pick(NARROWINGS));
       case Long count when !unchanged -> count(count, luck);
-      case Boolean truth when bias == ConfigGenerationMode.GUARDED -> true;
+      case Boolean truth when mode == ConfigGenerationMode.GUARDED -> true;
       case Boolean truth when !unchanged -> luck.chance(0.5);
       case Enum<?> constant when !unchanged ->
           luck.pick(Arrays.asList(constant.getDeclaringClass().getEnumConstants()));
@@ -64,7 +64,7 @@ final class SettingValueGenerator {
   Optional<?> drawSection(Varied defaults, Luck luck) {
     List<? extends Varied> variants = defaults.variants(servers);
     boolean absent =
-        variants.isEmpty() || (bias != ConfigGenerationMode.GUARDED && isUnchanged(luck));
+        variants.isEmpty() || (mode != ConfigGenerationMode.GUARDED && isUnchanged(luck));
     return absent ? Optional.empty() : Optional.of(luck.pick(variants));
   }
 
@@ -82,7 +82,7 @@ final class SettingValueGenerator {
   }
 
   private boolean isUnchanged(Luck luck) {
-    return bias == ConfigGenerationMode.PLAIN || luck.at("unchanged").chance(UNCHANGED_PROBABILITY);
+    return mode == ConfigGenerationMode.PLAIN || luck.at("unchanged").chance(UNCHANGED_PROBABILITY);
   }
 
   private DurationRange range(DurationRange range, int narrowing) {

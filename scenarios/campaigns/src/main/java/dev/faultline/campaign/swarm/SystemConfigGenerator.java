@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * Draws the number of servers and their protocol settings. If the protocol rejects a value, it is
  * retried a few times, and then the scenario's own value is kept.
  */
-final class SystemConfigGenerator {
+record SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
   private static final int ATTEMPTS = 8;
 
   /** A drawn timeout must exceed this many round trips, so that there is time to respond. */
@@ -35,14 +35,6 @@ final class SystemConfigGenerator {
 
   /** The probability that a seed draws settings which the scenario omits. */
   private static final double FILL_PROBABILITY = 0.7;
-
-  private final Protocols protocols;
-  private final FuzzSection fuzz;
-
-  SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
-    this.protocols = protocols;
-    this.fuzz = fuzz;
-  }
 
   SystemSection draw(SystemSection base, boolean keepsNodes, Luck luck) {
     SystemSection sized = keepsNodes ? base : withNodes(base, luck.at("nodes"));

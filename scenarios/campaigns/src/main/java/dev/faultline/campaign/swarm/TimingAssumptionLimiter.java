@@ -15,7 +15,6 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -139,7 +138,7 @@ final class TimingAssumptionLimiter {
     }
     Duration most = longest.dividedBy(SYNCS_PER_PAUSE).multipliedBy(SYNCS_PER_PAUSE - 2);
     Duration apart = rule.schedule() instanceof Every every ? every.period().dividedBy(2) : most;
-    Duration limit = Collections.min(List.of(most, apart));
+    Duration limit = min(most, apart);
     return new Fault.Repeated(
         new FaultRule(
             rule.id(),

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Draws the workload. It is always open-loop, so a fast system does not lengthen the run. */
-final class WorkloadGenerator {
+record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   private static final List<Integer> WEIGHTS = List.of(0, 1, 1, 4);
 
   private static final List<Double> KEYS_PER_OPERATION = List.of(0.2, 0.5, 1.0, 4.0);
@@ -30,14 +30,6 @@ final class WorkloadGenerator {
 
   /** This many operations of typical work time must fit into the clients' timeout. */
   private static final int WORKS_PER_TIMEOUT = 20;
-
-  private final FuzzSection fuzz;
-  private final DefaultFuzzRanges usual;
-
-  WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
-    this.fuzz = fuzz;
-    this.usual = usual;
-  }
 
   /**
    * Draws a workload: the number of clients, the request rate, the keys, the operation mix and the

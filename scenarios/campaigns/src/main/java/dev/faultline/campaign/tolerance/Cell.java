@@ -33,8 +33,9 @@ public record Cell(
   private static final List<String> LIVENESS_CHECKS = List.of("availability", "liveness");
 
   static Cell of(Condition condition, List<SeedRun> runs) {
-    List<SeedRun> unsafe = runs.stream().filter(Cell::isUnsafe).toList();
-    List<SeedRun> unserved = runs.stream().filter(run -> run.failed() && !isUnsafe(run)).toList();
+    List<SeedRun> unsafe = runs.stream().filter(run -> unsafe(run).isPresent()).toList();
+    List<SeedRun> unserved =
+        runs.stream().filter(run -> run.failed() && unsafe(run).isEmpty()).toList();
     Optional<SeedRun> example = unsafe.stream().findFirst().or(() -> unserved.stream().findFirst());
     return new Cell(
         condition,
@@ -42,22 +43,17 @@ public record Cell(
         unsafe.size(),
         unserved.size(),
         runs.stream().filter(run -> run.outcome() == SeedOutcome.UNDECIDED).count(),
-        runs.stream().mapToDouble(Cell::availability).average().orElse(1),
+        runs.stream().mapToDouble(run -> run.result().availability().share()).average().orElse(1),
         example);
   }
 
-  private static boolean isUnsafe(SeedRun run) {
-    return unsafe(run).isPresent();
-  }
-
+  /**
+   * Returns the first safety violation. A system that lost data may be reported as stalled first.
+   */
   private static Optional<Violation> unsafe(SeedRun run) {
     return run.result().violations().stream()
         .filter(found -> !LIVENESS_CHECKS.contains(found.check()))
         .findFirst();
-  }
-
-  private static double availability(SeedRun run) {
-    return run.result().availability().share();
   }
 
   /** Returns the violation of the counterexample, preferring a safety violation. */

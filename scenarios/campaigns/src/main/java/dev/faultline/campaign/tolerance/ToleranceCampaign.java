@@ -42,10 +42,6 @@ public final class ToleranceCampaign {
           + ".yaml";
     }
 
-    private Example with(Optional<Minimal> smaller) {
-      return new Example(title, trial, broken, smaller);
-    }
-
     /**
      * Returns the violation of the shrunk scenario, or of the original one if it was not shrunk.
      */
@@ -70,9 +66,8 @@ public final class ToleranceCampaign {
     List<Assumption> assumptions = trials.assumptions();
     List<Function<Vigil, Cell>> work = new ArrayList<>();
     for (Assumption each : assumptions) {
-      for (Condition condition : conditions(each)) {
-        work.add(vigil -> trials.attempt(condition, vigil));
-      }
+      Stream.concat(each.inside().stream(), each.beyond().stream())
+          .forEach(condition -> work.add(vigil -> trials.attempt(condition, vigil)));
     }
     Iterator<Optional<Cell>> cells = all("trying", work, CancellableTasks.SHORT_GRACE).iterator();
     List<Row> rows = new ArrayList<>();
@@ -85,10 +80,6 @@ public final class ToleranceCampaign {
       }
     }
     return rows;
-  }
-
-  private static List<Condition> conditions(Assumption assumption) {
-    return Stream.concat(assumption.inside().stream(), assumption.beyond().stream()).toList();
   }
 
   /**
@@ -109,7 +100,12 @@ public final class ToleranceCampaign {
     Iterator<Optional<Optional<Minimal>>> minimals =
         all("shrinking", work, CancellableTasks.LONG_GRACE).iterator();
     return examples.stream()
-        .map(example -> example.with(minimals.next().flatMap(minimal -> minimal)))
+        .map(each ->
+            new Example(
+                each.title(),
+                each.trial(),
+                each.broken(),
+                minimals.next().flatMap(minimal -> minimal)))
         .toList();
   }
 
