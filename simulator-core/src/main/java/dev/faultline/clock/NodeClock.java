@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public final class NodeClock implements InstantSource {
-  /** Where wall clocks start: fixed, and not zero, so that code that expects a real date works. */
+  /** The initial time of wall clocks: a fixed, realistic date, for code that expects one. */
   public static final Instant EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
   private static final long BILLION = 1_000_000_000L;
@@ -66,7 +66,7 @@ public final class NodeClock implements InstantSource {
     return new Drift(rate - BILLION);
   }
 
-  /** Moves the wall clock. */
+  /** Moves the wall clock forward, or back for a negative argument. */
   public void jump(long nanos) {
     wallOffset += nanos;
   }

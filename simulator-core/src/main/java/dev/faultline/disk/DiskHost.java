@@ -2,9 +2,8 @@ package dev.faultline.disk;
 
 import dev.faultline.values.NodeId;
 
-/** The machine that a {@link SimulatedDisk} belongs to. */
+/** The machine that owns a {@link SimulatedDisk}. */
 public interface DiskHost {
-  /** Returns the node that owns the disk. */
   NodeId id();
 
   /** Returns the number of the running event. */
@@ -19,9 +18,6 @@ public interface DiskHost {
   /** Runs the callback of a sync as a handler. */
   void runCallback(Runnable callback, boolean durable, long cause);
 
-  /**
-   * Called when a sync without a failure callback fails. The node crashes, and restarts as soon as
-   * the disk works again, which may be immediately.
-   */
+  /** Crashes the node after an unhandled sync failure; it restarts as soon as the disk works. */
   void crashOfFailedSync();
 }

@@ -1,15 +1,18 @@
 package dev.faultline.disk;
 
 import dev.faultline.values.Hash;
+import dev.faultline.values.Share;
 import org.jspecify.annotations.Nullable;
 
-/** The base class of cells and journals: a named part of a disk. */
-abstract sealed class DiskStore permits SimulatedDiskCell, JournalStore {
+/** A named part of a disk: a cell or a journal that holds values of type {@code T}. */
+abstract sealed class DiskStore<T> permits SimulatedDiskCell, JournalStore {
+  final SimulatedDisk disk;
   private final long key;
 
   private final String name;
 
-  DiskStore(String name) {
+  DiskStore(String name, SimulatedDisk disk) {
+    this.disk = disk;
     this.name = name;
     this.key = Hash.of(name);
   }
@@ -26,26 +29,25 @@ abstract sealed class DiskStore permits SimulatedDiskCell, JournalStore {
   /** Makes a write durable. */
   abstract void persist(UnsyncedWrite write);
 
-  /**
-   * Persists a torn write.
-   *
-   * @param garbage the corrupted value that reads return; null if checksums detect the damage
-   */
-  abstract void persistDamaged(UnsyncedWrite write, @Nullable Object garbage);
+  /** Persists a torn write of this value. */
+  abstract void persistTorn(UnsyncedWrite write, Object value);
 
-  /** Damages the durable values that {@code rot} selects. */
-  abstract void rot(BitRot rot);
+  /** Damages each durable value with this probability, and returns whether any was damaged. */
+  abstract boolean rot(Share share);
 
   /** Resets the visible state to the durable state, after a crash. */
   abstract void reopen();
 
-  /** Erases all content. */
   abstract void wipe();
 
-  /** Selects the durable values that bit rot damages, and what they turn into. */
-  interface BitRot {
-    boolean damages(DiskStore store, long position);
+  @SuppressWarnings("unchecked") // The value is a T, or a corrupted copy of one.
+  final Stored<T> stored(@Nullable Object value) {
+    return value == null ? new Stored.Empty<>() : new Stored.Value<>((T) value);
+  }
 
-    @Nullable Object garbage(DiskStore store, long position, Object value);
+  /** Damages a value: it reads as garbage if checksums are off, and as damaged otherwise. */
+  final Stored<T> damage(Object value) {
+    Object garbage = disk.garbage(this, value);
+    return garbage == null ? new Stored.Damaged<>() : stored(garbage);
   }
 }

@@ -1,20 +1,17 @@
 package dev.faultline.disk;
 
-import org.jspecify.annotations.Nullable;
+import dev.faultline.values.Share;
 
 /** The implementation of {@link Journal}: the records that the node sees, and the durable ones. */
-final class JournalStore<R> extends DiskStore implements Journal<R> {
-  private final SimulatedDisk disk;
+final class JournalStore<R> extends DiskStore<R> implements Journal<R> {
+
   private final RecordRange<R> visible = new RecordRange<>();
 
-  /**
-   * The records that are durable. An empty slot is a hole: a record that never reached the disk.
-   */
+  /** An empty slot here is a hole: a record that never reached the disk. */
   private final RecordRange<R> durable = new RecordRange<>();
 
   JournalStore(String name, SimulatedDisk disk) {
-    super(name);
-    this.disk = disk;
+    super(name, disk);
   }
 
   @Override
@@ -81,24 +78,25 @@ final class JournalStore<R> extends DiskStore implements Journal<R> {
   }
 
   @Override
-  void persistDamaged(UnsyncedWrite write, @Nullable Object garbage) {
-    if (write.kind() == UnsyncedWrite.Kind.APPEND) {
-      put(write.position(), damaged(garbage));
-    }
+  void persistTorn(UnsyncedWrite write, Object value) {
+    put(write.position(), damage(value));
   }
 
   @Override
-  void rot(BitRot rot) {
+  boolean rot(Share share) {
+    boolean damagedAny = false;
     for (long i = durable.first(); i < durable.end(); i++) {
       Stored<R> original = durable.get(i);
-      if (original instanceof Stored.Value<R>(R record) && rot.damages(this, i)) {
-        Stored<R> found = damaged(rot.garbage(this, i, record));
+      if (original instanceof Stored.Value<R>(R record) && disk.rots(this, i, share)) {
+        damagedAny = true;
+        Stored<R> found = damage(record);
         durable.set(i, found);
         if (visible.holds(i) && visible.get(i).equals(original)) {
           visible.set(i, found);
         }
       }
     }
+    return damagedAny;
   }
 
   @Override
@@ -109,7 +107,7 @@ final class JournalStore<R> extends DiskStore implements Journal<R> {
     }
     for (long i = durable.first(); i < durable.end(); i++) {
       if (durable.get(i) instanceof Stored.Empty) {
-        durable.set(i, damaged(null));
+        durable.set(i, new Stored.Damaged<>());
       }
     }
     visible.copyFrom(durable);
@@ -119,16 +117,6 @@ final class JournalStore<R> extends DiskStore implements Journal<R> {
   void wipe() {
     visible.clear();
     durable.clear();
-  }
-
-  @SuppressWarnings("unchecked") // The record is an R, or a corrupted copy of one.
-  private Stored<R> stored(@Nullable Object record) {
-    return record == null ? new Stored.Empty<>() : new Stored.Value<>((R) record);
-  }
-
-  /** Returns what a damaged record reads as: garbage if checksums are off, otherwise Damaged. */
-  private Stored<R> damaged(@Nullable Object garbage) {
-    return garbage == null ? new Stored.Damaged<>() : stored(garbage);
   }
 
   private void put(long position, Stored<R> record) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * one (group commit), which covers everything written before the last of them was issued.
  */
 public final class SimulatedDisk implements Disk, Receiver {
-  /** The values of {@link Event#code} that distinguish the events which this disk schedules. */
+  /** With {@link #NOTIFY_NEXT}, the {@link Event#code} of an event that this disk schedules. */
   private static final byte SYNC_ENDS = 0;
 
   private static final byte NOTIFY_NEXT = 1;
@@ -41,7 +41,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   private final Ordinals ordinals;
   private final DiskSettings settings;
   private Sampler syncTime;
-  private final Map<String, DiskStore> stores = new TreeMap<>();
+  private final Map<String, DiskStore<?>> stores = new TreeMap<>();
   private final Deque<UnsyncedWrite> unsyncedWrites = new ArrayDeque<>();
 
   private List<Waiter> waiting = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   @Override
   @SuppressWarnings("unchecked")
   public <T> Cell<T> cell(String name) {
-    DiskStore store = stores.computeIfAbsent(name, n -> new SimulatedDiskCell<>(n, this));
+    DiskStore<?> store = stores.computeIfAbsent(name, n -> new SimulatedDiskCell<>(n, this));
     if (store instanceof SimulatedDiskCell<?> cell) {
       return (Cell<T>) cell;
     }
@@ -94,7 +94,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   @Override
   @SuppressWarnings("unchecked")
   public <R> Journal<R> journal(String name) {
-    DiskStore store = stores.computeIfAbsent(name, n -> new JournalStore<>(n, this));
+    DiskStore<?> store = stores.computeIfAbsent(name, n -> new JournalStore<>(n, this));
     if (store instanceof JournalStore<?> journal) {
       return (Journal<R>) journal;
     }
@@ -130,10 +130,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   private long drawSyncTime() {
-    long who = host.id().key();
-    long now = engine.now();
-    long bits =
-        choices.bits(Decision.SYNC, who, now, ordinals.next(who ^ Decision.SYNC.key(), now));
+    long bits = draw(Decision.SYNC, 0);
     return Slowdown.stretched(syncTime.sample(bits), slowdown.factor() * host.slowness());
   }
 
@@ -166,7 +163,11 @@ public final class SimulatedDisk implements Disk, Receiver {
     }
     List<UnsyncedWrite> writes = takeCovered();
     boolean succeeds = failing == 0 && allFit(writes);
-    persistCovered(writes, succeeds);
+    if (succeeds) {
+      writes.forEach(write -> write.store().persist(write));
+    } else {
+      persistRandomly(writes, true);
+    }
     syncs++;
     if (succeeds) {
       host.atSyncPoint(true);
@@ -182,10 +183,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     notifyNext();
   }
 
-  /**
-   * Queues the result of a sync for every caller that waits for it. Each caller after the first is
-   * notified in a separate event.
-   */
+  /** Queues a sync's result for each waiter; all but the first get it in an event of their own. */
   private void queueResults(boolean success) {
     for (int i = 0; i < currentWaiters.size(); i++) {
       results.add(new SyncResult(currentWaiters.get(i), success));
@@ -228,18 +226,6 @@ public final class SimulatedDisk implements Disk, Receiver {
     return true;
   }
 
-  /**
-   * Makes the writes that a sync covers durable or, if the sync failed, a random subset of them.
-   */
-  private void persistCovered(List<UnsyncedWrite> writes, boolean succeeds) {
-    if (succeeds) {
-      writes.forEach(write -> write.store().persist(write));
-    } else {
-      persistRandomly(writes, true);
-    }
-  }
-
-  /** Returns whether a write made now fits on the disk. */
   boolean hasRoom() {
     return full == 0;
   }
@@ -249,11 +235,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     unsyncedWrites.addLast(write);
   }
 
-  /**
-   * Simulates a power loss: each unsynced write is kept, lost or torn.
-   *
-   * @return the number of writes that were lost or torn
-   */
+  /** Simulates a power loss, and returns how many unsynced writes were lost or torn. */
   public int crash() {
     incarnation++;
     busy = false;
@@ -269,11 +251,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return lost.size() - survivors;
   }
 
-  /**
-   * Simulates the end of the process: the kernel writes back its cache if the disk works.
-   *
-   * @return the number of writes that were lost or torn
-   */
+  /** Like {@link #crash}, for a process exit: if the disk works, all writes are persisted first. */
   public int writeBack() {
     if (failing == 0 && allFit(List.copyOf(unsyncedWrites))) {
       settle();
@@ -301,21 +279,18 @@ public final class SimulatedDisk implements Disk, Receiver {
    */
   private int persistRandomly(List<UnsyncedWrite> writes, boolean holes) {
     int survivors = 0;
-    for (DiskStore store : stores.values()) {
+    for (DiskStore<?> store : stores.values()) {
       List<UnsyncedWrite> own = writes.stream().filter(write -> write.store() == store).toList();
-      if (own.isEmpty()) {
-        continue;
-      }
       if (holes && store instanceof JournalStore<?>) {
         survivors += persistRandomSubset(store, own);
-      } else {
+      } else if (!own.isEmpty()) {
         survivors += persistRandomPrefix(store, own);
       }
     }
     return survivors;
   }
 
-  private int persistRandomPrefix(DiskStore store, List<UnsyncedWrite> writes) {
+  private int persistRandomPrefix(DiskStore<?> store, List<UnsyncedWrite> writes) {
     int survivors = Draws.below(draw(Decision.CRASHED_WRITE, store.key()), writes.size() + 1);
     for (UnsyncedWrite write : writes.subList(0, survivors)) {
       store.persist(write);
@@ -326,7 +301,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private int persistRandomSubset(DiskStore store, List<UnsyncedWrite> writes) {
+  private int persistRandomSubset(DiskStore<?> store, List<UnsyncedWrite> writes) {
     int survivors = 0;
     for (UnsyncedWrite write : writes) {
       if (tears(store)) {
@@ -339,18 +314,19 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private boolean tears(DiskStore store) {
+  private boolean tears(DiskStore<?> store) {
     return Draws.chance(draw(Decision.CRASHED_WRITE, store.key() ^ 1), settings.damage().value());
   }
 
   private void tear(UnsyncedWrite write) {
     Object value = write.value();
     if (value != null) {
-      write.store().persistDamaged(write, garbage(write.store(), value));
+      write.store().persistTorn(write, value);
     }
   }
 
-  private @Nullable Object garbage(DiskStore store, Object value) {
+  /** Draws the corrupted copy of a value that reads return; null if they detect the damage. */
+  @Nullable Object garbage(DiskStore<?> store, Object value) {
     return settings.checksums()
         ? null
         : Corruption.alter(value, draw(Decision.DISK_CORRUPTION, store.key() ^ 2)).orElse(null);
@@ -362,38 +338,20 @@ public final class SimulatedDisk implements Disk, Receiver {
     return choices.bits(decision, who, now, ordinals.next(who ^ decision.key(), now));
   }
 
-  /**
-   * Simulates bit rot: damages each durable value with the given probability.
-   *
-   * @return whether any value was damaged
-   */
+  /** Damages each durable value with this probability, and returns whether any was damaged. */
   public boolean rot(Share share) {
-    RandomBitRot rot = new RandomBitRot(share);
-    stores.values().forEach(store -> store.rot(rot));
-    return rot.damagedAny;
+    boolean damagedAny = false;
+    for (DiskStore<?> store : stores.values()) {
+      damagedAny |= store.rot(share);
+    }
+    return damagedAny;
   }
 
-  private final class RandomBitRot implements DiskStore.BitRot {
-    private final Share share;
-    private boolean damagedAny;
-
-    RandomBitRot(Share share) {
-      this.share = share;
-    }
-
-    @Override
-    public boolean damages(DiskStore store, long position) {
-      long who = host.id().key() ^ store.key();
-      long bits = choices.bits(Decision.DISK_CORRUPTION, who, engine.now(), position + 1_000_000);
-      boolean damages = Draws.chance(bits, share.value());
-      damagedAny |= damages;
-      return damages;
-    }
-
-    @Override
-    public @Nullable Object garbage(DiskStore store, long position, Object value) {
-      return SimulatedDisk.this.garbage(store, value);
-    }
+  /** Draws whether bit rot damages the value at a position. */
+  boolean rots(DiskStore<?> store, long position, Share share) {
+    long who = host.id().key() ^ store.key();
+    long bits = choices.bits(Decision.DISK_CORRUPTION, who, engine.now(), position + 1_000_000);
+    return Draws.chance(bits, share.value());
   }
 
   /** Returns the slowdown that multiplies the duration of new syncs. */
@@ -419,10 +377,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     full--;
   }
 
-  /**
-   * Changes the distribution of sync durations. A sync in progress is shortened if a sync that
-   * started now would finish earlier.
-   */
+  /** Changes the sync latency. A running sync is shortened if a new one would finish earlier. */
   public void syncsTake(Sampler time) {
     syncTime = time;
     if (busy && running != null) {
@@ -434,7 +389,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     }
   }
 
-  /** Returns whether a fault currently makes syncs fail. */
+  /** Returns whether a fault currently makes syncs fail or the disk full. */
   public boolean isBroken() {
     return failing > 0 || full > 0;
   }
@@ -449,7 +404,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return syncsBegun;
   }
 
-  /** The names of the cells and journals that hold values which no sync has covered. */
+  /** Returns the names of the cells and journals that have unsynced values. */
   public List<String> unsynced() {
     if (unsyncedWrites.isEmpty()) {
       return List.of();
@@ -463,7 +418,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return names;
   }
 
-  /** Returns the number of writes, synced or not. */
+  /** Returns the number of writes so far, synced or not. */
   public long writes() {
     return writes;
   }

@@ -1,16 +1,15 @@
 package dev.faultline.disk;
 
-import org.jspecify.annotations.Nullable;
+import dev.faultline.values.Share;
 
 /** The implementation of {@link Cell}: the value that the node sees, and the durable value. */
-final class SimulatedDiskCell<T> extends DiskStore implements Cell<T> {
-  private final SimulatedDisk disk;
+final class SimulatedDiskCell<T> extends DiskStore<T> implements Cell<T> {
+
   private Stored<T> visible = new Stored.Empty<>();
   private Stored<T> durable = new Stored.Empty<>();
 
   SimulatedDiskCell(String name, SimulatedDisk disk) {
-    super(name);
-    this.disk = disk;
+    super(name, disk);
   }
 
   @Override
@@ -25,29 +24,26 @@ final class SimulatedDiskCell<T> extends DiskStore implements Cell<T> {
   }
 
   @Override
-  @SuppressWarnings("unchecked")
   void persist(UnsyncedWrite write) {
-    Object value = write.value();
-    durable = value == null ? new Stored.Empty<>() : new Stored.Value<>((T) value);
+    durable = stored(write.value());
   }
 
   @Override
-  @SuppressWarnings("unchecked")
-  void persistDamaged(UnsyncedWrite write, @Nullable Object garbage) {
-    durable = garbage == null ? new Stored.Damaged<>() : new Stored.Value<>((T) garbage);
+  void persistTorn(UnsyncedWrite write, Object value) {
+    durable = damage(value);
   }
 
   @Override
-  void rot(BitRot rot) {
-    if (durable instanceof Stored.Value<T>(T value) && rot.damages(this, 0)) {
-      Object garbage = rot.garbage(this, 0, value);
-      @SuppressWarnings("unchecked")
-      Stored<T> found = garbage == null ? new Stored.Damaged<>() : new Stored.Value<>((T) garbage);
+  boolean rot(Share share) {
+    if (durable instanceof Stored.Value<T>(T value) && disk.rots(this, 0, share)) {
+      Stored<T> found = damage(value);
       if (visible.equals(durable)) {
         visible = found;
       }
       durable = found;
+      return true;
     }
+    return false;
   }
 
   @Override

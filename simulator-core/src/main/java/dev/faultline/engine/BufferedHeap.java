@@ -1,9 +1,9 @@
 package dev.faultline.engine;
 
 /**
- * A priority queue of (time, rank) pairs: a {@link EventMinHeap} with a short sorted buffer for the
- * earliest pairs. Most new entries are messages that are due before all pending timers. In a heap
- * they would sift up to the root; in the buffer they only pass a few neighbours.
+ * A priority queue of (time, rank) pairs: an {@link EventMinHeap} behind a short sorted buffer for
+ * the earliest pairs. Most new entries are messages that are due before all pending timers. In a
+ * heap they would sift up to the root; in the buffer they only pass a few neighbours.
  */
 final class BufferedHeap {
   private static final int CAPACITY = 32;
@@ -21,10 +21,7 @@ final class BufferedHeap {
     return buffered == 0;
   }
 
-  /**
-   * Returns the time of the earliest entry. The queue must not be empty, here and in {@link
-   * #firstRank} and {@link #removeFirst}.
-   */
+  /** Like {@link #firstRank} and {@link #removeFirst}, requires a non-empty queue. */
   long firstTime() {
     return buffer[2 * buffered - 2];
   }

@@ -39,16 +39,16 @@ public final class Engine {
   }
 
   /**
-   * Schedules an entry.
+   * Adds an event to the queue.
    *
    * @param time the virtual time in nanoseconds, not before {@link #now}
-   * @return the entry, whose other fields the caller fills in immediately
+   * @return the event, whose other fields the caller fills in immediately
    */
   public Event schedule(long time, Receiver receiver) {
     return schedule(time, nextSequence++, receiver);
   }
 
-  /** Schedules an entry with a sequence number that was reserved earlier. */
+  /** Schedules an event with a sequence number that was reserved earlier. */
   public Event schedule(long time, long sequence, Receiver receiver) {
     if (time < now) {
       throw new IllegalArgumentException("scheduled for " + time + ", but it is " + now);
@@ -64,29 +64,23 @@ public final class Engine {
     return schedule(time, nextFaultEnd++, receiver);
   }
 
-  /**
-   * Schedules the beginning of a fault. It runs before all other events at the same time, except
-   * for the ends of faults.
-   */
+  /** Schedules the start of a fault. At the same instant, only the ends of faults run earlier. */
   public Event scheduleFault(long time, Receiver receiver) {
     return schedule(time, nextFault++, receiver);
   }
 
-  /**
-   * Schedules a client's operation. It runs after faults at the same time; simultaneous operations
-   * run in the order of their client numbers.
-   */
+  /** Schedules a client's operation. At one instant, these run after faults and in client order. */
   public Event scheduleOperation(long time, int client, Receiver receiver) {
     return schedule(time, FIRST_OPERATION + client, receiver);
   }
 
-  /** Puts the entry that is firing back into the queue. */
+  /** Puts the currently firing event back into the queue. */
   public void reschedule(Event event, long time, long sequence) {
     event.kept = true;
     queue.add(event, time, sequence);
   }
 
-  /** Returns an entry that is not in the queue, for {@link #fireNow} or direct handling. */
+  /** Returns a pooled event that is not in the queue, for {@link #fireNow} or direct handling. */
   public Event detached(Receiver receiver) {
     Event event = queue.acquire();
     event.receiver = receiver;
@@ -94,10 +88,7 @@ public final class Engine {
     return event;
   }
 
-  /**
-   * Returns an event to the pool after {@link Event#keep} retained it. The event must not be in the
-   * queue.
-   */
+  /** Returns an event that {@link Event#keep} retained to the pool; it must not be queued. */
   public void release(Event event) {
     queue.release(event);
   }
@@ -107,33 +98,33 @@ public final class Engine {
     return queue.isEmpty();
   }
 
-  /** Returns the time of the next entry, or {@link Long#MAX_VALUE} if there is none. */
+  /** Returns the time of the next event, or {@link Long#MAX_VALUE} if there is none. */
   public long nextTime() {
     return queue.firstTime();
   }
 
-  /** Returns the next entry, or null if there is none. The caller must not retain it. */
+  /** Returns the next event, or null if there is none. The caller must not retain it. */
   public @Nullable Event next() {
     return queue.isEmpty() ? null : queue.first();
   }
 
-  /** Returns how many entries are waiting. */
+  /** Returns the number of events in the queue. */
   public int pending() {
     return queue.size();
   }
 
-  /** Visits every pending entry, in no particular order. */
+  /** Visits every queued event, in no particular order. */
   public void forEachPending(PendingVisitor visitor) {
     queue.forEach(visitor);
   }
 
-  /** A visitor of pending entries. */
+  /** A callback for {@link #forEachPending}. */
   public interface PendingVisitor {
-    /** Called for each entry, with its time and sequence number. */
+    /** Called for each queued event, with its time and sequence number. */
     void visit(Event event, long time, long sequence);
   }
 
-  /** Moves time forward without running anything; not past the next entry. */
+  /** Moves virtual time forward without running anything, at most to the next event. */
   public void advanceTo(long time) {
     if (time < now || time > nextTime()) {
       throw new IllegalArgumentException("cannot move from " + now + " to " + time);
@@ -141,7 +132,7 @@ public final class Engine {
     now = time;
   }
 
-  /** Fires the next entry; false when there is none. */
+  /** Fires the next event; returns false if there is none. */
   public boolean step() {
     if (queue.isEmpty()) {
       return false;
@@ -151,7 +142,7 @@ public final class Engine {
     return true;
   }
 
-  /** Fires an entry that is not in the queue. */
+  /** Fires an event that is not in the queue. */
   public void fireNow(Event event) {
     event.kept = false;
     short use = event.uses;
@@ -164,12 +155,12 @@ public final class Engine {
     }
   }
 
-  /** Cancels a pending entry: it stays in the queue, but does nothing when it fires. */
+  /** Cancels a queued event: it stays in the queue, but does nothing when it fires. */
   public static void defuse(Event event) {
     event.receiver = null;
   }
 
-  /** Returns the receiver of a pending entry, or null if it was cancelled. */
+  /** Returns the receiver of a queued event, or null if the event was cancelled. */
   public static @Nullable Receiver receiverOf(Event event) {
     return event.receiver;
   }

@@ -26,13 +26,10 @@ public final class Event {
   /** The hash of the sender's name, cached to avoid dereferencing {@link #origin}. */
   public long originKey;
 
-  /** The final destination, if it is not the receiver itself. */
+  /** The node or timer that the event is for, if its {@link Receiver} only forwards it. */
   public @Nullable Object destination;
 
-  /**
-   * Identifies the node incarnations that this event belongs to. The event's {@link Receiver}
-   * defines the encoding.
-   */
+  /** The node incarnations that this event belongs to, as its {@link Receiver} encodes them. */
   public int life;
 
   /** The number of the event that caused this one; 0 if the scenario itself caused it. */
@@ -48,18 +45,12 @@ public final class Event {
     this.slot = slot;
   }
 
-  /**
-   * Prevents this event from being returned to the pool after it fires. Return it later with {@link
-   * Engine#release}.
-   */
+  /** Keeps this event from being recycled after it fires, until {@link Engine#release}. */
   public void keep() {
     kept = true;
   }
 
-  /**
-   * Loads this event and the objects that it refers to into the CPU cache. It reads fields at both
-   * ends of the event, which may span two cache lines.
-   */
+  /** Prefetches this event, which may span two cache lines, and the objects that it refers to. */
   int prefetch() {
     return slot
         + Prefetchable.touch(subject)

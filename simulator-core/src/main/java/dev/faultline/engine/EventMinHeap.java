@@ -16,10 +16,7 @@ final class EventMinHeap {
     return size;
   }
 
-  /**
-   * Returns the time of the earliest entry. The heap must not be empty, here and in {@link
-   * #firstRank} and {@link #removeFirst}.
-   */
+  /** Like {@link #firstRank} and {@link #removeFirst}, requires a non-empty heap. */
   long firstTime() {
     return pairs[0];
   }

@@ -15,27 +15,16 @@ final class EventQueue {
   private static final int SLOT_BITS = 24;
   private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
-  /**
-   * The queue length from which the timing wheel is used; for shorter queues the heap alone is
-   * faster.
-   */
+  /** The queue length from which the timing wheel is used; below it, the heap alone is faster. */
   private static final int WHEEL_THRESHOLD = 64;
 
-  /**
-   * The queue length from which events are prefetched; shorter queues stay in the CPU cache anyway.
-   */
+  /** The queue length from which events are prefetched; shorter queues fit in the CPU cache. */
   private static final int PREFETCH_THRESHOLD = 2048;
 
-  /**
-   * The queue length from which it pays to also prefetch the objects that each event's destination
-   * refers to.
-   */
+  /** The queue length from which it pays to also prefetch what an event's destination refers to. */
   private static final int DEEP_PREFETCH_THRESHOLD = 8192;
 
-  /**
-   * The number of events over which the queue's load is measured to size the timing wheel. The
-   * queue length is used instead if it is larger.
-   */
+  /** The minimum number of events over which the load is measured to size the timing wheel. */
   private static final int SAMPLE = 4096;
 
   private final BufferedHeap heap = new BufferedHeap();

@@ -4,7 +4,6 @@ package dev.faultline.engine;
 final class EventSortKeys {
   private EventSortKeys() {}
 
-  /** A callback that receives (time, rank) pairs. */
   interface Visitor {
     void visit(long time, long rank);
   }

@@ -7,10 +7,7 @@ import org.jspecify.annotations.Nullable;
  * instruction, so the memory is read and the result stored to keep the JIT from removing the read.
  */
 public interface Prefetchable {
-  /**
-   * Loads the memory that handling an event will need into the CPU cache, and changes nothing. The
-   * result has no meaning.
-   */
+  /** Loads the memory that handling an event needs into the CPU cache. Ignore the result. */
   int prefetch();
 
   /** Reads an object's header, to load the object into the CPU cache. */

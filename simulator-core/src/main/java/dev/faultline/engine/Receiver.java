@@ -2,9 +2,9 @@ package dev.faultline.engine;
 
 import org.apiguardian.api.API;
 
-/** The callback of an entry in the event queue. */
+/** The callback that runs when a queued {@link Event} is due. */
 @API(status = API.Status.STABLE)
 public interface Receiver {
-  /** Handles an entry when it fires. It is then recycled unless {@link Event#keep} was called. */
+  /** Handles a due event, which is then recycled unless {@link Event#keep} was called. */
   void fire(Event event);
 }

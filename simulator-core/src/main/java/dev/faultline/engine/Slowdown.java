@@ -9,19 +9,18 @@ public final class Slowdown {
   private final List<Double> factors = new ArrayList<>();
   private double product = 1;
 
-  /** Activates a factor. */
+  /** Adds a slowdown factor until the matching {@link #end}. */
   public void begin(double factor) {
     factors.add(factor);
     multiply();
   }
 
-  /** Deactivates a factor that {@link #begin} activated. */
   public void end(double factor) {
     factors.remove((Object) factor);
     multiply();
   }
 
-  /** Multiplies a duration, capped at {@link Distribution#MAX_NANOS} to prevent overflow. */
+  /** Multiplies a duration by a factor; the cap {@link Distribution#MAX_NANOS} avoids overflow. */
   public static long stretched(long nanos, double factor) {
     return (long) Math.min(Distribution.MAX_NANOS, nanos * factor);
   }

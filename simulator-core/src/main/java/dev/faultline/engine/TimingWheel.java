@@ -10,10 +10,7 @@ import java.util.BitSet;
  * beyond the ring.
  */
 final class TimingWheel {
-  /**
-   * The maximum number of entries in a bucket. It is not a power of two, so that buckets do not
-   * compete for the same CPU cache sets.
-   */
+  /** The entries per bucket; not a power of two, so buckets do not share CPU cache sets. */
   private static final int CAPACITY = 68;
 
   /** Buckets are sized to hold between this many pairs and twice as many, on average. */
@@ -27,28 +24,17 @@ final class TimingWheel {
   private final byte[] counts;
   private final BitSet occupied = new BitSet();
 
-  /**
-   * The sorted entries of the earliest (open) bucket; those not yet removed lie from {@link #next}
-   * to {@link #end}.
-   */
+  /** The sorted entries of the earliest bucket; those from {@link #next} to {@link #end} remain. */
   private final long[] open = new long[2 * CAPACITY];
 
   private final int[] digitStarts = new int[1 << DIGIT_BITS];
   private int next;
   private int end;
 
-  /**
-   * The number of the earliest (open) bucket, counted from time 0: its time divided by the bucket
-   * width.
-   */
+  /** The start time of the earliest bucket, divided by the bucket width. */
   private long tick;
 
-  /**
-   * Creates a wheel that is sized for the given load.
-   *
-   * @param gapNanos the mean time between two consecutive entries
-   * @param pending the number of entries that are queued at a time
-   */
+  /** Sizes the wheel for the mean time between consecutive entries and for the queue length. */
   TimingWheel(long gapNanos, int pending) {
     widthBits = widthBits(gapNanos);
     counts = new byte[bucketCount(pending)];
@@ -59,10 +45,7 @@ final class TimingWheel {
     return Math.max(DIGIT_BITS, Long.SIZE - Long.numberOfLeadingZeros(gapNanos * FILL));
   }
 
-  /**
-   * Returns the number of buckets for the given number of queued entries. By Little's law, the ring
-   * then spans at least twice the mean time that an entry waits.
-   */
+  /** Returns enough buckets to span twice the mean time that an entry waits (Little's law). */
   private static int bucketCount(int pending) {
     return Math.clamp(Integer.highestOneBit(4 * pending / FILL), 64, MAX_BUCKETS);
   }
@@ -78,10 +61,7 @@ final class TimingWheel {
     return next == end;
   }
 
-  /**
-   * Returns the time of the earliest entry. The wheel must not be empty, here and in {@link #rank}
-   * and {@link #removeFirst}.
-   */
+  /** Like {@link #rank} and {@link #removeFirst}, requires a non-empty wheel. */
   long firstTime() {
     return open[2 * next];
   }
@@ -91,18 +71,12 @@ final class TimingWheel {
     return end - next;
   }
 
-  /**
-   * Returns the rank (tie-breaker) of an entry in the earliest bucket; index 0 is the first entry.
-   */
+  /** Returns the rank (tie-breaker) of the remaining entry at this index in the earliest bucket. */
   long rank(int index) {
     return open[2 * (next + index) + 1];
   }
 
-  /**
-   * Tries to add a pair, and returns whether it was accepted.
-   *
-   * @param now the time at which the ring starts if it is empty
-   */
+  /** Adds a pair if possible, and returns whether it did. An empty ring starts at {@code now}. */
   boolean offer(long time, long rank, long now) {
     if (isEmpty()) {
       tick = now >> widthBits;
@@ -159,10 +133,7 @@ final class TimingWheel {
     tick = firstTime() >> widthBits;
   }
 
-  /**
-   * Roughly sorts a bucket with a counting sort, keyed by the leading bits of each entry's time
-   * offset within the bucket.
-   */
+  /** Roughly sorts a bucket, by the leading bits of each entry's time offset within the bucket. */
   private void countingSort(int from) {
     Arrays.fill(digitStarts, 0);
     for (int i = from; i < from + end; i++) {

@@ -6,11 +6,7 @@ import java.util.concurrent.Future;
 final class BlockingGuard {
   private BlockingGuard() {}
 
-  /**
-   * Requires that a future is complete.
-   *
-   * @throws IllegalStateException instead of blocking forever
-   */
+  /** Throws {@link IllegalStateException} if waiting for the future would block forever. */
   static void requireDone(Future<?> future) {
     if (!future.isDone()) {
       throw blockingError();

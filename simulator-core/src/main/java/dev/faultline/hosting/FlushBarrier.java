@@ -12,10 +12,7 @@ final class FlushBarrier {
   private final Deque<Flush> open = new ArrayDeque<>();
 
   private static final class Flush {
-    /**
-     * The held-back output, such as message sends, that the program produced after this flush and
-     * before the next.
-     */
+    /** The output, such as message sends, that was produced between this flush and the next. */
     private final List<Runnable> effects = new ArrayList<>();
 
     private boolean isComplete;

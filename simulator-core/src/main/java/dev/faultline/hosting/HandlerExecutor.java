@@ -27,7 +27,7 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
   private final Context<?> context;
   private final TimerPool timers;
 
-  /** The tasks that run after the present one, in order. */
+  /** The immediate tasks that wait for the current one to finish, in order. */
   private final Deque<Runnable> next = new ArrayDeque<>();
 
   private @Nullable Runnable currentTask;
@@ -123,11 +123,7 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
     return unit.toNanos(period);
   }
 
-  /**
-   * Schedules a task on one of the node's timers.
-   *
-   * @param origin the task as the library submitted it; the timer is named after its class
-   */
+  /** Schedules a task on a node timer that is named after the class of {@code origin}. */
   private <T extends @Nullable Object> ScheduledFuture<T> schedule(
       Object origin, Callable<T> task, long delay, long period) {
     requireRunning();

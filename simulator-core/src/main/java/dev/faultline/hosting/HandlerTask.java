@@ -14,12 +14,10 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
     implements RunnableScheduledFuture<T> {
   private final HandlerExecutor executor;
 
-  /**
-   * The time of the task's next run. It advances at a fixed rate if the task's period is positive,
-   * and with a fixed delay if the period is negative.
-   */
+  /** The time of the task's next run, on the node's monotonic clock. */
   private long scheduledTime;
 
+  /** Positive for a fixed rate, negative for a fixed delay, and 0 for a task that runs once. */
   private final long period;
 
   HandlerTask(HandlerExecutor executor, Callable<T> task, long scheduledTime, long period) {
@@ -54,10 +52,7 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
     return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
   }
 
-  /**
-   * Cancels the task without interrupting it. No interrupt is needed, because a running task can
-   * only be cancelled by its own code.
-   */
+  /** Never interrupts, because only a running task's own code can cancel it. */
   @Override
   public boolean cancel(boolean mayInterruptIfRunning) {
     return super.cancel(false);

@@ -23,19 +23,15 @@ public final class Host<M> {
   private final Context<M> context;
   private final HandlerExecutor executor;
 
-  /**
-   * The executor for the asynchronous stages of futures. Like the JDK's common pool, it is never
-   * shut down.
-   */
+  /** Runs the asynchronous stages of futures. Like the JDK's common pool, it never shuts down. */
   private final HandlerExecutor common;
 
-  private final FlushBarrier flushes;
+  private final FlushBarrier flushes = new FlushBarrier();
 
   public Host(Context<M> context) {
     this.context = context;
     this.executor = new HandlerExecutor(context);
     this.common = new HandlerExecutor(context);
-    this.flushes = new FlushBarrier();
   }
 
   /**

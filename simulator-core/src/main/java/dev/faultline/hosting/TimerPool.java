@@ -28,11 +28,7 @@ final class TimerPool {
     this.context = context;
   }
 
-  /**
-   * Starts a timer that runs an action once, and again each time it is restarted.
-   *
-   * @param name the name of the timer in traces
-   */
+  /** Starts a timer, shown in traces as {@code name}, that runs the action whenever it fires. */
   PooledTimer set(String name, long delayNanos, Runnable action) {
     Deque<PooledTimer> free = idle.computeIfAbsent(name, none -> new ArrayDeque<>());
     PooledTimer pooled = free.isEmpty() ? new PooledTimer(name, free) : free.remove();
@@ -49,7 +45,6 @@ final class TimerPool {
     return NAMES.get(task.getClass());
   }
 
-  /** A pooled timer and its current action. */
   final class PooledTimer {
     private final Deque<PooledTimer> free;
     private final Timer timer;

@@ -4,10 +4,7 @@ import java.time.Duration;
 
 /** A FIFO queue that transmits messages at a fixed bandwidth. Times are virtual nanoseconds. */
 final class BandwidthQueue {
-  /**
-   * The maximum queueing delay, which bounds the buffer. Without it, the backlog from an overload
-   * could outlast any recovery phase.
-   */
+  /** Bounds the queue, so that the backlog of an overload cannot outlast the recovery phase. */
   private static final long MAX_QUEUE_DELAY = Duration.ofMinutes(1).toNanos();
 
   private final Bandwidth bandwidth;

@@ -5,10 +5,7 @@ import dev.faultline.engine.Event;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The active link faults: cuts, which drop messages, and clogs, which hold messages until the clog
- * ends.
- */
+/** The active link faults: cuts drop messages, and clogs hold messages back until they end. */
 final class BlockedLinks {
   private record Clog(LinkFilter links, List<Event> held) {
     Clog(LinkFilter links) {
@@ -47,10 +44,7 @@ final class BlockedLinks {
     return false;
   }
 
-  /**
-   * Restricts all current cuts and clogs to the given links and makes them permanent; see {@link
-   * Network#keep}.
-   */
+  /** Restricts all current cuts and clogs to these links and makes them permanent. */
   void narrowTo(LinkFilter links) {
     cuts.replaceAll(cut -> (a, b) -> cut.covers(a, b) && links.covers(a, b));
     clogs.forEach(this::release);

@@ -15,7 +15,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record BurstLoss(Duration good, Duration bad, Share loss) {
   public BurstLoss {
-    if (good.isNegative() || good.isZero() || bad.isNegative() || bad.isZero()) {
+    if (!good.isPositive() || !bad.isPositive()) {
       throw new IllegalArgumentException("the mean lengths good and bad are above 0");
     }
   }

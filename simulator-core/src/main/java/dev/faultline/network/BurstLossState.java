@@ -13,10 +13,7 @@ import java.util.Map;
  */
 final class BurstLossState {
   private record Key(long link, BurstLoss burst) {
-    /**
-     * Hashes only the link. Most links have a single burst-loss setting, and hashing that setting
-     * too would be slow.
-     */
+    /** Hashes only the link, for speed: most links have a single burst-loss setting. */
     @Override
     public int hashCode() {
       return Long.hashCode(link);
@@ -42,14 +39,10 @@ final class BurstLossState {
       // The recovery phase uses lossless bursts, and may last for thousands of virtual hours.
       return false;
     }
-    Interval interval =
-        intervals.computeIfAbsent(
-            new Key(link, burst),
-            key -> {
-              Interval first = new Interval();
-              first.end = length(link, burst, first);
-              return first;
-            });
+    Interval interval = intervals.computeIfAbsent(new Key(link, burst), key -> new Interval());
+    if (interval.end == 0) { // The first use of this link.
+      interval.end = length(link, burst, interval);
+    }
     while (now >= interval.end) {
       interval.bad = !interval.bad;
       interval.number++;

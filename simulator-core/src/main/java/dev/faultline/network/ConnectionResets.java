@@ -2,6 +2,7 @@ package dev.faultline.network;
 
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
+import dev.faultline.engine.Receiver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,10 +44,7 @@ final class ConnectionResets {
     }
   }
 
-  /**
-   * Tells the sender of a message that its connection was refused. The sender must not have
-   * restarted since it sent the message.
-   */
+  /** Sends a connection refusal to a message's sender, which must not have restarted since. */
   void refuse(Endpoint from, Endpoint to, Object origin, Object message, long cause) {
     if (from.listens()) {
       Addresses ends =
@@ -55,10 +53,7 @@ final class ConnectionResets {
     }
   }
 
-  /**
-   * Tells the sender of a message that its connection was reset. This replaces a refusal if a
-   * duplicate of the message may have been delivered.
-   */
+  /** Sends a reset instead of a refusal, for a message whose duplicate may have been delivered. */
   void reset(Endpoint from, Endpoint to, long cause) {
     if (from.listens()) {
       send(to, from, arrival(to, from), cause, event -> from.disconnected(event, to.id()));
@@ -72,14 +67,12 @@ final class ConnectionResets {
   private void send(
       Endpoint from, Endpoint to, long time, long cause, Consumer<Event> notification) {
     int incarnation = to.life();
-    Event notice =
-        engine.schedule(
-            time,
-            event -> {
-              if (to.life() == incarnation && network.carriesReset(from, to)) {
-                notification.accept(event);
-              }
-            });
-    notice.cause = cause;
+    Receiver onArrival =
+        event -> {
+          if (to.life() == incarnation && network.carriesReset(from, to)) {
+            notification.accept(event);
+          }
+        };
+    engine.schedule(time, onArrival).cause = cause;
   }
 }

@@ -35,6 +35,8 @@ public final class Domains {
   private final Map<NodeId, String> declaredDomains = new HashMap<>();
 
   /**
+   * Builds the hierarchy from the declared domains of each level.
+   *
    * @throws IllegalArgumentException if a node or domain has two parents, or a domain has none
    */
   public Domains(List<Domain> regions, List<Domain> zones, List<Domain> racks) {
@@ -70,10 +72,7 @@ public final class Domains {
     }
   }
 
-  /**
-   * Places a node or domain that {@code name} lists under {@code name}, by making {@code name} the
-   * parent of its outermost known ancestor.
-   */
+  /** Makes domain {@code name} the parent of the outermost known ancestor of a member it lists. */
   private void claim(String name, String declaredDomain, String named) {
     List<String> around = path(declaredDomain);
     String widest = around.getFirst();
@@ -149,7 +148,7 @@ public final class Domains {
     return Objects.requireNonNull(extents.get(name));
   }
 
-  /** The narrowest domain that names a node; {@link #ROOT} when none does. */
+  /** Returns the narrowest domain that lists a node; {@link #ROOT} if none does. */
   String declaredDomain(NodeId node) {
     return declaredDomains.getOrDefault(node, ROOT);
   }

@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public interface Envelope {
-  /** The message of the inner protocol. */
+  /** Returns the message of the inner protocol. */
   Object content();
 
   /**

@@ -26,7 +26,7 @@ public record Geography(
     matrix = List.copyOf(matrix);
   }
 
-  /** Returns domains with no distance between them. */
+  /** Returns a geography in which distance adds no latency between these domains. */
   public static Geography of(Domains domains) {
     return new Geography(domains, List.of(), Duration.ZERO, Optional.empty());
   }
@@ -44,10 +44,7 @@ public record Geography(
         .dividedBy(2);
   }
 
-  /**
-   * The round-trip time between two regions. A message from the first region to the second takes
-   * half of it.
-   */
+  /** The round-trip time between two regions; a message from the first to the second takes half. */
   public record RoundTrip(String from, String to, Duration time) {
     public RoundTrip {
       Require.withinADay("a round trip", time);

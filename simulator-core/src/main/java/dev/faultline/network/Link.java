@@ -1,7 +1,6 @@
 package dev.faultline.network;
 
 import dev.faultline.random.Sampler;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Link settings with precomputed values for the hot path. */
@@ -27,24 +26,18 @@ final class Link {
     this.loss = settings.loss().value();
     this.duplicate = settings.duplicate().value();
     this.corrupt = settings.corrupt().value();
-    Optional<BurstLoss> bursts = settings.burst();
-    this.burst = bursts.isPresent() ? bursts.get() : null;
+    this.burst = settings.burst().orElse(null);
     this.fifo = settings.fifo();
     this.bandwidth = settings.bandwidth().orElse(null);
     this.isPlain = !fifo && burst == null && duplicate == 0 && corrupt == 0;
   }
 
-  /**
-   * Returns this link's settings with a temporary degradation ({@link Noise}) applied. The last
-   * result is cached, because the degradation rarely changes.
-   */
+  /** Returns this link with a degradation applied; cached, as the degradation rarely changes. */
   Link withNoise(Noise noise) {
-    Link known = lastWithNoise;
-    if (known == null || lastNoise != noise) {
-      known = new Link(noise.applyTo(settings));
+    if (lastWithNoise == null || lastNoise != noise) {
+      lastWithNoise = new Link(noise.applyTo(settings));
       lastNoise = noise;
-      lastWithNoise = known;
     }
-    return known;
+    return lastWithNoise;
   }
 }

@@ -33,10 +33,10 @@ public final class Network implements Receiver {
   private static final byte CORRUPT = 1;
 
   /**
-   * The event code for an intact message that is never reported to its sender as refused, because
-   * the message has a duplicate or the sender has exited.
+   * The event code of an intact message that has a duplicate or whose sender has exited. Such a
+   * message is never reported to its sender as refused.
    */
-  private static final byte UNRETURNABLE = 2;
+  private static final byte NEVER_REFUSED = 2;
 
   private final Engine engine;
   private final Recorder recorder;
@@ -63,11 +63,8 @@ public final class Network implements Receiver {
   /** The session addresses of the message being sent; null if it goes from machine to machine. */
   private @Nullable Addresses addresses;
 
-  /**
-   * The {@link RoutingTable#kindOf routing class} of each endpoint, by endpoint index. Endpoints in
-   * one class have the same routes.
-   */
-  private int[] kinds = {};
+  /** The {@linkplain RoutingTable#routingClass routing class} of each endpoint, by its index. */
+  private int[] routingClasses = {};
 
   /** Creates a network without regions, zones and racks. */
   public Network(
@@ -108,10 +105,10 @@ public final class Network implements Receiver {
     directory.add(endpoint.id(), endpoint);
     resets.add(endpoint);
     if (uniform == null) {
-      if (endpoint.index() >= kinds.length) {
-        kinds = Arrays.copyOf(kinds, 2 * endpoint.index() + 1);
+      if (endpoint.index() >= routingClasses.length) {
+        routingClasses = Arrays.copyOf(routingClasses, 2 * endpoint.index() + 1);
       }
-      kinds[endpoint.index()] = routes.kindOf(endpoint.id());
+      routingClasses[endpoint.index()] = routes.routingClass(endpoint.id());
     }
   }
 
@@ -130,10 +127,7 @@ public final class Network implements Receiver {
     return routes.topology();
   }
 
-  /**
-   * Handles a node going down. On a power loss, the node's messages that are still waiting for
-   * bandwidth are lost.
-   */
+  /** Handles a node going down. A power loss drops its messages that still wait for bandwidth. */
   public void stopped(NodeId node) {
     Endpoint endpoint = directory.get(node);
     if (endpoint == null || !endpoint.isRefusing()) {
@@ -159,7 +153,7 @@ public final class Network implements Receiver {
     Endpoint to = destination(message);
     if (anyFifo && route(from, to).link().fifo) {
       message.life++;
-      message.code = message.code == INTACT ? UNRETURNABLE : message.code;
+      message.code = message.code == INTACT ? NEVER_REFUSED : message.code;
       lastArrivals.merge(
           Hash.combine(Hash.combine(from.key(), to.key()), message.life), arrival, Math::max);
     }
@@ -197,7 +191,7 @@ public final class Network implements Receiver {
     return resets;
   }
 
-  /** Sends a message; the sender's handler is running. */
+  /** Sends a message; must be called from a handler of the sender. */
   public void send(Endpoint from, NodeId to, Object message) {
     Endpoint receiver = directory.get(to);
     if (receiver == null && !to.machine().equals(to)) {
@@ -241,13 +235,8 @@ public final class Network implements Receiver {
     } else if (drawChance(link.loss, Decision.LOSS, who, now, ordinal)) {
       lost(from.id(), to.id(), message, "lost", sent);
     } else {
-      dispatch(
-          from,
-          to,
-          message,
-          now + route.distanceNanos() + delay(link, who, now, ordinal),
-          INTACT,
-          from.life());
+      long arrival = now + route.distanceNanos() + delay(link, who, now, ordinal);
+      dispatch(from, to, message, arrival, INTACT, from.life());
     }
   }
 
@@ -311,10 +300,7 @@ public final class Network implements Receiver {
     return link.latency.sample(choices.bits(Decision.DELAY, who, now, ordinal));
   }
 
-  /**
-   * Transmits a message on the slow path, which handles message faults, burst loss, bandwidth
-   * limits, corruption, duplicates and FIFO ordering.
-   */
+  /** The slow path of sending: message rules, bursts, bandwidth, corruption, duplicates, FIFO. */
   private void transmitWithFaults(
       Endpoint from, Endpoint to, Object message, Route route, long who, int ordinal) {
     Link link = route.link();
@@ -342,7 +328,7 @@ public final class Network implements Receiver {
             || drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
     boolean isForcedCopy = forced.isPresent() && forced.get().copyAfterNanos() >= 0;
     boolean isCopied = drawChance(link.duplicate, Decision.DUPLICATE, who, now, ordinal);
-    byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? UNRETURNABLE : INTACT;
+    byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? NEVER_REFUSED : INTACT;
     int incarnations = link.fifo ? incarnationSum(from, to) : from.life();
     long delay = delay(link, who, now, ordinal);
     long extra = forced.isPresent() ? forced.get().delayNanos() : 0;
@@ -359,20 +345,17 @@ public final class Network implements Receiver {
       dispatch(from, to, message, again, state, incarnations);
     }
     if (isCopied) {
-      long again = link.latency.sample(choices.bits(Decision.DUPLICATE_DELAY, who, now, ordinal));
-      dispatch(
-          from,
-          to,
-          message,
-          arrival(link, who, incarnations, earliest + again),
-          state,
-          incarnations);
+      long latency = link.latency.sample(choices.bits(Decision.DUPLICATE_DELAY, who, now, ordinal));
+      long again = arrival(link, who, incarnations, earliest + latency);
+      dispatch(from, to, message, again, state, incarnations);
     }
   }
 
   private Route route(Endpoint from, Endpoint to) {
     Route route =
-        uniform != null ? uniform : routes.between(kinds[from.index()], kinds[to.index()]);
+        uniform != null
+            ? uniform
+            : routes.between(routingClasses[from.index()], routingClasses[to.index()]);
     for (int i = 0; i < noises.size(); i++) {
       Noise noise = noises.get(i);
       if (noise.links().covers(from, to)) {
@@ -407,15 +390,9 @@ public final class Network implements Receiver {
     return share > 0 && Draws.chance(choices.bits(decision, who, now, ordinal), share);
   }
 
-  /**
-   * Returns a message's arrival time, delayed if necessary so that it does not overtake earlier
-   * messages on a FIFO link. Messages sent before a crash of either end are not considered.
-   */
+  /** Delays an arrival on a FIFO link so it overtakes no message between the same incarnations. */
   private long arrival(Link link, long who, int incarnations, long time) {
-    if (!link.fifo) {
-      return time;
-    }
-    return lastArrivals.merge(Hash.combine(who, incarnations), time, Math::max);
+    return link.fifo ? lastArrivals.merge(Hash.combine(who, incarnations), time, Math::max) : time;
   }
 
   /**
@@ -429,10 +406,7 @@ public final class Network implements Receiver {
         .reduce(lastQueuedArrival, Math::max);
   }
 
-  /**
-   * Returns the sum of both endpoints' incarnation numbers. These numbers only grow, so the sum
-   * changes whenever either endpoint crashes.
-   */
+  /** Returns a number that changes whenever either endpoint crashes, as incarnations only grow. */
   private static int incarnationSum(Endpoint from, Endpoint to) {
     return from.life() + to.life();
   }
@@ -450,7 +424,7 @@ public final class Network implements Receiver {
     event.code = state;
   }
 
-  /** Handles the arrival of a message. */
+  /** Delivers, holds or drops a message at its arrival time. */
   @Override
   public void fire(Event event) {
     Endpoint to = destination(event);
@@ -480,9 +454,9 @@ public final class Network implements Receiver {
     if (from == null || origin == null || message == null || event.code == CORRUPT) {
       return;
     }
-    // On a FIFO link, messages of earlier incarnations were already dropped or are unreturnable.
+    // On a FIFO link, messages of earlier incarnations are already dropped or NEVER_REFUSED.
     if (event.life == from.life() || route(from, to).link().fifo) {
-      if (event.code == UNRETURNABLE) {
+      if (event.code == NEVER_REFUSED) {
         resets.reset(from, to, event.cause);
       } else {
         resets.refuse(from, to, origin, message, event.cause);
@@ -602,10 +576,7 @@ public final class Network implements Receiver {
     isUnobstructed = blocked.isEmpty() && !anyFifo && !queues.hasUnsent();
   }
 
-  /**
-   * Starts a temporary degradation of some links. Where several overlap, the newest takes
-   * precedence for each setting that it specifies.
-   */
+  /** Starts degrading some links. Where degradations overlap, the newest wins for each setting. */
   public void addNoise(Noise noise) {
     noises.add(noise);
   }
@@ -623,7 +594,7 @@ public final class Network implements Receiver {
     rules.remove(rule);
   }
 
-  /** Delivers a waiting message at once, before whatever else is due. */
+  /** Delivers an in-flight message immediately, before all other events. */
   public void deliverNow(Event waiting) {
     Event event = engine.detached(this);
     event.subject = waiting.subject;
@@ -646,7 +617,7 @@ public final class Network implements Receiver {
     return sent;
   }
 
-  /** Returns the sender of the message in a queue entry. */
+  /** Returns the sender of the message that an event carries. */
   public static NodeId origin(Event event) {
     if (event.origin instanceof NodeId node) {
       return node;
@@ -657,7 +628,7 @@ public final class Network implements Receiver {
     throw new IllegalStateException("not a message");
   }
 
-  /** Returns the receiver of the message in a queue entry. */
+  /** Returns the receiver of the message that an event carries. */
   public static Endpoint destination(Event event) {
     if (event.destination instanceof Endpoint endpoint) {
       return endpoint;

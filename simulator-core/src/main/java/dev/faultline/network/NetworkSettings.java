@@ -38,20 +38,20 @@ public record NetworkSettings(
     this(link, classes, checksums, Geography.NONE);
   }
 
-  /** Returns whether any link loses or corrupts messages without a fault. */
+  /** Returns whether any link loses or corrupts messages even when no fault is injected. */
   public boolean isLossy() {
     return Stream.concat(Stream.of(link), classes.stream().map(LinkClass::settings))
         .anyMatch(each ->
             each.loss().value() > 0 || each.corrupt().value() > 0 || each.burst().isPresent());
   }
 
-  /** Returns whether any link limits messages that have a size. */
+  /** Returns whether any link has a bandwidth limit, which applies to {@link Sized} messages. */
   public boolean hasBandwidth() {
     return link.bandwidth().or(geography::regionBandwidth).isPresent()
         || classes.stream().anyMatch(each -> each.settings().bandwidth().isPresent());
   }
 
-  /** Returns the same link between all nodes, with checksums. */
+  /** Returns a network with checksums in which all links have these settings. */
   public static NetworkSettings of(LinkSettings link) {
     return new NetworkSettings(link, List.of(), true);
   }

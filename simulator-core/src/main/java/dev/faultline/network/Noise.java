@@ -19,10 +19,7 @@ public record Noise(
     Optional<Share> corrupt,
     Optional<BurstLoss> burst,
     boolean keepsRoute) {
-  /**
-   * Creates a link override that also removes the latency from geographic distance and the
-   * bandwidth limits, as the recovery phase does.
-   */
+  /** Creates an override that also lifts geographic latency and bandwidth limits, for recovery. */
   public Noise(
       LinkFilter links,
       Optional<Distribution> latency,

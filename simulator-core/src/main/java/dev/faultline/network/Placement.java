@@ -35,7 +35,7 @@ public final class Placement {
       clients = List.copyOf(clients);
     }
 
-    /** Returns servers and clients. */
+    /** Returns the servers and then the clients in this domain. */
     public List<NodeId> nodes() {
       return Stream.concat(servers.stream(), clients.stream()).toList();
     }
@@ -72,10 +72,7 @@ public final class Placement {
     }
   }
 
-  /**
-   * Chooses the failure domain for one node. Starting at {@code from}, it descends into the child
-   * domain with the fewest nodes at each level.
-   */
+  /** Picks a node's domain by descending from {@code from} to the emptiest child at each level. */
   private String descend(String from, Extent narrowest, Map<String, Integer> counts) {
     List<String> parts = domains.parts(from);
     if (parts.isEmpty() || domains.extent(parts.getFirst()).compareTo(narrowest) > 0) {

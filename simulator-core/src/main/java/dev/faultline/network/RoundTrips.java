@@ -18,7 +18,7 @@ public final class RoundTrips {
   private final RoutingTable routes;
   private final long quantile;
 
-  /** Creates the estimates for a network without regions and zones. */
+  /** Creates the round-trip estimates for a network without regions and zones. */
   public RoundTrips(NetworkSettings network) {
     this(network, Placement.NONE);
   }
@@ -45,18 +45,18 @@ public final class RoundTrips {
    * @param answers the number of responses needed, at most the number of servers
    */
   public List<Duration> until(int answers, List<NodeId> nodes, List<NodeId> servers) {
-    Map<Integer, List<NodeId>> byKind = byKind(servers);
-    return byKind(nodes).values().stream()
-        .map(group -> until(answers, group.getFirst(), byKind))
+    Map<Integer, List<NodeId>> byClass = byClass(servers);
+    return byClass(nodes).values().stream()
+        .map(group -> until(answers, group.getFirst(), byClass))
         .sorted()
         .toList();
   }
 
-  private Duration until(int answers, NodeId node, Map<Integer, List<NodeId>> byKind) {
+  private Duration until(int answers, NodeId node, Map<Integer, List<NodeId>> byClass) {
     List<Long> times = new ArrayList<>();
-    int own = routes.kindOf(node);
-    byKind.forEach((kind, group) -> {
-      long time = oneWay(own, kind) + oneWay(kind, own);
+    int own = routes.routingClass(node);
+    byClass.forEach((theirs, group) -> {
+      long time = oneWay(own, theirs) + oneWay(theirs, own);
       group.forEach(server -> times.add(server.equals(node) ? 0 : time));
     });
     times.sort(null);
@@ -69,11 +69,11 @@ public final class RoundTrips {
   }
 
   /** Groups nodes with identical links, since there may be thousands of nodes. */
-  private Map<Integer, List<NodeId>> byKind(List<NodeId> nodes) {
-    Map<Integer, List<NodeId>> byKind = new LinkedHashMap<>();
+  private Map<Integer, List<NodeId>> byClass(List<NodeId> nodes) {
+    Map<Integer, List<NodeId>> byClass = new LinkedHashMap<>();
     for (NodeId node : nodes) {
-      byKind.computeIfAbsent(routes.kindOf(node), none -> new ArrayList<>()).add(node);
+      byClass.computeIfAbsent(routes.routingClass(node), none -> new ArrayList<>()).add(node);
     }
-    return byKind;
+    return byClass;
   }
 }

@@ -13,8 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the route between two nodes in constant time. Nodes have the same kind if they share a zone
- * and the same link classes; a table indexed by kind is filled lazily.
+ * Finds the route between two nodes in constant time, in a lazily filled table of routing classes.
+ * Nodes are in the same routing class if they share a zone and the same {@link LinkClass}
+ * overrides.
  */
 final class RoutingTable {
   private static final @Nullable Route[] UNUSED = new Route[0];
@@ -22,9 +23,9 @@ final class RoutingTable {
   private final NetworkSettings settings;
   private final GeoTopology distances;
   private final Link defaultLink;
-  private final List<LinkOverride> classes = new ArrayList<>();
-  private final Map<Kind, Integer> numbers = new HashMap<>();
-  private final List<Kind> kinds = new ArrayList<>();
+  private final List<LinkOverride> overrides = new ArrayList<>();
+  private final Map<RoutingClass, Integer> numbers = new HashMap<>();
+  private final List<RoutingClass> classes = new ArrayList<>();
   private final Map<List<String>, BandwidthQueue> trunks = new HashMap<>();
 
   /** Interns routes, so that a large table fits in the CPU cache. */
@@ -34,18 +35,15 @@ final class RoutingTable {
 
   private record LinkOverride(Set<NodeId> from, Set<NodeId> to, Link link) {}
 
-  /**
-   * A class of nodes that have the same routes. The bit sets hold the {@link LinkClass} overrides
-   * that apply to these nodes as senders and as receivers.
-   */
-  private record Kind(Locality zone, BitSet sends, BitSet receives) {}
+  /** A zone, and the link overrides (by index) that cover its nodes as senders and receivers. */
+  private record RoutingClass(Locality zone, BitSet sends, BitSet receives) {}
 
   RoutingTable(NetworkSettings settings, Placement placement) {
     this.settings = settings;
     this.distances = new GeoTopology(settings.geography(), placement);
     this.defaultLink = new Link(settings.link());
     for (LinkClass each : settings.classes()) {
-      classes.add(
+      overrides.add(
           new LinkOverride(
               new HashSet<>(each.from()), new HashSet<>(each.to()), new Link(each.settings())));
     }
@@ -57,29 +55,27 @@ final class RoutingTable {
 
   /** Returns the route that all pairs of nodes share, or null if routes may differ. */
   @Nullable Route uniform() {
-    return classes.isEmpty() && settings.geography().domains().isEmpty()
+    return overrides.isEmpty() && settings.geography().domains().isEmpty()
         ? new Route(defaultLink, 0, defaultLink.bandwidth, null)
         : null;
   }
 
-  /**
-   * Returns the number of the node's routing class; nodes in one class have the same routes. This
-   * is slow, so callers cache the result.
-   */
-  int kindOf(NodeId node) {
+  /** Returns the number of the node's routing class. This is slow, so callers cache the result. */
+  int routingClass(NodeId node) {
     Locality at = distances.locality(node);
-    Kind kind = new Kind(new Locality(at.region(), at.zone(), ""), new BitSet(), new BitSet());
-    for (int i = 0; i < classes.size(); i++) {
-      LinkOverride each = classes.get(i);
-      kind.sends().set(i, each.from().isEmpty() || each.from().contains(node));
-      kind.receives().set(i, each.to().isEmpty() || each.to().contains(node));
+    RoutingClass routingClass =
+        new RoutingClass(new Locality(at.region(), at.zone(), ""), new BitSet(), new BitSet());
+    for (int i = 0; i < overrides.size(); i++) {
+      LinkOverride each = overrides.get(i);
+      routingClass.sends().set(i, each.from().isEmpty() || each.from().contains(node));
+      routingClass.receives().set(i, each.to().isEmpty() || each.to().contains(node));
     }
-    return numbers.computeIfAbsent(kind, this::add);
+    return numbers.computeIfAbsent(routingClass, this::add);
   }
 
-  private int add(Kind kind) {
-    int number = kinds.size();
-    kinds.add(kind);
+  private int add(RoutingClass routingClass) {
+    int number = classes.size();
+    classes.add(routingClass);
     if (number == table.length) {
       table = Arrays.copyOf(table, 2 * number + 1);
     }
@@ -95,17 +91,18 @@ final class RoutingTable {
 
   private Route fill(int from, int to) {
     if (to >= table[from].length) {
-      table[from] = Arrays.copyOf(table[from], kinds.size());
+      table[from] = Arrays.copyOf(table[from], classes.size());
     }
-    Route route = distinct.computeIfAbsent(route(kinds.get(from), kinds.get(to)), first -> first);
+    Route route =
+        distinct.computeIfAbsent(route(classes.get(from), classes.get(to)), first -> first);
     table[from][to] = route;
     return route;
   }
 
-  private Route route(Kind from, Kind to) {
+  private Route route(RoutingClass from, RoutingClass to) {
     BitSet covering = (BitSet) from.sends().clone();
     covering.and(to.receives());
-    Link link = covering.isEmpty() ? defaultLink : classes.get(covering.nextSetBit(0)).link();
+    Link link = covering.isEmpty() ? defaultLink : overrides.get(covering.nextSetBit(0)).link();
     return new Route(
         link,
         distances.oneWayNanos(from.zone(), to.zone()),

@@ -18,7 +18,7 @@ final class SendQueues {
   private record Queued(long number, long departure) {}
 
   private static final class Sender {
-    private final Map<NodeId, BandwidthQueue> pipes = new HashMap<>();
+    private final Map<NodeId, BandwidthQueue> links = new HashMap<>();
     private final ArrayDeque<Queued> queued = new ArrayDeque<>();
   }
 
@@ -34,7 +34,7 @@ final class SendQueues {
     BandwidthQueue own =
         bandwidth == null
             ? null
-            : sender.pipes.computeIfAbsent(to, first -> new BandwidthQueue(bandwidth));
+            : sender.links.computeIfAbsent(to, first -> new BandwidthQueue(bandwidth));
     BandwidthQueue trunk = route.trunk();
     if ((own != null && own.isFull(now)) || (trunk != null && trunk.isFull(now))) {
       return OVERFLOW;
@@ -50,10 +50,7 @@ final class SendQueues {
     return departure;
   }
 
-  /**
-   * Drops a crashed node's queued messages. The transmission time that they reserved on a shared
-   * link between regions stays unused.
-   */
+  /** Drops a crashed node's queued messages; their time on an inter-region link stays reserved. */
   void stopped(NodeId node, long now) {
     Sender sender = senders.remove(node);
     if (sender != null) {

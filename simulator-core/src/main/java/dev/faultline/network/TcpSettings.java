@@ -6,18 +6,12 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
-/**
- * The settings for a network in which every link is a TCP connection: ordered and lossless until it
- * breaks.
- */
+/** The settings of a network of TCP connections: ordered and lossless until they break. */
 @API(status = API.Status.STABLE)
 public record TcpSettings(
     @About("How long data may stay unacknowledged before the connection breaks.")
         Duration userTimeout) {
-  /**
-   * The default settings. The timeout is about that of Linux with its default {@code tcp_retries2}
-   * of 15.
-   */
+  /** The defaults: about the timeout of Linux with its default {@code tcp_retries2} of 15. */
   @Defaults public static final TcpSettings DEFAULT = new TcpSettings(Duration.ofSeconds(925));
 
   public TcpSettings {

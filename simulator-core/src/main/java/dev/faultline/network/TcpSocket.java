@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * blocking).
  */
 final class TcpSocket implements Receiver {
-  /**
-   * The bounds of the retransmission timeout: Linux's {@code TCP_RTO_MIN}, which is added to the
-   * round-trip time, and {@code TCP_RTO_MAX}.
-   */
+  /** Linux's {@code TCP_RTO_MIN}, which is added to the round trip in a retransmission timeout. */
   private static final long MIN_RTO = 200_000_000;
 
   private static final long MAX_RTO = 120_000_000_000L;
@@ -47,16 +44,13 @@ final class TcpSocket implements Receiver {
   private final TcpSocket peer;
   private final Deque<Segment> unreceived = new ArrayDeque<>();
 
-  /**
-   * The incarnation of the node that owns this socket. The accepting end of a connection has none
-   * until a message reaches it.
-   */
+  /** The incarnation that owns this socket; unset at the accepting end until a message arrives. */
   private int incarnation = UNBOUND;
 
   /** Whether the process has ended, and the kernel is only sending the remaining segments. */
   private boolean isClosing;
 
-  /** The connection is dead, though this end may not know it yet. */
+  /** Whether the connection is broken, which this end's node may not have been notified of yet. */
   private boolean isBroken;
 
   private boolean isNotified;
@@ -65,10 +59,7 @@ final class TcpSocket implements Receiver {
   /** The retransmission timeout; 0 unless the first segment is waiting for a retransmission. */
   private long rto;
 
-  /**
-   * The time of the last successful retransmission. Segments sent up to then no longer count as
-   * lost, because that retransmission repairs their loss too.
-   */
+  /** When a retransmission last succeeded; it also repaired the loss of all earlier segments. */
   private long repairedUpTo = -1;
 
   /** Creates the initiating end of a new connection. */
@@ -150,10 +141,7 @@ final class TcpSocket implements Receiver {
     }
   }
 
-  /**
-   * Returns whether a segment is delivered and acknowledged. It must not be lost, the link must
-   * work in both directions, and the peer's machine must have power.
-   */
+  /** Returns whether a segment is not lost, the link works both ways, and the peer has power. */
   private boolean getsThrough(Segment first) {
     boolean isLost =
         rto > 0

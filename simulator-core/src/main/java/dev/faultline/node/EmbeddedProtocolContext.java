@@ -13,8 +13,8 @@ import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** The context of an embedded protocol. It wraps the messages that the inner protocol sends. */
-final class EmbeddedProtocolContext<N, M> implements Context<N> {
+/** The context of a protocol that runs inside another program. It wraps the messages it sends. */
+sealed class EmbeddedProtocolContext<N, M> implements Context<N> permits SessionContext {
   private final Context<M> outer;
   private final Function<N, M> wrap;
   private final String name;
@@ -23,12 +23,7 @@ final class EmbeddedProtocolContext<N, M> implements Context<N> {
     this(outer, wrap, "");
   }
 
-  /**
-   * Creates the context of an inner protocol.
-   *
-   * @param name the prefix for the names of timers, cells and journals; empty to share the outer
-   *     protocol's namespace
-   */
+  /** A non-empty {@code name} becomes the prefix of the names of timers, cells and journals. */
   EmbeddedProtocolContext(Context<M> outer, Function<N, M> wrap, String name) {
     this.outer = outer;
     this.wrap = wrap;

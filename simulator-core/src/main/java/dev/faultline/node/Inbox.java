@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * service time and in a separate step. None runs while the machine is paused.
  */
 final class Inbox implements Receiver {
-  /** The kind of handler that an entry needs. */
+  /** The kind of handler that an inbox entry runs. */
   enum Work {
     MESSAGE,
     TIMER,
@@ -30,7 +30,7 @@ final class Inbox implements Receiver {
   private final Deque<Entry> waiting = new ArrayDeque<>();
   private @Nullable Entry inService;
   private @Nullable Event serviceEnd;
-  private long serviceEnds;
+  private long serviceEndTime;
   private boolean serviceOver;
 
   /** The number of entries served, across all incarnations. */
@@ -38,9 +38,7 @@ final class Inbox implements Receiver {
 
   private long servedNanos;
 
-  /**
-   * The part of the total service time ({@link #servedNanos}) that lies in the measurement period.
-   */
+  /** The part of {@link #servedNanos} that lies in the measurement period. */
   private long busyNanos;
 
   Inbox(Machine<?> machine, ProcessingSpeed speed, World world) {
@@ -50,12 +48,7 @@ final class Inbox implements Receiver {
     this.engine = world.engine();
   }
 
-  /**
-   * Adds an event that is due to the inbox, and handles the next waiting event if possible.
-   *
-   * @return true if the event was discarded because the machine is down; false if the inbox retains
-   *     it
-   */
+  /** Queues a due event and serves the queue; returns true if it is dropped as the node is down. */
   boolean offer(Event event, Work work) {
     if (!machine.isUp()) {
       return true;
@@ -92,20 +85,17 @@ final class Inbox implements Receiver {
   }
 
   private void scheduleEnd(long time) {
-    serviceEnds = time;
+    serviceEndTime = time;
     serviceEnd = engine.schedule(time, this);
   }
 
-  /**
-   * Shortens the service time of the event being processed, so that it ends no later than if
-   * processing started now.
-   */
-  void hasten() {
+  /** Shortens the current service time, so that it ends no later than if it started now. */
+  void shortenService() {
     if (inService == null || serviceEnd == null) {
       return;
     }
     long soonest = engine.now() + speed.serviceNanos(inService.work(), world, machine.key());
-    if (soonest < serviceEnds) {
+    if (soonest < serviceEndTime) {
       Engine.defuse(serviceEnd);
       scheduleEnd(soonest);
     }
@@ -133,7 +123,7 @@ final class Inbox implements Receiver {
     return served;
   }
 
-  /** Returns the total time spent processing inbox entries so far, in nanoseconds. */
+  /** Returns the total service time so far. */
   long servedNanos() {
     return servedNanos;
   }
@@ -168,11 +158,7 @@ final class Inbox implements Receiver {
     engine.release(entry.event());
   }
 
-  /**
-   * Discards all entries.
-   *
-   * @return the number of entries discarded
-   */
+  /** Discards all entries, and returns their number. */
   int clear() {
     int discarded = waiting.size() + (inService == null ? 0 : 1);
     waiting.forEach(entry -> engine.release(entry.event()));

@@ -29,10 +29,7 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
   private final World world;
   private final List<NodeTimer> timers = new ArrayList<>(4);
 
-  /**
-   * The actions that the current handler has deferred. The queue is created lazily, because few
-   * programs defer anything.
-   */
+  /** The actions that the current handler deferred; created lazily, as few programs defer any. */
   private @Nullable Deque<Runnable> deferred;
 
   private @Nullable SimulatedWorkers<?> workers;
@@ -117,7 +114,6 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
     deferred.add(action);
   }
 
-  /** Runs the actions that the current handler deferred. */
   void runDeferred() {
     if (deferred == null) {
       return;
@@ -181,7 +177,7 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
     timers.forEach(NodeTimer::rearm);
   }
 
-  void paceChanged() {
+  void speedChanged() {
     if (workers != null) {
       workers.paceChanged();
     }

@@ -5,16 +5,8 @@ import dev.faultline.disk.Disk;
 import dev.faultline.disk.Journal;
 import java.util.function.Supplier;
 
-/**
- * The view of a disk that is used to write its initial content before the node first starts. The
- * underlying simulated disk is created lazily.
- */
-final class InitialContentDisk implements Disk {
-  private final Supplier<? extends Disk> disk;
-
-  InitialContentDisk(Supplier<? extends Disk> disk) {
-    this.disk = disk;
-  }
+/** A lazily created disk, as seen while its initial content is written before the first start. */
+record InitialContentDisk(Supplier<? extends Disk> disk) implements Disk {
 
   @Override
   public <T> Cell<T> cell(String name) {

@@ -41,6 +41,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private static final TypeName SYNC = TypeName.of("sync");
   private static final TypeName WORK = TypeName.of("work");
   private static final TypeName STOP = TypeName.of(KernelSignalNames.STOP);
+  private static final Receiver NO_OP = event -> {};
 
   private final World world;
   private final NodeId id;
@@ -51,10 +52,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private final ProcessingSpeed speed;
   private final NodeClock clock;
 
-  /**
-   * The disk and the other parts below are created lazily, so that thousands of simple machines fit
-   * in the CPU cache.
-   */
+  /** Created lazily, like inbox and meter, so that thousands of machines fit in the CPU cache. */
   private @Nullable SimulatedDisk disk;
 
   private @Nullable Inbox inbox;
@@ -96,7 +94,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   // Lifecycle.
 
-  /** Starts the machine, at the end of a pause if it is paused; nothing happens when it is up. */
+  /** Starts a new incarnation unless one is running; on a paused machine, when the pause ends. */
   public void start(long cause) {
     if (current != null) {
       return;
@@ -134,10 +132,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     endProcess(Termination.KILL);
   }
 
-  /**
-   * Asks the node to stop, and kills it if it has not exited after a grace period. Nothing happens
-   * when it is down or has been asked already.
-   */
+  /** Sends a running node one stop signal, and kills the node if it outlasts the grace period. */
   public void stop(long graceNanos) {
     startsAtResume = false;
     Node<M> running = node;
@@ -221,24 +216,15 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     program = requireUpgrade();
   }
 
-  /**
-   * Returns the upgraded program.
-   *
-   * @throws IllegalArgumentException if none was offered
-   */
+  /** Returns the upgraded program, or throws {@link IllegalArgumentException} if there is none. */
   public Function<Context<M>, ? extends Node<M>> requireUpgrade() {
-    Function<Context<M>, ? extends Node<M>> offered = upgrade;
-    if (offered == null) {
+    if (upgrade == null) {
       throw new IllegalArgumentException("there is nothing that " + id + " can be upgraded to");
     }
-    return offered;
+    return upgrade;
   }
 
-  /**
-   * Initialises the disk before the first start.
-   *
-   * @param formatter writes the initial content, which is durable without a sync
-   */
+  /** Writes the disk's initial content before the first start; it is durable without a sync. */
   public void format(Consumer<Disk> formatter) {
     formatter.accept(new InitialContentDisk(this::disk));
     if (disk != null) {
@@ -249,13 +235,13 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** Pauses the machine until the matching {@link #resume}; calls nest. */
   public void pause() {
     pauses++;
-    paceChanged();
+    speedChanged();
   }
 
   /** Ends a pause. After the last one, the work that was queued meanwhile runs in order. */
   public void resume(long cause) {
     pauses--;
-    paceChanged();
+    speedChanged();
     if (startsAtResume && !isPaused()) {
       startsAtResume = false;
       start(cause);
@@ -319,10 +305,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     MachineConnections.disconnected(this, event, peer, each -> each.disconnected(peer));
   }
 
-  /**
-   * Records in the trace that a message is delayed, if the machine is paused, slowed or busy with
-   * other work. The message's own service time does not count as a delay.
-   */
+  /** Traces a message that waits, beyond its own service time, for a paused, slow or busy node. */
   private void traceIfHeld(long message) {
     Tape tape = world.recorder().tape();
     if (tape != null && (isPaused() || speed.delaysHandlers() || !inbox().isEmpty())) {
@@ -340,11 +323,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
             && (inbox == null || inbox.isEmpty());
   }
 
-  /**
-   * Runs an action as a handler of the node.
-   *
-   * @param content a record that describes the action in traces, or null
-   */
+  /** Runs an action as a handler of the node; {@code content}, if any, describes it in traces. */
   public void call(Event event, TypeName type, @Nullable Object content, Runnable action) {
     call(event, EventKind.OPERATION, type, content, action);
   }
@@ -383,8 +362,6 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       world.engine().release(event);
     }
   }
-
-  private static final Receiver NO_OP = event -> {};
 
   void timerFired(NodeTimer timer, Event event) {
     if (isFree) {
@@ -457,9 +434,8 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   /** Runs the actions that the handler deferred, unless the node has stopped. */
   private void runDeferred() {
-    Incarnation<M> present = current;
-    if (present != null) {
-      present.runDeferred();
+    if (current != null) {
+      current.runDeferred();
     }
   }
 
@@ -480,7 +456,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** Ends the event that {@link #begin} started. */
+  /** Ends the current handler: publishes its facts, and offers the node's state to the trace. */
   private void end() {
     world.handler().end();
     Recorder recorder = world.recorder();
@@ -492,10 +468,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /**
-   * Returns a snapshot of the node's state, or empty if {@link Node#view} throws; such an exception
-   * is reported when the run ends.
-   */
+  /** Returns the node's state snapshot; empty if that throws, which the run reports at its end. */
   private static Optional<Record> safeView(Node<?> running) {
     try {
       return Optional.ofNullable(running.view());
@@ -509,36 +482,29 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** Multiplies service, job and sync times by a factor, and adds a delay to each handler. */
   public void slow(double factor, long byNanos) {
     speed.slow(factor, byNanos);
-    paceChanged();
+    speedChanged();
   }
 
   public void endSlow(double factor, long byNanos) {
     speed.endSlow(factor, byNanos);
-    paceChanged();
+    speedChanged();
   }
 
-  private void paceChanged() {
+  private void speedChanged() {
     updateIsFree();
     if (current != null) {
-      current.paceChanged();
+      current.speedChanged();
     }
   }
 
-  /**
-   * Shortens the service time of the event being processed, so that it ends no later than if
-   * processing started now.
-   */
+  /** Shortens the current service time, so that it ends no later than if it started now. */
   public void hasten() {
     if (inbox != null) {
-      inbox.hasten();
+      inbox.shortenService();
     }
   }
 
-  /**
-   * Estimates how long the node needs to work off its queues.
-   *
-   * @param arriving the number of further messages in flight to it
-   */
+  /** Estimates the time to work off the node's queues and {@code arriving} further messages. */
   public long backlogNanos(long arriving) {
     long messages = inbox == null ? 0 : inbox.backlogNanos(arriving);
     return Math.max(messages, current == null ? 0 : current.backlogNanos());
@@ -549,15 +515,12 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return (inbox == null ? 0 : inbox.waiting()) + (current == null ? 0 : current.jobsWaiting());
   }
 
-  /**
-   * Returns the number of messages served from the inbox, plus the number of jobs that the current
-   * incarnation has started.
-   */
+  /** Returns the number of inbox entries served plus the jobs that this incarnation has started. */
   public long served() {
     return (inbox == null ? 0 : inbox.served()) + (current == null ? 0 : current.jobsBegun());
   }
 
-  /** Changes the speed of this node's clocks; its timers follow. */
+  /** Changes the speed of this node's clocks, and reschedules its timers accordingly. */
   public void drift(Drift drift) {
     clock.drift(drift);
     if (current != null) {
@@ -592,7 +555,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return current != null;
   }
 
-  /** Returns when the machine was last started, virtual nanoseconds. */
+  /** Returns when the current or last incarnation started, in virtual nanoseconds. */
   public long startedAt() {
     return startedAt;
   }
@@ -608,8 +571,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   /** Returns a snapshot of the node's state, or empty while it is down. */
   public Optional<Record> view() {
-    Node<M> running = node;
-    return running == null ? Optional.empty() : Optional.of(running.view());
+    return node == null ? Optional.empty() : Optional.of(node.view());
   }
 
   /** Returns the running program; null while the machine is down. */
@@ -623,13 +585,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   /** Returns the disk, creating it on first use. */
   public SimulatedDisk disk() {
-    SimulatedDisk built = disk;
-    if (built == null) {
-      built =
+    if (disk == null) {
+      disk =
           new SimulatedDisk(this, world.engine(), world.choices(), world.ordinals(), world.disk());
-      disk = built;
     }
-    return built;
+    return disk;
   }
 
   /** Returns how many syncs its disk has completed or failed. */
@@ -637,10 +597,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return disk == null ? 0 : disk.syncs();
   }
 
-  /**
-   * Returns how long the machine has been busy: the total service time of its inbox or the mean
-   * busy time per worker, whichever is greater.
-   */
+  /** Returns the inbox's total service time or the mean busy time per worker, whichever is more. */
   public long busyNanos() {
     return Math.max(
         inbox == null ? 0 : inbox.servedNanos(), meter == null ? 0 : meter.busyNanosEach());
@@ -651,31 +608,24 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return Optional.ofNullable(meter).map(measured -> measured.load(id));
   }
 
-  /**
-   * Returns the utilisation of the workers or of the inbox over the measurement period so far,
-   * whichever is greater. The inbox only counts if messages have a service time.
-   */
+  /** Returns the higher of the workers' and the inbox's utilisation in the measurement period. */
   public double utilisation() {
     return Math.max(
         inbox == null ? 0 : inbox.utilisation(), meter == null ? 0 : meter.utilisation());
   }
 
   LoadMeter meter() {
-    LoadMeter built = meter;
-    if (built == null) {
-      built = new LoadMeter(world.engine(), world.measured());
-      meter = built;
+    if (meter == null) {
+      meter = new LoadMeter(world.engine(), world.measured());
     }
-    return built;
+    return meter;
   }
 
   private Inbox inbox() {
-    Inbox built = inbox;
-    if (built == null) {
-      built = new Inbox(this, speed, world);
-      inbox = built;
+    if (inbox == null) {
+      inbox = new Inbox(this, speed, world);
     }
-    return built;
+    return inbox;
   }
 
   boolean isAlive(Incarnation<M> which) {

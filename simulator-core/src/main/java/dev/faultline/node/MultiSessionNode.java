@@ -23,11 +23,7 @@ public interface MultiSessionNode<M> extends Node<M> {
   /** Returns whether the sessions' programs are {@link ConnectionListener}s. */
   boolean listens();
 
-  /**
-   * Returns the context of an additional session.
-   *
-   * @param host the context that the machine gave to this program
-   */
+  /** Returns the context of an additional session, given the context of the hosting program. */
   static <M> Context<M> context(Context<M> host, NodeId session) {
     if (host instanceof Incarnation<M> incarnation
         && session.machine().equals(incarnation.self())) {

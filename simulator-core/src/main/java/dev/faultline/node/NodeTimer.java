@@ -13,11 +13,8 @@ import org.jspecify.annotations.Nullable;
  * fires.
  */
 final class NodeTimer implements Timer, Receiver, Prefetchable {
-  /**
-   * A delay in nanoseconds that stands for "never". It is nine years: longer than any run, and far
-   * from any overflow.
-   */
-  private static final long NEVER = 1L << 58;
+  /** The cap on a timer's delay: nine years, longer than any run and far from any overflow. */
+  private static final long MAX_DELAY = 1L << 58;
 
   private final Incarnation<?> incarnation;
   private final Machine<?> machine;
@@ -52,7 +49,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     incarnation.requireAlive();
     running = true;
     fired = null;
-    fireAtElapsed = machine.clock().elapsed() + Math.min(delayNanos, NEVER);
+    fireAtElapsed = machine.clock().elapsed() + Math.min(delayNanos, MAX_DELAY);
     sequence = world.engine().nextSequence();
     cause = world.recorder().current();
     arm();
@@ -92,13 +89,14 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     return running;
   }
 
-  /** Fires the timer, or reschedules the entry if the timer was restarted in the meantime. */
+  /** Fires the timer, or reschedules its event if the timer was restarted in the meantime. */
   @Override
   public void fire(Event event) {
-    if (!running || event != queued) {
-      if (event == queued) {
-        queued = null;
-      }
+    if (event != queued) {
+      return;
+    }
+    if (!running) {
+      queued = null;
     } else if (queuedTime != fireTime || queuedSequence != sequence) {
       queuedTime = fireTime;
       queuedSequence = sequence;
@@ -118,10 +116,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
         + (int) (fireTime + machine.clock().elapsed());
   }
 
-  /**
-   * Checks a timer event before the timer's action runs, and marks it as used. Returns false if the
-   * timer was cancelled or restarted in the meantime.
-   */
+  /** Marks a firing as handled; returns false if the timer was cancelled or restarted since. */
   boolean consumeFiring(Event event) {
     if (fired != event) {
       return false;

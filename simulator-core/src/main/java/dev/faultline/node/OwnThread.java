@@ -33,10 +33,7 @@ public interface OwnThread {
     /** Returns the node whose handler is running; null between handlers. */
     @Nullable NodeId acting();
 
-    /**
-     * Returns a seeded random generator that is separate from the node's own, so that using it does
-     * not change the node's random numbers.
-     */
+    /** Returns a seeded generator whose use does not change the node's own random numbers. */
     RandomGenerator chanceAside();
 
     /**
@@ -55,11 +52,7 @@ public interface OwnThread {
   /** Runs a part of the simulation on the current thread, which becomes the simulation thread. */
   <T> T during(Supplier<T> part);
 
-  /**
-   * Checks the calling thread; invoked whenever a node acts.
-   *
-   * @throws IllegalStateException if it is not the simulation thread
-   */
+  /** Throws {@link IllegalStateException} if a node acts outside the simulation thread. */
   void require(NodeId node);
 
   /** Returns the exception thrown for the first node that acted from another thread, if any. */

@@ -23,23 +23,16 @@ final class RunningHandler {
     this.choices = choices;
   }
 
-  /**
-   * Marks the start of a handler.
-   *
-   * @param acting the node that runs it
-   * @param key the hash of that node's name
-   * @param trigger a hash of what triggered it
-   */
-  void begin(NodeId acting, long key, long trigger, long time) {
+  /** Starts a handler; the hashes of the node's name and of the trigger seed its randomness. */
+  void begin(NodeId acting, long nodeKey, long triggerKey, long time) {
     node = acting;
-    who = key + Long.rotateLeft(trigger, 31);
+    who = nodeKey + Long.rotateLeft(triggerKey, 31);
     now = time;
     ordinal = ordinals.next(who, time);
     random = null;
     secondaryRandom = null;
   }
 
-  /** Marks that the handler has returned or thrown. */
   void end() {
     node = null;
   }
@@ -55,21 +48,17 @@ final class RunningHandler {
    * instant, whether or not those used randomness.
    */
   RandomGenerator random() {
-    KeyedRandom current = random;
-    if (current == null) {
-      current = new KeyedRandom(choices.bits(Decision.HANDLER, who, now, ordinal));
-      random = current;
+    if (random == null) {
+      random = new KeyedRandom(choices.bits(Decision.HANDLER, who, now, ordinal));
     }
-    return current;
+    return random;
   }
 
   /** Returns an independent generator whose draws do not affect {@link #random}. */
   RandomGenerator secondaryRandom() {
-    KeyedRandom current = secondaryRandom;
-    if (current == null) {
-      current = new KeyedRandom(choices.bits(Decision.HANDLER, ~who, now, ordinal));
-      secondaryRandom = current;
+    if (secondaryRandom == null) {
+      secondaryRandom = new KeyedRandom(choices.bits(Decision.HANDLER, ~who, now, ordinal));
     }
-    return current;
+    return secondaryRandom;
   }
 }

@@ -14,7 +14,7 @@ public interface Timer {
    */
   void restart(long delayNanos);
 
-  /** Like {@link #restart(long)}. */
+  /** Like {@link #restart(long)}, with the delay as a duration. */
   default void restart(Duration delay) {
     restart(delay.toNanos());
   }

@@ -17,9 +17,9 @@ public final class TimerPhase {
   }
 
   /**
-   * The delay until a periodic timer first fires: uniform, above 0 and at most the period. It is
-   * never longer, so leases and bounds that rely on the period hold. Under {@link Semantics#V1} it
-   * is the period, and nothing is drawn.
+   * Returns the delay until a periodic timer first fires: uniform, above 0 and at most the period,
+   * so leases and bounds that rely on the period hold. Under {@link Semantics#V1} it is the period,
+   * and nothing is drawn.
    */
   public static Duration firstDelay(Context<?> context, Duration period) {
     return isDrawn(context) && period.isPositive()

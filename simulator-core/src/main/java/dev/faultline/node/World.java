@@ -30,7 +30,7 @@ public final class World {
   private Period measured = Period.NEVER;
   private Semantics semantics = Semantics.CURRENT;
 
-  /** Callbacks for machine events that are not facts. */
+  /** Callbacks through which machines report sync points, exceptions and stops to the run. */
   public interface Hooks {
     /** Called just before a sync completes, and just after it but before its callback. */
     void atSyncPoint(NodeId node, boolean complete);
@@ -55,15 +55,7 @@ public final class World {
     this(engine, network, recorder, choices, ordinals, disk, clock, hooks, OwnThread.UNWATCHED);
   }
 
-  /**
-   * Creates the shared state for the machines of one run.
-   *
-   * @param ordinals numbers random decisions that have the same key at the same instant
-   * @param disk the disk settings of all machines
-   * @param clock the clock settings of all machines
-   * @param hooks receives machine events
-   * @param thread confines nodes to the simulation thread
-   */
+  /** Creates a world in which {@code thread} confines nodes to the simulation thread. */
   public World(
       Engine engine,
       Network network,
@@ -124,7 +116,7 @@ public final class World {
   }
 
   /** Sets the version of simulated behaviour; call before any machine starts. */
-  public void follow(Semantics version) {
+  public void useSemantics(Semantics version) {
     semantics = version;
   }
 
@@ -145,10 +137,7 @@ public final class World {
     return handler.node();
   }
 
-  /**
-   * Returns a seeded random generator for library code. It is separate from the node's own, so
-   * using it does not change the node's random numbers.
-   */
+  /** Returns a seeded generator for library code, which leaves the node's own draws unchanged. */
   public RandomGenerator chanceAside() {
     return handler.secondaryRandom();
   }

@@ -24,15 +24,12 @@ public record Chance(
     salts = salts.stream().sorted(Comparator.comparing(Salt::from)).toList();
   }
 
-  /** Changes all random draws from a given time on; see {@link SaltedChoices}. */
+  /** A fork of a run: changes all random draws from a given time on; see {@link SaltedChoices}. */
   public record Salt(
       @About("The time from which the random draws change.") Duration from,
       @About("Any integer; selects the new random draws.") long salt) {}
 
-  /**
-   * Gives each link and server a fixed random speed, which may change at a few given times; see
-   * {@link PctPriorityChoices}.
-   */
+  /** Gives each link and server a random speed that changes only at the given times (PCT). */
   public record Priorities(
       @About("Any integer; selects the speeds.") long salt,
       @About("The times at which a quarter of the links and servers change speed.")

@@ -18,8 +18,7 @@ public final class Corruption {
    *     counts as detected corruption
    */
   public static Optional<Object> alter(Object value, long bits) {
-    KeyedRandom random = new KeyedRandom(bits);
-    return altered(value, random);
+    return altered(value, new KeyedRandom(bits));
   }
 
   private static Optional<Object> altered(@Nullable Object value, KeyedRandom random) {
@@ -31,10 +30,7 @@ public final class Corruption {
       case Boolean flag -> Optional.of(!flag);
       case String text -> Optional.of(alteredText(text, random));
       case Enum<?> constant -> alteredEnum(constant, random);
-      case Optional<?> optional ->
-          optional.isPresent()
-              ? altered(optional.get(), random).map(Optional::of)
-              : Optional.empty();
+      case Optional<?> optional -> altered(optional.orElse(null), random).map(Optional::of);
       case List<?> list -> alteredList(list, random);
       default -> Optional.empty();
     };

@@ -10,91 +10,64 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public enum Decision {
   /** Whether a message is lost. */
-  LOSS,
+  LOSS(Type.TIMED),
   /** Whether a message is delivered twice. */
-  DUPLICATE,
+  DUPLICATE(Type.TIMED),
   /** Whether a message is lost while its link is in the bad state of burst loss. */
-  BURST_LOSS,
+  BURST_LOSS(Type.TIMED),
   /** The latency of a message. */
-  DELAY,
+  DELAY(Type.DELAY),
   /** The latency of the second copy of a duplicated message. */
-  DUPLICATE_DELAY,
+  DUPLICATE_DELAY(Type.DELAY),
   /** Whether and how a message is corrupted in transit. */
-  CORRUPTION,
+  CORRUPTION(Type.TIMED),
   /** How long a link stays in the good or bad state of burst loss. */
-  BURST,
+  BURST(Type.NUMBERED),
   /** The seed of the random generator of one handler invocation. */
-  HANDLER,
+  HANDLER(Type.TIMED),
   /** The service time of one message. */
-  SERVICE_TIME,
+  SERVICE_TIME(Type.DELAY),
   /** The duration of one disk sync. */
-  SYNC,
+  SYNC(Type.DELAY),
   /** Whether an unsynced write survives a crash, is lost or is torn. */
-  CRASHED_WRITE,
+  CRASHED_WRITE(Type.TIMED),
   /** Whether and how a record on disk is corrupted. */
-  DISK_CORRUPTION,
+  DISK_CORRUPTION(Type.TIMED),
   /** The origin, offset and drift of a node's clock. */
-  CLOCK,
+  CLOCK(Type.NUMBERED),
   /** When a fault rule next injects its fault, and for how long. */
-  FAULT,
+  FAULT(Type.NUMBERED),
   /** Whether a triggered fault rule fires, after what delay, and for how long. */
-  STRIKE,
+  STRIKE(Type.TIMED),
   /** Which nodes a fault hits. */
-  TARGET,
+  TARGET(Type.TIMED),
   /** When a client's next operation starts. */
-  OPERATION_TIME,
+  OPERATION_TIME(Type.NUMBERED),
   /** Which operation a client performs next. */
-  OPERATION;
+  OPERATION(Type.NUMBERED);
 
-  private final long key = Hash.of(name());
-
-  /**
-   * Returns whether decisions of this kind are identified by an index in a sequence rather than by
-   * virtual time; see the parameter {@code when} of {@link Choices#bits}.
-   */
-  boolean isNumbered() {
-    return switch (this) {
-      case BURST, CLOCK, FAULT, OPERATION_TIME, OPERATION -> true;
-      case LOSS,
-          DUPLICATE,
-          BURST_LOSS,
-          DELAY,
-          DUPLICATE_DELAY,
-          CORRUPTION,
-          HANDLER,
-          SERVICE_TIME,
-          SYNC,
-          CRASHED_WRITE,
-          DISK_CORRUPTION,
-          STRIKE,
-          TARGET ->
-          false;
-    };
+  /** How a decision is keyed: by an index or by time; a delay is keyed by time too. */
+  private enum Type {
+    NUMBERED,
+    TIMED,
+    DELAY
   }
 
-  /**
-   * Returns whether decisions of this kind sample a duration, by selecting a quantile of its
-   * distribution.
-   */
+  private final long key = Hash.of(name());
+  private final Type type;
+
+  Decision(Type type) {
+    this.type = type;
+  }
+
+  /** Returns whether {@code when} in {@link Choices#bits} is a sequence index instead of a time. */
+  boolean isNumbered() {
+    return type == Type.NUMBERED;
+  }
+
+  /** Returns whether the random bits select a quantile of a latency or service time. */
   boolean isDelay() {
-    return switch (this) {
-      case DELAY, DUPLICATE_DELAY, SERVICE_TIME, SYNC -> true;
-      case LOSS,
-          DUPLICATE,
-          BURST_LOSS,
-          CORRUPTION,
-          BURST,
-          HANDLER,
-          CRASHED_WRITE,
-          DISK_CORRUPTION,
-          CLOCK,
-          FAULT,
-          STRIKE,
-          TARGET,
-          OPERATION_TIME,
-          OPERATION ->
-          false;
-    };
+    return type == Type.DELAY;
   }
 
   /** Returns a 64-bit hash of the name. */

@@ -37,13 +37,12 @@ public final class Draws {
   public static <T> T pick(long bits, List<T> candidates, ToLongFunction<T> key) {
     T best = candidates.get(0);
     long highest = 0;
-    boolean first = true;
+
     for (T candidate : candidates) {
       long score = Hash.mix(bits ^ key.applyAsLong(candidate));
-      if (first || Long.compareUnsigned(score, highest) > 0) {
+      if (Long.compareUnsigned(score, highest) > 0) {
         best = candidate;
         highest = score;
-        first = false;
       }
     }
     return best;

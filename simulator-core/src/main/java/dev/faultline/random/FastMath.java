@@ -8,10 +8,7 @@ import java.util.stream.IntStream;
  * is only called when the estimate is so close to an integer that its error could matter.
  */
 final class FastMath {
-  /**
-   * The relative margin within which an estimate is too close to an integer to be trusted. An
-   * estimate's relative error is less than a tenth of this.
-   */
+  /** Estimates this close to an integer are distrusted; their relative error is 10 times lower. */
   private static final double TOLERANCE = 1e-12;
 
   private static final int STEP_BITS = 7;
@@ -19,10 +16,7 @@ final class FastMath {
   private static final int FRACTION_BITS = 52;
   private static final double LOG_2 = StrictMath.log(2);
 
-  /**
-   * The limit on the exponent's magnitude for using the fast estimate, whose error grows with the
-   * exponent.
-   */
+  /** The largest exponent magnitude for the fast estimate, whose error grows with the exponent. */
   private static final double MAX_EXPONENT = 50;
 
   private static final double[] POWERS =
@@ -37,7 +31,7 @@ final class FastMath {
     double estimate = scale * estimateExp(exponent);
     return Math.abs(exponent) < MAX_EXPONENT && truncatesExactly(estimate, estimate * TOLERANCE)
         ? (long) estimate
-        : SampledValueBounds.clamp(scale * StrictMath.exp(exponent));
+        : clamp(scale * StrictMath.exp(exponent));
   }
 
   /** Maps 64 random bits, read as a quantile, to a sample of the exponential distribution. */
@@ -46,7 +40,11 @@ final class FastMath {
     double estimate = -estimateLog(1 - quantile) * mean;
     return truncatesExactly(estimate, (estimate + mean) * TOLERANCE)
         ? (long) estimate
-        : SampledValueBounds.clamp(-StrictMath.log1p(-quantile) * mean);
+        : clamp(-StrictMath.log1p(-quantile) * mean);
+  }
+
+  static long clamp(double nanos) {
+    return (long) Math.max(0, Math.min(nanos, Distribution.MAX_NANOS));
   }
 
   private static boolean truncatesExactly(double estimate, double error) {
@@ -63,10 +61,7 @@ final class FastMath {
     return powerOfTwo(whole >> STEP_BITS) * POWERS[whole & (STEPS - 1)] * series;
   }
 
-  /**
-   * Estimates the natural logarithm by writing x as 2^exponent * middle * (1 + r), where the
-   * remainder r is small.
-   */
+  /** Estimates ln x by writing x as 2^exponent * middle * (1 + r), for a small remainder r. */
   private static double estimateLog(double x) {
     int exponent = Math.getExponent(x);
     int step = (int) (Double.doubleToRawLongBits(x) >> (FRACTION_BITS - STEP_BITS)) & (STEPS - 1);

@@ -17,7 +17,6 @@ public final class KeyedRandom implements RandomGenerator {
   private double spareGaussian;
   private boolean hasSpareGaussian;
 
-  /** Creates a generator whose numbers are a pure function of the key. */
   public KeyedRandom(long key) {
     state = key;
   }
@@ -105,7 +104,7 @@ public final class KeyedRandom implements RandomGenerator {
     }
   }
 
-  /** Standard normal, by the polar method (Marsaglia and Bray 1964) over {@link StrictMath}. */
+  /** Draws a standard normal value by the polar method (Marsaglia and Bray 1964). */
   @Override
   public double nextGaussian() {
     if (hasSpareGaussian) {
@@ -134,7 +133,7 @@ public final class KeyedRandom implements RandomGenerator {
     return mean + standardDeviation * nextGaussian();
   }
 
-  /** Exponential with mean 1, by inversion. */
+  /** Draws from the exponential distribution with mean 1, by inversion. */
   @Override
   public double nextExponential() {
     return -StrictMath.log(1 - nextDouble());
@@ -203,12 +202,7 @@ public final class KeyedRandom implements RandomGenerator {
     return doubles(origin, bound).limit(count);
   }
 
-  /**
-   * Unsupported. JDK 22 added this method with its own algorithm; it is declared here so that no
-   * JDK-specific implementation is inherited.
-   *
-   * @throws UnsupportedOperationException always
-   */
+  /** Unsupported; declared so that the JDK-specific algorithm added in JDK 22 is not inherited. */
   @SuppressWarnings("DoNotCallSuggester") // the core has no dependency on Error Prone
   public DoubleStream equiDoubles(
       double left, double right, boolean isLeftIncluded, boolean isRightIncluded) {

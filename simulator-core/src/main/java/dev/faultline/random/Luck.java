@@ -15,11 +15,7 @@ public final class Luck {
     this.key = key;
   }
 
-  /**
-   * Returns the random source for a seed, from which named values are derived with {@code at}.
-   *
-   * @param purpose a namespace that separates these values from others with the same seed
-   */
+  /** Returns the root source for a seed; each {@code purpose} has its own, independent values. */
   public static Luck of(String purpose, long seed) {
     return new Luck(Hash.combine(Hash.of(purpose), seed));
   }
@@ -58,14 +54,10 @@ public final class Luck {
   /** Picks one of the values; a value that is listed twice is twice as likely. */
   public <T> T pick(List<T> values) {
     List<Integer> indexes = IntStream.range(0, values.size()).boxed().toList();
-    int index = Draws.pick(key, indexes, i -> keyOf(values, i));
-    return values.get(index);
+    return values.get(Draws.pick(key, indexes, index -> keyOf(values, index)));
   }
 
-  /**
-   * Returns a hash that identifies a list element by its text and by the number of equal elements
-   * before it.
-   */
+  /** Hashes a list element by its text and the number of equal elements before it. */
   private static <T> long keyOf(List<T> values, int index) {
     T value = values.get(index);
     long earlier = values.subList(0, index).stream().filter(value::equals).count();

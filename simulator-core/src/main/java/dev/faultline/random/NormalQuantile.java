@@ -1,9 +1,9 @@
 package dev.faultline.random;
 
 /**
- * The inverse of the normal distribution by P. J. Acklam's rational approximation (relative error
- * below 1.2e-9), and the distribution itself by Abramowitz and Stegun, formula 7.1.26 (absolute
- * error below 1.5e-7). Plain arithmetic and {@link StrictMath}: the same everywhere.
+ * The standard normal distribution in portable arithmetic: its inverse by P. J. Acklam's rational
+ * approximation (relative error below 1.2e-9), and its cumulative distribution function by
+ * Abramowitz and Stegun, formula 7.1.26 (absolute error below 1.5e-7).
  */
 public final class NormalQuantile {
   static final double OF_99_PERCENT = 2.3263478740408408;

@@ -13,10 +13,7 @@ public final class Ordinals {
 
   private long instant = -1;
 
-  /**
-   * The first decision key seen at the current instant. It is usually the only one, so it is stored
-   * outside the hash table.
-   */
+  /** The first key seen at this instant; usually the only one, so it is kept outside the table. */
   private long firstKey;
 
   private int firstCount;
@@ -40,7 +37,8 @@ public final class Ordinals {
       firstCount = 0;
       generation++;
       if (keys.length > CACHE_FRIENDLY_SIZE && used < keys.length / 16) {
-        shrink();
+        // Shrink after a spike, such as 10 000 nodes starting at once.
+        allocate(CACHE_FRIENDLY_SIZE);
       }
       used = 0;
       return 0;
@@ -67,11 +65,10 @@ public final class Ordinals {
     return 0;
   }
 
-  /** Shrinks the table after a spike, such as 10 000 nodes starting at once, so it stays cached. */
-  private void shrink() {
-    keys = new long[CACHE_FRIENDLY_SIZE];
-    counts = new int[CACHE_FRIENDLY_SIZE];
-    generations = new int[CACHE_FRIENDLY_SIZE];
+  private void allocate(int size) {
+    keys = new long[size];
+    counts = new int[size];
+    generations = new int[size];
     Arrays.fill(generations, generation - 1);
   }
 
@@ -79,10 +76,7 @@ public final class Ordinals {
     long[] oldKeys = keys;
     int[] oldCounts = counts;
     int[] oldGenerations = generations;
-    keys = new long[oldKeys.length * 2];
-    counts = new int[keys.length];
-    generations = new int[keys.length];
-    Arrays.fill(generations, generation - 1);
+    allocate(oldKeys.length * 2);
     int mask = keys.length - 1;
     for (int i = 0; i < oldKeys.length; i++) {
       if (oldGenerations[i] == generation) {

@@ -22,12 +22,7 @@ final class PctPriorityChoices implements Choices {
   private final long[] changes;
   private final long end;
 
-  /**
-   * Creates a source that fixes the delays of each link and server by its priority.
-   *
-   * @param others supplies all draws that are not delays
-   * @param end the virtual time in nanoseconds from which {@code others} supplies every draw
-   */
+  /** Overrides the delays that {@code others} draws before {@code end}, in virtual nanoseconds. */
   PctPriorityChoices(Choices others, Chance.Priorities priorities, long end) {
     this.others = others;
     this.salt = Hash.mix(priorities.salt() ^ 0x2545F4914F6CDD1DL);
@@ -42,10 +37,7 @@ final class PctPriorityChoices implements Choices {
         : others.bits(decision, who, when, ordinal);
   }
 
-  /**
-   * Returns the priority of a link or server at the given time: the one that was set by the latest
-   * priority change that affected it.
-   */
+  /** Returns the priority that a link or server has at this time, after the changes that hit it. */
   private long priority(long key, long when) {
     for (int i = changes.length - 1; i >= 0; i--) {
       long drawn = Hash.combine(key, i);

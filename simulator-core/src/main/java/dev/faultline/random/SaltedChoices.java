@@ -12,13 +12,7 @@ public final class SaltedChoices implements Choices {
   private final long fromNanos;
   private final long salt;
 
-  /**
-   * Creates a source that diverges from another at the given time.
-   *
-   * @param before the source of the draws before the fork
-   * @param fromNanos the time of the fork, in virtual nanoseconds
-   * @param salt selects the draws after the fork; 0 has no special meaning
-   */
+  /** Diverges from {@code before} at a virtual time; any salt, including 0, selects new draws. */
   public SaltedChoices(Choices before, long fromNanos, long salt) {
     this.before = before;
     this.fromNanos = fromNanos;
@@ -27,8 +21,7 @@ public final class SaltedChoices implements Choices {
 
   @Override
   public long bits(Decision decision, long who, long when, long ordinal) {
-    return decision.isNumbered() || when < fromNanos
-        ? before.bits(decision, who, when, ordinal)
-        : before.bits(decision, who ^ salt, when, ordinal);
+    boolean unchanged = decision.isNumbered() || when < fromNanos;
+    return before.bits(decision, unchanged ? who : who ^ salt, when, ordinal);
   }
 }

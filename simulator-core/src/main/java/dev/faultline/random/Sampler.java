@@ -47,10 +47,10 @@ public interface Sampler {
       return constant((long) mean);
     }
     double below = NormalQuantile.cumulative(-mean / sigma);
+    double belowOne = Math.nextDown(1.0);
     return bits -> {
-      double quantile = below + (1 - below) * Draws.openUnit(bits);
-      return SampledValueBounds.clamp(
-          mean + sigma * NormalQuantile.at(Math.min(quantile, SampledValueBounds.BELOW_ONE)));
+      double quantile = Math.min(below + (1 - below) * Draws.openUnit(bits), belowOne);
+      return FastMath.clamp(mean + sigma * NormalQuantile.at(quantile));
     };
   }
 

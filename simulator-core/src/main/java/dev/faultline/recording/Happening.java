@@ -60,7 +60,7 @@ public sealed interface Happening {
     }
   }
 
-  /** A message was sent. */
+  /** A message that was sent. */
   record Sending(
       long event, long time, NodeId from, NodeId to, String type, Object content, long message)
       implements Happening {

@@ -19,10 +19,7 @@ final class NodeStateDiffTracker {
 
   private final Map<NodeId, Supplier<Optional<Record>>> skipped = new LinkedHashMap<>();
 
-  /**
-   * Postpones taking a snapshot of a node's state. When {@link #catchUp} is called, only the latest
-   * postponed snapshot of each node is taken.
-   */
+  /** Postpones a snapshot of a node's state; {@link #catchUp} takes only each node's latest one. */
   void skip(NodeId node, Supplier<Optional<Record>> view) {
     skipped.put(node, view);
   }
@@ -37,10 +34,7 @@ final class NodeStateDiffTracker {
     compare(event, node, before, view);
   }
 
-  /**
-   * Records the fields that differ between two snapshots of a node's state. The fields of nested
-   * snapshots are flattened.
-   */
+  /** Records the fields that differ between two state snapshots, flattening nested snapshots. */
   private void compare(long event, NodeId node, @Nullable Record before, Record now) {
     if (now.equals(before)) {
       return;

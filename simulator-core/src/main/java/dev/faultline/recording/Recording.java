@@ -34,10 +34,7 @@ public class Recording implements Tape {
   /** The number of events kept when only the tail of a run is wanted. */
   private static final int TAIL_EVENTS = 50_000;
 
-  /**
-   * The number of servers above which fewer final events of a run are kept, because each node's
-   * recorded state can mention every server.
-   */
+  /** Above this many servers the tail is shorter, as each node's state can mention every server. */
   private static final int MANY_SERVERS = 100;
 
   private static final int MIN_TAIL_EVENTS = 500;
@@ -78,16 +75,10 @@ public class Recording implements Tape {
    */
   public record Stop(long event, long time, NodeId node, long unhandled, long writes) {}
 
-  /** Creates a recording for a run of any length. */
   public Recording() {
     this(MAX_EVENTS);
   }
 
-  /**
-   * Creates a recording with a size limit.
-   *
-   * @param maxEvents the maximum number of events kept
-   */
   Recording(int maxEvents) {
     this.maxEvents = maxEvents;
   }
@@ -98,11 +89,8 @@ public class Recording implements Tape {
    * as long as the run.
    */
   public void keepOnlyEndOf(long events, int servers) {
-    skipped =
-        Math.max(
-            0,
-            events
-                - Math.clamp(TAIL_EVENTS * MANY_SERVERS / servers, MIN_TAIL_EVENTS, TAIL_EVENTS));
+    int tail = Math.clamp(TAIL_EVENTS * MANY_SERVERS / servers, MIN_TAIL_EVENTS, TAIL_EVENTS);
+    skipped = Math.max(0, events - tail);
   }
 
   private boolean isSkipping() {
@@ -186,10 +174,7 @@ public class Recording implements Tape {
     waiting.remove(message.message());
   }
 
-  /**
-   * Records that a message is being held back. If this happens several times to one message, only
-   * the first reason is kept.
-   */
+  /** Records that a message is held back; if that happens repeatedly, the first reason is kept. */
   @Override
   public void held(long number, long time, String why) {
     if (!isSkipping()) {
@@ -248,7 +233,7 @@ public class Recording implements Tape {
     return Collections.unmodifiableList(happenings);
   }
 
-  /** Returns the events, in order. */
+  /** Returns the retained events, in order. */
   public List<Step> steps() {
     return Collections.unmodifiableList(steps);
   }
@@ -264,14 +249,12 @@ public class Recording implements Tape {
     return step(event).map(Step::time).orElse(0L);
   }
 
-  /** Returns the facts, in order. */
+  /** Returns the retained facts, in order. */
   public List<TraceEntry.Reported> facts() {
     return Collections.unmodifiableList(facts);
   }
 
-  /**
-   * Returns how many early facts were not retained and are therefore missing from {@link #facts}.
-   */
+  /** Returns how many early facts were not retained, and so are missing from {@link #facts}. */
   public long skippedFacts() {
     return skippedFacts.values().stream().mapToLong(count -> count[0]).sum();
   }
@@ -284,7 +267,7 @@ public class Recording implements Tape {
     return counts;
   }
 
-  /** Returns the messages that were dropped. */
+  /** Returns the retained entries for messages that the network dropped. */
   public List<TraceEntry.Lost> lost() {
     return Collections.unmodifiableList(lost);
   }
@@ -314,10 +297,7 @@ public class Recording implements Tape {
     return Collections.unmodifiableList(stops);
   }
 
-  /**
-   * Returns the number of the event in which a client began an operation; 0 if the operation never
-   * began.
-   */
+  /** Returns the number of the event in which a client began an operation; 0 if it never began. */
   public long beginning(long operation) {
     return operationStarts.getOrDefault(operation, 0L);
   }

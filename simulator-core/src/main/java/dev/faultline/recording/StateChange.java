@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param field the name of the field; empty if the node stopped, which clears all its fields
  */
 public record StateChange(long event, NodeId node, String field, @Nullable Object value) {
-  /** Returns the change that marks a node as stopped. */
   static StateChange stopped(long event, NodeId node) {
     return new StateChange(event, node, "", null);
   }

@@ -1,9 +1,6 @@
 package dev.faultline.recording;
 
-/**
- * Recognises, by class name, the records in a node's state snapshot that are themselves nested
- * snapshots (views).
- */
+/** Recognises the nested snapshots (views) in a node's state snapshot by their class names. */
 public final class Views {
   private Views() {}
 

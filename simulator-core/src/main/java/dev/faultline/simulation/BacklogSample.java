@@ -7,18 +7,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A sample of the queues of all servers.
+ * The state of all servers' queues at one moment.
  *
- * @param slot when it was taken
+ * @param slot when it was taken, in {@link Cohorts} time slots
  * @param waiting messages and jobs in all queues together
  * @param served messages and jobs that each server has taken from its queues so far
  * @param busy nanoseconds that each server has been busy so far
  */
 record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy) {
-  /**
-   * The number of standard deviations from which a difference is significant; a smaller one may be
-   * random noise.
-   */
+  /** The number of standard deviations from which a difference counts as more than noise. */
   private static final int DEVIATIONS = 4;
 
   /** A server that serves less than this share of its usual load is not fully back in service. */
@@ -32,19 +29,13 @@ record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy
         servers.stream().map(Machine::busyNanos).toList());
   }
 
-  /**
-   * Returns whether the queues have grown significantly since an earlier sample: by more than
-   * chance explains if arrivals and completions are Poisson processes with equal rates.
-   */
+  /** Returns whether the queues grew more than Poisson arrivals and equal service rates explain. */
   boolean hasGrownSince(BacklogSample earlier) {
     long growth = waiting - earlier.waiting;
     return growth > 0 && growth > DEVIATIONS * StrictMath.sqrt(2.0 * servedSince(earlier) + growth);
   }
 
-  /**
-   * Returns whether any server served significantly fewer requests since {@code earlier} than it
-   * did between two samples of another run.
-   */
+  /** Returns whether any server served significantly less than in an interval of another run. */
   boolean servedLessThan(BacklogSample earlier, BacklogSample other, BacklogSample otherEarlier) {
     return IntStream.range(0, served.size())
         .anyMatch(server -> {
@@ -75,10 +66,7 @@ record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy
     return Arrays.stream(each).map(capacity -> capacity > 0 ? capacity : fastest).sum();
   }
 
-  /**
-   * Returns whether the servers' capacity from {@code middle} to this sample was significantly
-   * higher than from {@code start} to {@code middle}.
-   */
+  /** Returns whether capacity after {@code middle} is significantly higher than before it. */
   boolean hasSpedUp(BacklogSample start, BacklogSample middle) {
     double then = middle.capacitySince(start) / (double) (middle.slot - start.slot);
     double now = capacitySince(middle) / (double) (slot - middle.slot);
@@ -93,10 +81,7 @@ record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy
         .sum();
   }
 
-  /**
-   * Returns how many requests a server has served since an earlier sample. It is clamped at zero,
-   * because the count restarts when the server does.
-   */
+  /** Returns what a server served since an earlier sample; at least 0, as restarts reset counts. */
   private long servedSince(BacklogSample earlier, int server) {
     return Math.max(0, served.get(server) - earlier.served.get(server));
   }

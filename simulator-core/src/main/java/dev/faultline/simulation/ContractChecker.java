@@ -15,17 +15,17 @@ import java.util.List;
  */
 final class ContractChecker {
   private final Deployment<?> system;
-  private final boolean isChecked;
+
   private final OwnThread thread;
   private boolean setUpFailed;
 
   ContractChecker(Deployment<?> system) {
     this.system = system;
-    this.isChecked = GuardedDeployment.isGuarded(system);
+
     this.thread = GuardedDeployment.threadOf(system);
   }
 
-  /** Returns the guard that ties the run's simulator calls to the thread that executes the run. */
+  /** Returns the guard that confines the run's nodes to the simulation thread. */
   OwnThread thread() {
     return thread;
   }
@@ -44,7 +44,7 @@ final class ContractChecker {
 
   /** Reports the contract violations that are found only at the end of the run. */
   void checkEnd(Cluster cluster, Judges judges, long now) {
-    if (!isChecked || setUpFailed) {
+    if (!GuardedDeployment.isGuarded(system) || setUpFailed) {
       return;
     }
     thread
@@ -57,7 +57,7 @@ final class ContractChecker {
     for (Machine<?> machine : cluster.all()) {
       Node<?> program = machine.program();
       if (program != null) {
-        views.call(program, "view", () -> program.view() == null ? null : true, false);
+        views.returnsValue(program, "view", () -> program.view());
       }
     }
     views.all().forEach(judges::add);

@@ -17,23 +17,16 @@ final class ContractViolations {
   private final long event;
   private final Map<String, Violation> byMethod = new LinkedHashMap<>();
 
-  /** Creates a collector for violations found before the first event. */
   ContractViolations() {
     this(0, 0);
   }
 
-  /** Creates a collector for violations found at the given time and event. */
   ContractViolations(long time, long event) {
     this.time = time;
     this.event = event;
   }
 
-  /**
-   * Calls user code, and records a violation if it throws or returns null.
-   *
-   * @param target the object whose method is called
-   * @param fallback the fallback value after a violation
-   */
+  /** Calls user code; if it throws or returns null, records a violation and uses the fallback. */
   <T> T call(Object target, String method, Supplier<? extends @Nullable T> invocation, T fallback) {
     try {
       return callOrReject(target, method, invocation, fallback);
@@ -43,10 +36,7 @@ final class ContractViolations {
     }
   }
 
-  /**
-   * Like {@link #call}, but lets an {@link IllegalArgumentException} propagate, because that is how
-   * a protocol rejects its input.
-   */
+  /** Like {@link #call}, but rethrows an {@link IllegalArgumentException}, which rejects input. */
   <T> T callOrReject(
       Object target, String method, Supplier<? extends @Nullable T> invocation, T fallback) {
     try {
@@ -55,7 +45,8 @@ final class ContractViolations {
         return result;
       }
       String what = returnedNull(target, method);
-      add(what, new Violation("exception", what, time, event, List.of(), Optional.empty()));
+      byMethod.putIfAbsent(
+          what, new Violation("exception", what, time, event, List.of(), Optional.empty()));
     } catch (IllegalArgumentException refusal) {
       throw refusal;
     } catch (Throwable thrown) { // Whatever it is, it comes from the protocol.
@@ -64,13 +55,22 @@ final class ContractViolations {
     return fallback;
   }
 
-  private void threw(Object target, String method, Throwable thrown) {
-    String name = name(target, method);
-    add(name, Violation.thrown(name + " threw " + thrown, thrown, time, event));
+  /** Calls user code whose result is not needed, and returns whether it returned a value. */
+  boolean returnsValue(Object target, String method, Supplier<?> invocation) {
+    return call(target, method, () -> invocation.get() == null ? null : true, false);
   }
 
-  private void add(String key, Violation violation) {
-    byMethod.putIfAbsent(key, violation);
+  /** Adapts a call of a void method to {@link #call} and {@link #callOrReject}. */
+  static Supplier<Boolean> ofVoid(Runnable invocation) {
+    return () -> {
+      invocation.run();
+      return true;
+    };
+  }
+
+  private void threw(Object target, String method, Throwable thrown) {
+    String name = name(target, method);
+    byMethod.putIfAbsent(name, Violation.thrown(name + " threw " + thrown, thrown, time, event));
   }
 
   /** Returns the violations in order of discovery. */
@@ -78,7 +78,6 @@ final class ContractViolations {
     return List.copyOf(byMethod.values());
   }
 
-  /** Returns the message for a method that returned null. */
   static String returnedNull(Object target, String method) {
     return name(target, method) + " returned null";
   }

@@ -108,7 +108,7 @@ public interface Deployment<M> {
     return new LinkedHashMap<>();
   }
 
-  /** Returns the display names of servers that the scenario names, such as after a service. */
+  /** Returns display names for servers, such as {@code payment} for {@code n4}. */
   default NodeNames names() {
     return NodeNames.NONE;
   }

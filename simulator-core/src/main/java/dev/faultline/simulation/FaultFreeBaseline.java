@@ -13,16 +13,10 @@ final class FaultFreeBaseline {
   /** Goodput has recovered when it reaches this share of the fault-free goodput. */
   private static final double RECOVERED_SHARE = 0.95;
 
-  /**
-   * The number of standard deviations from which a shortfall in goodput is significant; a smaller
-   * one may be random noise.
-   */
+  /** The number of standard deviations from which a goodput shortfall counts as more than noise. */
   private static final int DEVIATIONS = 4;
 
-  /**
-   * The utilisation above which a server of the fault-free run counts as saturated: it would have
-   * no time to catch up after a fault.
-   */
+  /** The utilisation above which a fault-free server has no time to catch up after a fault. */
   static final double SATURATED = 0.93;
 
   private final Simulation simulation;
@@ -35,12 +29,11 @@ final class FaultFreeBaseline {
   private @Nullable PostFaultLoad faultFree;
 
   /**
-   * Creates the baseline; its fault-free run starts only when it is needed.
+   * Creates the baseline for the clients whose load continues after the faults.
    *
-   * @param clients the clients whose load continues
    * @param interval the time slots between two samples of the backlog
-   * @param isStrict whether the user set the time limit for recovery; a saturated server then does
-   *     not excuse missing it
+   * @param isStrict whether the user set the recovery time limit, which saturation then does not
+   *     lift
    */
   FaultFreeBaseline(Simulation simulation, Set<NodeId> clients, long interval, boolean isStrict) {
     this.simulation = simulation;
@@ -68,7 +61,7 @@ final class FaultFreeBaseline {
   }
 
   Cohort withoutFaults(GoodputSample window) {
-    return faultFree().settled(window.from(), window.to(), cohort -> false);
+    return faultFree().finalCounts(window.from(), window.to(), cohort -> false);
   }
 
   /** Returns the fault-free run, advanced at least to the end of its fault phase. */

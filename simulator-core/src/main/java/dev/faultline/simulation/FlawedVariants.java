@@ -39,17 +39,12 @@ public final class FlawedVariants<R> {
   private final SortedMap<String, R> variants;
   private final Consumer<String> differs;
 
-  /**
-   * By rule (method) name, the buggy implementations that override the rule and have so far agreed
-   * with the correct one; never iterated.
-   */
-  private final Map<String, SortedMap<String, R>> asked = new HashMap<>();
+  /** By rule name, the variants that override the rule and have always agreed; never iterated. */
+  private final Map<String, SortedMap<String, R>> agreeing = new HashMap<>();
 
   /**
-   * Creates a comparison of the correct rules with their buggy subclasses (variants).
+   * Compares the correct rules with their buggy subclasses (variants), given by flaw id.
    *
-   * @param rules the class of the correct rules
-   * @param variants the buggy rules, by the ids of their flaws
    * @param differs receives the id of each flaw whose variant decides differently
    */
   public FlawedVariants(Class<R> rules, SortedMap<String, R> variants, Consumer<String> differs) {
@@ -59,13 +54,12 @@ public final class FlawedVariants<R> {
   }
 
   /**
-   * Reports a flaw as possibly changing the run if its buggy rules override a method that {@code
-   * asking} does not compare.
+   * Reports each flaw that overrides a rule which is never compared as possibly changing the run.
    *
-   * @param asking the subclass of the rules that overrides each method that it compares
+   * @param comparing the subclass of the rules that overrides each method that it compares
    */
-  public FlawedVariants<R> comparedBy(Class<? extends R> asking) {
-    Set<String> compared = names(asking);
+  public FlawedVariants<R> comparedBy(Class<? extends R> comparing) {
+    Set<String> compared = names(comparing);
     variants.forEach((flaw, variant) -> {
       if (!compared.containsAll(overridden(variant))) {
         differs.accept(flaw);
@@ -75,36 +69,31 @@ public final class FlawedVariants<R> {
   }
 
   /**
-   * Compares what a correct rule decided with what each buggy version of that rule would decide,
-   * and reports the flaws that differ.
+   * Reports the flaws whose version of a rule decides differently from the correct one.
    *
    * @param rule the name of the method that decides
-   * @param correct what the correct rule decided
-   * @param question evaluates the same rule on a buggy version
-   * @return what the correct rule decided
+   * @param evaluate evaluates the same rule on a buggy version
+   * @return {@code correct}, the correct rule's decision
    */
-  public <T> T compare(String rule, T correct, Function<R, T> question) {
-    SortedMap<String, R> open = asked.computeIfAbsent(rule, this::overriding);
+  public <T> T compare(String rule, T correct, Function<R, T> evaluate) {
+    SortedMap<String, R> open = agreeing.computeIfAbsent(rule, this::overriding);
     if (!open.isEmpty()) {
-      open.entrySet().removeIf(variant -> differs(variant, correct, question));
+      open.entrySet().removeIf(variant -> differs(variant, correct, evaluate));
     }
     return correct;
   }
 
-  private <T> boolean differs(Map.Entry<String, R> variant, T correct, Function<R, T> question) {
-    boolean differs = !Objects.equals(correct, question.apply(variant.getValue()));
+  private <T> boolean differs(Map.Entry<String, R> variant, T correct, Function<R, T> evaluate) {
+    boolean differs = !Objects.equals(correct, evaluate.apply(variant.getValue()));
     if (differs) {
       this.differs.accept(variant.getKey());
     }
     return differs;
   }
 
-  /**
-   * Reports every flaw that overrides this rule as possibly changing the run. Use it for a rule
-   * with side effects, which cannot be compared.
-   */
+  /** Reports all flaws that override a rule which has side effects, and so cannot be compared. */
   public void differAt(String rule) {
-    SortedMap<String, R> open = asked.computeIfAbsent(rule, this::overriding);
+    SortedMap<String, R> open = agreeing.computeIfAbsent(rule, this::overriding);
     open.keySet().forEach(differs);
     open.clear();
   }
@@ -114,11 +103,11 @@ public final class FlawedVariants<R> {
    *
    * @param rule the name of the method that returns the nested rules
    * @param part the class of the nested rules
-   * @param handOut calls that method
+   * @param nested calls that method
    */
-  public <S> FlawedVariants<S> of(String rule, Class<S> part, Function<R, S> handOut) {
+  public <S> FlawedVariants<S> of(String rule, Class<S> part, Function<R, S> nested) {
     SortedMap<String, S> parts = new TreeMap<>();
-    overriding(rule).forEach((flaw, variant) -> parts.put(flaw, handOut.apply(variant)));
+    overriding(rule).forEach((flaw, variant) -> parts.put(flaw, nested.apply(variant)));
     return new FlawedVariants<>(part, parts, differs);
   }
 

@@ -33,10 +33,7 @@ final class Gauges {
     private final boolean outlivesCrashes;
     private final boolean isOpinion;
 
-    /**
-     * How many nodes currently report each value, for a gauge that takes the maximum over nodes
-     * instead of the sum.
-     */
+    /** How many nodes report each value; only used if the gauge is the maximum over nodes. */
     private final NavigableMap<Long, Integer> nodesByValue = new TreeMap<>();
 
     private long total;

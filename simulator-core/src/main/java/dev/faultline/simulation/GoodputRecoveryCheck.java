@@ -32,16 +32,10 @@ final class GoodputRecoveryCheck {
    */
   private static final int OPERATIONS_PER_WINDOW = 1000;
 
-  /**
-   * The minimum number of windows in which goodput is measured before a violation is reported,
-   * unless the user set the time limit for recovery.
-   */
+  /** The goodput windows to measure before reporting a violation, unless the user set the limit. */
   private static final int MIN_WINDOWS = 10;
 
-  /**
-   * The factor on the time that the servers need to drain their backlog. Under load, a nearly
-   * saturated server takes 14 times as long, or more.
-   */
+  /** Multiplies the time to drain a backlog, which can take 14 times as long under heavy load. */
   private static final int BACKLOG_FACTOR = 25;
 
   private final Simulation simulation;
@@ -55,21 +49,13 @@ final class GoodputRecoveryCheck {
   /** The time slot at which the time limit for recovery starts to run. */
   private final long boundStart;
 
-  /**
-   * The period of a bursty load in time slots, or 1 for other loads. A measurement window covers a
-   * whole number of periods.
-   */
-  private final long cycle;
+  /** The period of a bursty load in time slots, or 1; a goodput window covers whole periods. */
+  private final long burstPeriod;
 
-  /**
-   * The minimum length of a goodput measurement window in time slots, whatever the operation rate.
-   */
+  /** The minimum length of a goodput window in time slots, whatever the operation rate. */
   private final long minSlots;
 
-  /**
-   * The length in time slots at which a goodput measurement window is complete even if it has few
-   * operations.
-   */
+  /** The length in time slots at which a goodput window is complete even with few operations. */
   private final long sufficientSlots;
 
   /** Creates the check and resumes the clients' load after the fault phase. */
@@ -79,11 +65,11 @@ final class GoodputRecoveryCheck {
     this.isStrict = recovery.proof() == Recovery.Proof.GOODPUT;
     this.clients = Objects.requireNonNull(simulation.workload()).clientsUp();
     this.boundStart = slots(isStrict ? lastFaultEnded(simulation) : simulation.engine().now());
-    this.cycle =
+    this.burstPeriod =
         load.arrivals().orElse(null) instanceof Arrivals.Bursts(Duration on, Duration off)
             ? slots(on.plus(off).toNanos())
             : 1;
-    long interval = OverloadCollapseDetector.interval(simulation, cycle);
+    long interval = OverloadCollapseDetector.interval(simulation, burstPeriod);
     this.run = new PostFaultLoad(simulation, clients, interval);
     this.baseline = new FaultFreeBaseline(simulation, clients, interval, isStrict);
     this.collapse = new OverloadCollapseDetector(simulation, run, baseline, interval);
@@ -97,11 +83,15 @@ final class GoodputRecoveryCheck {
    * {@link Recovery.Proof#GOODPUT}. Its time limit runs from the end of the last fault, which may
    * be long before the end of the fault phase.
    */
-  static void prepare(Deployment<?> system, Ledger ledger) {
+  static void prepare(Deployment<?> system, Semantics semantics, Ledger ledger) {
     // A contract violation is reported when the recovery phase repeats this call.
     Recovery recovery =
         new ContractViolations()
-            .call(system, "recovery", system::recovery, GuardedDeployment.FALLBACK_RECOVERY);
+            .call(
+                system,
+                "recovery",
+                () -> system.recovery(semantics),
+                GuardedDeployment.FALLBACK_RECOVERY);
     if (recovery.proof() == Recovery.Proof.GOODPUT) {
       ledger.follow(0);
     }
@@ -127,11 +117,6 @@ final class GoodputRecoveryCheck {
     if (simulation.settings().semantics().isAtLeast(Semantics.V2)) {
       collapse.watch(bound);
     }
-    return awaitGoodput(bound, backlog);
-  }
-
-  private LivenessResult awaitGoodput(long settledBy, LongSupplier backlog) {
-    long bound = settledBy;
     GoodputSample last =
         await(bound, window -> load.isClosedLoop() || baseline.servesNearlyAll(window.cohort()));
     if (!hasCollapsed() && !baseline.servesNearlyAll(last.cohort())) {
@@ -164,10 +149,7 @@ final class GoodputRecoveryCheck {
     run.drain();
   }
 
-  /**
-   * Measures goodput window by window, and returns the first window that matches the predicate, or
-   * else the last one, at the time limit {@code bound}.
-   */
+  /** Returns the first goodput window that matches the predicate, else the one at {@code bound}. */
   private GoodputSample await(long bound, Predicate<GoodputSample> decides) {
     GoodputSample window = windowFrom(boundStart);
     for (int seen = 1; !run.isOver() && !decides.test(window); seen++) {
@@ -183,14 +165,14 @@ final class GoodputRecoveryCheck {
     long to = from;
     long due = 0;
     while (!isWindow(to - from, due) && !run.isOver()) {
-      due += run.dueIn(to++);
+      due += run.scheduledIn(to++);
     }
-    return new GoodputSample(from, to, run.settled(from, to, baseline::servesNearlyAll));
+    return new GoodputSample(from, to, run.finalCounts(from, to, baseline::servesNearlyAll));
   }
 
   private boolean isWindow(long slots, long operations) {
     return slots >= minSlots
-        && slots % cycle == 0
+        && slots % burstPeriod == 0
         && operations >= (slots >= sufficientSlots ? 1 : OPERATIONS_PER_WINDOW);
   }
 

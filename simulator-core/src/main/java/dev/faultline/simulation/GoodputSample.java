@@ -4,10 +4,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.workload.Cohorts;
 import dev.faultline.workload.Cohorts.Cohort;
 
-/**
- * The counts of the operations scheduled in the {@link Cohorts} time slots {@code [from, to)}, from
- * which goodput is judged.
- */
+/** One goodput window: the operations scheduled in the {@link Cohorts} slots {@code [from, to)}. */
 record GoodputSample(long from, long to, Cohort cohort) {
   /** Converts nanoseconds to a number of {@link Cohorts} time slots, rounding up. */
   static long slots(long nanos) {

@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.ContractViolations.ofVoid;
+
 import dev.faultline.check.Invariant;
 import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sometimes;
@@ -22,7 +24,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +47,8 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   private final Consumer<RunSettings> callProtocol;
 
   /**
-   * Wraps a deployment that a protocol has set up.
+   * Wraps a deployment that a protocol has set up for the given servers.
    *
-   * @param protocol the class that set the system up
-   * @param servers the servers that the system was set up with
    * @param threads creates the thread guard for a run of the given class
    * @param violations the contract violations of the set-up; those of the system are added to it
    * @param callProtocol calls those methods of the protocol that need the settings of a run
@@ -71,10 +70,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     this.callProtocol = callProtocol;
   }
 
-  /**
-   * Calls every method of the deployment once to find contract violations, because a run may end
-   * before it has called them all.
-   */
+  /** Calls each method once to find contract violations, because a run may not call them all. */
   public static void tryOut(Deployment<?> deployment) {
     deployment.invariants();
     deployment.sometimes();
@@ -92,21 +88,21 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     deployment.recovery();
   }
 
-  /** Returns whether runs report the system's contract violations. */
-  static boolean isGuarded(Deployment<?> deployment) {
-    return deployment instanceof GuardedDeployment<?>
-        || (deployment instanceof Upgradable<?> both && isGuarded(both.before()));
+  /** Returns the deployment itself or, with an upgrade, the version that runs first. */
+  private static Deployment<?> initial(Deployment<?> deployment) {
+    return deployment instanceof Upgradable<?> both ? initial(both.before()) : deployment;
   }
 
-  /**
-   * Returns the guard that ties the simulator calls of a new run to the thread that executes it.
-   */
+  /** Returns whether runs report the system's contract violations. */
+  static boolean isGuarded(Deployment<?> deployment) {
+    return initial(deployment) instanceof GuardedDeployment<?>;
+  }
+
+  /** Returns the guard that confines the nodes of a new run to the simulation thread. */
   static OwnThread threadOf(Deployment<?> deployment) {
-    return switch (deployment) {
-      case GuardedDeployment<?> guarded -> guarded.threads.apply(guarded.system.getClass());
-      case Upgradable<?> both -> threadOf(both.before());
-      default -> OwnThread.UNWATCHED;
-    };
+    return initial(deployment) instanceof GuardedDeployment<?> guarded
+        ? guarded.threads.apply(guarded.system.getClass())
+        : OwnThread.UNWATCHED;
   }
 
   /** Returns the system's contract violations so far. */
@@ -123,20 +119,16 @@ public final class GuardedDeployment<M> implements Deployment<M> {
 
   /** Returns the class of the unwrapped system; with an upgrade, that of the first version. */
   public static Class<?> typeOf(Deployment<?> deployment) {
-    return switch (deployment) {
-      case GuardedDeployment<?> guarded -> guarded.system.getClass();
-      case Upgradable<?> both -> typeOf(both.before());
-      default -> deployment.getClass();
-    };
+    Deployment<?> first = initial(deployment);
+    return first instanceof GuardedDeployment<?> guarded
+        ? guarded.system.getClass()
+        : first.getClass();
   }
 
   /** Returns a class whose class loader also provides the system's services. */
   static Class<?> originOf(Deployment<?> deployment) {
-    return switch (deployment) {
-      case GuardedDeployment<?> guarded -> guarded.protocol;
-      case Upgradable<?> both -> originOf(both.before());
-      default -> deployment.getClass();
-    };
+    Deployment<?> first = initial(deployment);
+    return first instanceof GuardedDeployment<?> guarded ? guarded.protocol : first.getClass();
   }
 
   /**
@@ -145,11 +137,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
    * workload specifies.
    */
   static boolean multiplexes(Deployment<?> deployment) {
-    return switch (deployment) {
-      case GuardedDeployment<?> guarded -> guarded.multiplexes;
-      case Upgradable<?> both -> multiplexes(both.before());
-      default -> true;
-    };
+    return !(initial(deployment) instanceof GuardedDeployment<?> guarded) || guarded.multiplexes;
   }
 
   // These two run inside handlers, which report their exceptions.
@@ -173,14 +161,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
 
   @Override
   public void format(NodeId server, Disk disk) {
-    violations.call(
-        system,
-        "format",
-        () -> {
-          system.format(server, disk);
-          return true;
-        },
-        false);
+    violations.call(system, "format", ofVoid(() -> system.format(server, disk)), false);
   }
 
   @Override
@@ -205,17 +186,17 @@ public final class GuardedDeployment<M> implements Deployment<M> {
 
   @Override
   public List<Invariant> invariants() {
-    List<Invariant> rules =
+    List<Invariant> invariants =
         violations.call(system, "invariants", () -> copy(system.invariants()), List.of());
-    return rules.stream()
-        .filter(rule -> returnsValue(rule, "name", rule::name))
-        .filter(rule -> returnsValue(rule, "observes", rule::observes))
-        .filter(rule -> returnsValue(rule, "watches", rule::watches))
-        .filter(rule -> returnsValue(rule, "since", rule::since))
-        .filter(rule -> returnsValue(rule, "seesCause", rule::seesCause))
-        .filter(rule -> returnsValue(rule, "judgesRest", rule::judgesRest))
-        .filter(rule -> returnsValue(rule, "mayBeIdle", rule::mayBeIdle))
-        .filter(rule -> returnsValue(rule, "reason", rule::reason))
+    return invariants.stream()
+        .filter(each -> violations.returnsValue(each, "name", each::name))
+        .filter(each -> violations.returnsValue(each, "observes", each::observes))
+        .filter(each -> violations.returnsValue(each, "watches", each::watches))
+        .filter(each -> violations.returnsValue(each, "since", each::since))
+        .filter(each -> violations.returnsValue(each, "seesCause", each::seesCause))
+        .filter(each -> violations.returnsValue(each, "judgesRest", each::judgesRest))
+        .filter(each -> violations.returnsValue(each, "mayBeIdle", each::mayBeIdle))
+        .filter(each -> violations.returnsValue(each, "reason", each::reason))
         .toList();
   }
 
@@ -254,17 +235,14 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     List<Sometimes> goals =
         violations.call(system, "sometimes", () -> copy(system.sometimes()), List.of());
     return goals.stream()
-        .filter(goal -> returnsValue(goal, "name", goal::name))
-        .filter(goal -> returnsValue(goal, "observes", goal::observes))
-        .filter(goal -> returnsValue(goal, "required", goal::required))
+        .filter(goal -> violations.returnsValue(goal, "name", goal::name))
+        .filter(goal -> violations.returnsValue(goal, "observes", goal::observes))
+        .filter(goal -> violations.returnsValue(goal, "required", goal::required))
         .<Sometimes>map(goal -> new GuardedCoverageGoal(goal, violations))
         .toList();
   }
 
-  /**
-   * Wraps a user's coverage goal. A goal that throws is treated as reached, so that it is not
-   * called again.
-   */
+  /** Guards a user's coverage goal; one that throws counts as reached and is not called again. */
   private record GuardedCoverageGoal(Sometimes goal, ContractViolations violations)
       implements Sometimes {
     @Override
@@ -290,10 +268,6 @@ public final class GuardedDeployment<M> implements Deployment<M> {
 
   private static <T> @Nullable List<T> copy(@Nullable List<T> list) {
     return list == null ? null : List.copyOf(list);
-  }
-
-  private boolean returnsValue(Object target, String method, Supplier<?> invocation) {
-    return violations.call(target, method, () -> invocation.get() == null ? null : true, false);
   }
 
   @Override

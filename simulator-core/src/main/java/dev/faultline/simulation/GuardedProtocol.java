@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps a protocol that may violate its contract; see {@link GuardedDeployment}. An {@link
@@ -25,13 +27,23 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   private final Function<Class<?>, OwnThread> threads;
 
   /**
-   * Wraps a protocol.
-   *
-   * @param threads creates the thread guard for a run of the given class
+   * Supplies the collector for the violations of a call. Loading a scenario discards them; each
+   * deployment repeats the calls and collects its own, so that no run depends on earlier calls.
    */
+  private final Supplier<ContractViolations> collector;
+
+  /** Wraps a protocol; {@code threads} creates the thread guard for a run of the given class. */
   public GuardedProtocol(Protocol<C> protocol, Function<Class<?>, OwnThread> threads) {
+    this(protocol, threads, ContractViolations::new);
+  }
+
+  private GuardedProtocol(
+      Protocol<C> protocol,
+      Function<Class<?>, OwnThread> threads,
+      Supplier<ContractViolations> collector) {
     this.protocol = protocol;
     this.threads = threads;
+    this.collector = collector;
   }
 
   @Override
@@ -64,118 +76,65 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
         .orElse(ContractViolations.returnedNull(protocol, "defaults"));
   }
 
-  // Loading a scenario always gets a value. Each run repeats the calls and reports contract
-  // violations itself, so that no run depends on earlier calls.
+  private <T> T call(String method, Supplier<? extends @Nullable T> invocation, T fallback) {
+    return collector.get().call(protocol, method, invocation, fallback);
+  }
+
+  private void validate(String method, Runnable check) {
+    collector.get().callOrReject(protocol, method, ContractViolations.ofVoid(check), false);
+  }
 
   @Override
   public String about() {
-    return about(new ContractViolations());
-  }
-
-  private String about(ContractViolations violations) {
-    return violations.call(protocol, "about", protocol::about, "");
+    return call("about", protocol::about, "");
   }
 
   @Override
   public C defaults(Duration roundTrip) {
-    return defaults(roundTrip, new ContractViolations());
+    return call("defaults", () -> protocol.defaults(roundTrip), defaults());
   }
 
-  private C defaults(Duration roundTrip, ContractViolations violations) {
-    return violations.call(protocol, "defaults", () -> protocol.defaults(roundTrip), defaults());
-  }
-
-  /**
-   * Returns the names of the protocol's services, or of all services if the protocol throws or
-   * returns null.
-   */
+  /** Returns the protocol's services, or all known services if it throws or returns null. */
   @Override
   public List<String> services() {
-    return services(new ContractViolations());
-  }
-
-  private List<String> services(ContractViolations violations) {
     List<String> all = Services.all().stream().map(Service::name).toList();
-    return violations.call(protocol, "services", protocol::services, all);
+    return call("services", protocol::services, all);
   }
 
   @Override
   public boolean multiplexes() {
-    return multiplexes(new ContractViolations());
-  }
-
-  private boolean multiplexes(ContractViolations violations) {
-    return violations.call(protocol, "multiplexes", protocol::multiplexes, false);
+    return call("multiplexes", protocol::multiplexes, false);
   }
 
   @Override
   public List<Tier> tiers() {
-    return tiers(new ContractViolations());
-  }
-
-  private List<Tier> tiers(ContractViolations violations) {
-    return violations.call(
-        protocol, "tiers", () -> Tier.checked(protocol.tiers()), List.of(Tier.SERVERS));
+    return call("tiers", () -> Tier.checked(protocol.tiers()), List.of(Tier.SERVERS));
   }
 
   @Override
   public List<Flaw> flaws() {
-    return flaws(new ContractViolations());
-  }
-
-  private List<Flaw> flaws(ContractViolations violations) {
-    return violations.call(protocol, "flaws", protocol::flaws, List.of());
+    return call("flaws", protocol::flaws, List.of());
   }
 
   @Override
   public void check(C config) {
-    check(config, new ContractViolations());
-  }
-
-  private void check(C config, ContractViolations violations) {
-    violations.callOrReject(
-        protocol,
-        "check",
-        () -> {
-          protocol.check(config);
-          return true;
-        },
-        false);
+    validate("check", () -> protocol.check(config));
   }
 
   @Override
   public C adaptDefaults(C config, Set<String> stated) {
-    return adaptDefaults(config, stated, new ContractViolations());
-  }
-
-  private C adaptDefaults(C config, Set<String> stated, ContractViolations violations) {
-    return violations.call(
-        protocol, "adaptDefaults", () -> protocol.adaptDefaults(config, stated), config);
+    return call("adaptDefaults", () -> protocol.adaptDefaults(config, stated), config);
   }
 
   @Override
   public List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
-    return inactiveSettings(config, run, new ContractViolations());
-  }
-
-  private List<InactiveSetting> inactiveSettings(
-      C config, RunSettings run, ContractViolations violations) {
-    return violations.call(
-        protocol,
-        "inactiveSettings",
-        () -> List.copyOf(protocol.inactiveSettings(config, run)),
-        List.of());
+    return call(
+        "inactiveSettings", () -> List.copyOf(protocol.inactiveSettings(config, run)), List.of());
   }
 
   @Override
   public List<Misfit> unsuitableDefaults(C config, RunSettings run) {
-    return unsuitableDefaults(config, run, new ContractViolations());
-  }
-
-  private List<Misfit> unsuitableDefaults(
-      C config, RunSettings run, ContractViolations violations) {
-    return violations.call(
-        protocol,
+    return call(
         "unsuitableDefaults",
         () -> List.copyOf(protocol.unsuitableDefaults(config, run)),
         List.of());
@@ -183,29 +142,16 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   @Override
   public void checkUpgrade(C config, C upgraded) {
-    checkUpgrade(config, upgraded, new ContractViolations());
-  }
-
-  private void checkUpgrade(C config, C upgraded, ContractViolations violations) {
-    violations.callOrReject(
-        protocol,
-        "checkUpgrade",
-        () -> {
-          protocol.checkUpgrade(config, upgraded);
-          return true;
-        },
-        false);
+    validate("checkUpgrade", () -> protocol.checkUpgrade(config, upgraded));
   }
 
   @Override
   public Deployment<?> deploy(C config, List<NodeId> nodes, Optional<String> flaw) {
     ContractViolations violations = new ContractViolations();
-    return guarded(
+    Deployment<?> system =
         violations.<Deployment<?>>callOrReject(
-            protocol, "deploy", () -> protocol.deploy(config, nodes, flaw), new NoSystem()),
-        config,
-        nodes,
-        violations);
+            protocol, "deploy", () -> protocol.deploy(config, nodes, flaw), new NoSystem());
+    return guarded(system, config, nodes, violations);
   }
 
   @Override
@@ -223,16 +169,17 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   private Deployment<?> guarded(
       Deployment<?> system, C config, List<NodeId> nodes, ContractViolations violations) {
-    about(violations);
-    services(violations);
-    flaws(violations);
-    boolean multiplexes = multiplexes(violations);
-    tiers(violations);
-    defaults(Duration.ZERO, violations);
-    adaptDefaults(defaults(), Set.of(), violations);
+    GuardedProtocol<C> collecting = new GuardedProtocol<>(protocol, threads, () -> violations);
+    collecting.about();
+    collecting.services();
+    collecting.flaws();
+    boolean multiplexes = collecting.multiplexes();
+    collecting.tiers();
+    collecting.defaults(Duration.ZERO);
+    collecting.adaptDefaults(defaults(), Set.of());
     try {
-      check(config, violations);
-      checkUpgrade(config, config, violations);
+      collecting.check(config);
+      collecting.checkUpgrade(config, config);
     } catch (IllegalArgumentException refused) {
       // The caller deliberately deploys a configuration that the check rejects.
     }
@@ -244,8 +191,8 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
         violations,
         multiplexes,
         run -> {
-          inactiveSettings(config, run, violations);
-          unsuitableDefaults(config, run, violations);
+          collecting.inactiveSettings(config, run);
+          collecting.unsuitableDefaults(config, run);
         });
   }
 

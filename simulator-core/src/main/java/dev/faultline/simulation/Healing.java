@@ -2,7 +2,7 @@ package dev.faultline.simulation;
 
 import org.apiguardian.api.API;
 
-/** Selects the faults that are healed before the system has to make progress. */
+/** Selects which faults are healed before the recovery phase checks for progress. */
 @API(status = API.Status.STABLE)
 public enum Healing {
   /** No faults are healed: the run ends, and progress is not checked. */

@@ -12,10 +12,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record InactiveSetting(String name, String needs) {
-  /**
-   * Returns the named settings and flaws as inactive, or nothing if their precondition is {@code
-   * met}.
-   */
+  /** Returns the named settings and flaws as inactive, or none if {@code met} is true. */
   public static Stream<InactiveSetting> unless(boolean met, String needs, String... names) {
     return met ? Stream.empty() : Stream.of(names).map(name -> new InactiveSetting(name, needs));
   }

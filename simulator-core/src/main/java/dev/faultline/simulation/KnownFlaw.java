@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param <R> the protocol's rules, one of which the bug breaks
  */
 public interface KnownFlaw<R> {
-  /** The bug's id. */
+  /** Returns the bug's id, such as {@code R01}. */
   String name();
 
   /** Returns the description of the bug that users see. */
@@ -26,10 +26,8 @@ public interface KnownFlaw<R> {
   /**
    * Returns the rules with the given bug, or the correct rules if no id is given.
    *
-   * @param protocol the name of the protocol, for the message
-   * @param known the protocol's known bugs
-   * @param id the id of one of the known bugs
-   * @throws IllegalArgumentException if the id is unknown
+   * @param protocol the name of the protocol, for the error message
+   * @throws IllegalArgumentException if the id is not that of a known bug
    */
   static <R> R rules(
       String protocol,
@@ -49,8 +47,7 @@ public interface KnownFlaw<R> {
   }
 
   /**
-   * Returns the protocol's rules once with each bug enabled, set up for comparison with the correct
-   * rules.
+   * Sets up a comparison of the correct rules with each bug's rules.
    *
    * @param differs receives the id of each bug that would have changed the run
    */
@@ -61,7 +58,6 @@ public interface KnownFlaw<R> {
     return new FlawedVariants<>(rules, flawed, differs);
   }
 
-  /** Returns the descriptions of the bugs. */
   static List<Flaw> flaws(List<? extends KnownFlaw<?>> known) {
     return known.stream().<Flaw>map(KnownFlaw::flaw).toList();
   }

@@ -7,7 +7,7 @@ import dev.faultline.check.Violation;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of the liveness check and, after a stall, what the system did instead. */
+/** The verdict of the liveness check, its reason and, if progress stalled, a diagnosis. */
 record LivenessResult(Verdict verdict, String why, Optional<Standstill> standstill) {
   static final String NAME = "liveness";
 

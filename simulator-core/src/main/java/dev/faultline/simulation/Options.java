@@ -45,10 +45,7 @@ public record Options(
     observers = List.copyOf(observers);
   }
 
-  /**
-   * Creates options without a separate event recorder ({@link Tape}); a trace, if given, still gets
-   * every step.
-   */
+  /** Creates options without a trace listener ({@link Tape}) other than one for {@code trace}. */
   public Options(
       Optional<List<Invariant>> invariants,
       List<Validation> validations,
@@ -74,9 +71,7 @@ public record Options(
         invariants, validations, keepGoing, withContents, Optional.of(sink), choices, observers);
   }
 
-  /**
-   * Returns a copy that sends every event to this recorder ({@link Tape}) instead of to a trace.
-   */
+  /** Returns a copy that sends every event to this trace listener instead of to {@link #trace}. */
   public Options taping(Tape sink) {
     return new Options(
         invariants,

@@ -11,13 +11,10 @@ import java.util.stream.IntStream;
  * phase lasted before it first decides, so that their after-effects can subside.
  */
 final class OverloadCollapseDetector {
-  /** How many times the backlog is sampled in a time as long as the fault phase. */
-  private static final int SAMPLES = 4;
 
-  /**
-   * The minimum time between two backlog samples, in {@link Cohorts} time slots; a shorter trend is
-   * not significant.
-   */
+  private static final int SAMPLES_PER_FAULT_PHASE = 4;
+
+  /** The minimum {@link Cohorts} time slots between backlog samples; a shorter trend is noise. */
   private static final int MIN_INTERVAL = 25;
 
   private final Simulation simulation;
@@ -37,22 +34,18 @@ final class OverloadCollapseDetector {
     this.interval = interval;
   }
 
-  /**
-   * Returns the time between backlog samples in {@link Cohorts} time slots. It is a multiple of
-   * {@code cycle}, the period of a bursty load.
-   */
-  static long interval(Simulation simulation, long cycle) {
-    return Math.max(Math.ceilDiv(MIN_INTERVAL, cycle), phase(simulation) / SAMPLES / cycle) * cycle;
+  /** Returns the time slots between backlog samples: a multiple of the load's burst period. */
+  static long interval(Simulation simulation, long burstPeriod) {
+    long preferred = faultPhaseSlots(simulation) / SAMPLES_PER_FAULT_PHASE;
+    return Math.max(Math.ceilDiv(MIN_INTERVAL, burstPeriod), preferred / burstPeriod) * burstPeriod;
   }
 
-  /** Returns the length of the fault phase in {@link Cohorts} time slots. */
-  private static long phase(Simulation simulation) {
+  private static long faultPhaseSlots(Simulation simulation) {
     return simulation.settings().duration().toNanos() / Cohorts.SLOT_NANOS;
   }
 
   /**
-   * Tests each backlog sample from now on, and ends the run if the backlog keeps growing while
-   * goodput has not recovered.
+   * Ends the run as soon as the backlog keeps growing while goodput has not recovered.
    *
    * @param settledBy the time slot until which servers may still be ejected or cold
    */
@@ -70,7 +63,7 @@ final class OverloadCollapseDetector {
 
   private Optional<LivenessResult> find(long settledBy) {
     int now = run.samples() - 1;
-    if (now < 2 || (now + 1) * interval <= phase(simulation) || !onlyGrows(now)) {
+    if (now < 2 || (now + 1) * interval <= faultPhaseSlots(simulation) || !onlyGrows(now)) {
       return Optional.empty();
     }
     BacklogSample first = run.sample(now - 2);

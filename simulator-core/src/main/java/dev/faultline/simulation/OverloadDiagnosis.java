@@ -9,10 +9,7 @@ import java.util.Optional;
 
 /** Finds out whether overload is the reason why a system has not recovered. */
 final class OverloadDiagnosis {
-  /**
-   * The minimum queue length that counts as a backlog. A shorter queue, or one with less work than
-   * {@code MIN_NANOS}, is normal for a healthy server.
-   */
+  /** A queue that is shorter, or holds less work than {@link #MIN_NANOS}, is not a backlog. */
   private static final int MIN_WAITING = 10;
 
   private static final long MIN_NANOS = 100_000_000;
@@ -40,20 +37,14 @@ final class OverloadDiagnosis {
         + " of work";
   }
 
-  /**
-   * Returns the text to append to a violation's message to say that the system is overloaded; empty
-   * without evidence of overload.
-   */
+  /** Returns a suffix for a violation's message that reports overload; empty without evidence. */
   static String suffix(Simulation simulation, Optional<String> evidence) {
     return simulation.settings().semantics().isAtLeast(Semantics.V2)
         ? evidence.map(words -> Violation.OVERLOADED + words).orElse("")
         : "";
   }
 
-  /**
-   * Returns the text to append to the message of a violation found at quiescence, if a server's
-   * backlog may explain it; otherwise an empty string.
-   */
+  /** Like {@link #suffix}, for a violation at quiescence that a server's backlog may explain. */
   static String suffixAtQuiescence(Simulation simulation) {
     return simulation.settings().semantics().isAtLeast(Semantics.V4)
         ? backlog(simulation)

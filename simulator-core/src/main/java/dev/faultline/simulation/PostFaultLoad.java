@@ -23,7 +23,7 @@ final class PostFaultLoad {
   private final Simulation simulation;
   private final Workload workload;
   private final Cohorts cohorts;
-  private final long healed;
+  private final long faultPhaseEnd;
 
   private final long[] busyBefore;
 
@@ -34,21 +34,18 @@ final class PostFaultLoad {
   private BooleanSupplier endCondition = () -> false;
   private boolean ended;
 
-  /**
-   * Resumes the load of the given clients.
-   *
-   * @param interval slots between two samples of the backlog
-   */
+  /** Resumes the load of these clients, and samples the backlog every {@code interval} slots. */
   PostFaultLoad(Simulation simulation, Set<NodeId> clients, long interval) {
     this.interval = interval;
     this.simulation = simulation;
     this.workload = Objects.requireNonNull(simulation.workload());
 
-    this.healed = simulation.settings().duration().toNanos();
-    this.cohorts = workload.ledger().follow(healed);
+    this.faultPhaseEnd = simulation.settings().duration().toNanos();
+    this.cohorts = workload.ledger().follow(faultPhaseEnd);
     this.busyBefore =
         simulation.cluster().servers().stream().mapToLong(Machine::busyNanos).toArray();
-    samples.add(BacklogSample.of(healed / Cohorts.SLOT_NANOS, simulation.cluster().servers()));
+    samples.add(
+        BacklogSample.of(faultPhaseEnd / Cohorts.SLOT_NANOS, simulation.cluster().servers()));
     workload.goOn(clients);
   }
 
@@ -67,10 +64,7 @@ final class PostFaultLoad {
     return samples.get(Math.min(number, samples.size() - 1));
   }
 
-  /**
-   * Returns how many operations were scheduled in time slots {@code [from, to)}, and how many of
-   * them have ended and succeeded so far.
-   */
+  /** Returns the counts so far of the operations scheduled in time slots {@code [from, to)}. */
   Cohort currentCounts(long from, long to) {
     return cohorts.between(from, to);
   }
@@ -86,16 +80,13 @@ final class PostFaultLoad {
   }
 
   /** Runs to the end of a time slot and returns the number of operations scheduled in it. */
-  long dueIn(long slot) {
+  long scheduledIn(long slot) {
     runUntil(slot + 1);
     return cohorts.in(slot).due();
   }
 
-  /**
-   * Runs until the operations scheduled in time slots {@code [from, to)} have all ended or their
-   * counts satisfy the predicate, and returns the counts.
-   */
-  Cohort settled(long from, long to, Predicate<Cohort> isEnough) {
+  /** Runs until the operations of slots {@code [from, to)} have ended or their counts suffice. */
+  Cohort finalCounts(long from, long to, Predicate<Cohort> isEnough) {
     for (long wait = 0; ; wait += 1 + wait / 4) {
       runUntil(to + wait);
       Cohort cohort = cohorts.between(from, to);
@@ -120,7 +111,7 @@ final class PostFaultLoad {
   /** Returns a server whose utilisation since the faults ended exceeds this share. */
   Optional<NodeId> busierThan(double share) {
     List<Machine<?>> servers = simulation.cluster().servers();
-    double limit = share * (simulation.engine().now() - healed);
+    double limit = share * (simulation.engine().now() - faultPhaseEnd);
     return IntStream.range(0, servers.size())
         .filter(i -> servers.get(i).busyNanos() - busyBefore[i] > limit)
         .mapToObj(i -> servers.get(i).id())
@@ -133,7 +124,7 @@ final class PostFaultLoad {
    */
   void drain() {
     Ledger ledger = workload.ledger();
-    simulation.runWhile(() -> ledger.owed() > 0 && simulation.engine().now() < 2 * healed);
+    simulation.runWhile(() -> ledger.owed() > 0 && simulation.engine().now() < 2 * faultPhaseEnd);
     workload.endLoad();
     simulation.runWhile(() -> ledger.owed() > 0);
   }

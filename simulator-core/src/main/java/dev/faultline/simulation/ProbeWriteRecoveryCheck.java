@@ -15,25 +15,16 @@ import java.util.stream.Collectors;
 
 /** Checks recovery without load: after the faults, every client must complete a probe write. */
 final class ProbeWriteRecoveryCheck {
-  /**
-   * Leadership counts as unstable if the leader changes in each of this many consecutive
-   * observation periods.
-   */
+  /** Leadership is unstable if the leader changes in this many consecutive settling periods. */
   private static final int UNSTABLE_PERIODS = 3;
 
-  /**
-   * The maximum clock drift at which leader stability is checked, in parts per billion. With more,
-   * a follower may time out on a healthy leader.
-   */
+  /** The highest drift at which leader stability is checked; more can depose healthy leaders. */
   private static final long MAX_DRIFT_PPB = 50_000_000;
 
   /** With at most this many clients, all send their probe writes at the same time. */
   private static final int FEW_CLIENTS = 50;
 
-  /**
-   * With more clients than this, probe writes are always sent a few clients at a time, because they
-   * all write to one key.
-   */
+  /** With more clients than this, probes always go in waves, because they all write to one key. */
   private static final int MANY_CLIENTS = 1000;
 
   /**
@@ -45,10 +36,7 @@ final class ProbeWriteRecoveryCheck {
   /** The value to pass as random bits to a distribution to get its 75th percentile. */
   private static final long UPPER_QUARTILE = 3L << 62;
 
-  /**
-   * The number of clients that send probe writes together when not all can at once. Each such wave
-   * gets the whole time limit.
-   */
+  /** The number of clients that probe together in a wave; each wave gets the whole time limit. */
   private static final int WAVE = 4;
 
   private final Simulation simulation;
@@ -63,10 +51,7 @@ final class ProbeWriteRecoveryCheck {
     this.core = core;
   }
 
-  /**
-   * Runs until every client's probe write has succeeded or the time limit has passed, and returns
-   * the liveness result; empty if the run was stopped first.
-   */
+  /** Runs until all probes succeed or time is up; returns empty if the run was stopped first. */
   Optional<LivenessResult> check(Workload workload, Recovery recovery) {
     long bound = bounds.forProbes(recovery, workload.ledger().begun());
     StallObserver last = probe(workload, recovery, bound);
@@ -87,10 +72,7 @@ final class ProbeWriteRecoveryCheck {
     return last;
   }
 
-  /**
-   * Returns whether probes also fail in a fresh system without faults or load. This distinguishes
-   * an unworkable configuration from a failed recovery, for any protocol.
-   */
+  /** Returns whether probes fail even without faults and load, as they do with bad settings. */
   private boolean failsWithoutFaults(Recovery recovery, long bound) {
     if (!simulation.settings().semantics().isAtLeast(Semantics.V3)) {
       return false;
@@ -126,29 +108,28 @@ final class ProbeWriteRecoveryCheck {
     }
   }
 
-  /** Returns the liveness verdict based on the clients' probes. */
   private LivenessResult checkProgress(
       Workload workload, long bound, Recovery recovery, StallObserver last) {
-    List<NodeId> stuck = workload.withoutProgress();
-    if (!workload.hasProgressed() && stuck.isEmpty()) {
+    List<NodeId> stalled = workload.withoutProgress();
+    if (!workload.hasProgressed() && stalled.isEmpty()) {
       return new LivenessResult(Verdict.UNDECIDED, "no client is up to show progress");
     }
-    if (!stuck.isEmpty()) {
+    if (!stalled.isEmpty()) {
       Standstill standstill = last.standstill();
       String words = standstill.inWords();
       return new LivenessResult(
           Verdict.VIOLATION,
           "no write of "
-              + names(stuck)
+              + names(stalled)
               + " succeeded within "
               + Durations.format(bound)
-              + ended()
+              + afterFaults()
               + OverloadDiagnosis.suffix(simulation, OverloadDiagnosis.backlog(simulation))
               + (words.isEmpty() ? "" : ": " + words)
               + (failsWithoutFaults(recovery, bound) ? Violation.WITHOUT_FAULTS : ""),
           Optional.of(standstill));
     }
-    String progress = "progress " + Durations.format(sinceHeal()) + ended();
+    String progress = "progress " + Durations.format(sinceHeal()) + afterFaults();
     Optional<String> leaderChurn =
         core.isEmpty() ? Optional.empty() : recovery.settling().flatMap(this::leaderChurn);
     return leaderChurn
@@ -174,10 +155,10 @@ final class ProbeWriteRecoveryCheck {
         return Optional.empty();
       }
     }
-    return Optional.of("leaders still changed " + Durations.format(sinceHeal()) + ended());
+    return Optional.of("leaders still changed " + Durations.format(sinceHeal()) + afterFaults());
   }
 
-  private String ended() {
+  private String afterFaults() {
     return core.isEmpty()
         ? " after the faults ended"
         : " after the faults ended for " + names(core);

@@ -23,7 +23,7 @@ public interface Protocol<C extends Record> {
   /** Returns a one-sentence description that cites the source. */
   String about();
 
-  /** The configuration with every default filled in. */
+  /** Returns the default configuration. */
   C defaults();
 
   /**

@@ -9,23 +9,24 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * The fault-free recovery phase, and how soon the system must make progress in it. The components
- * are frozen: start from a short constructor and use the methods that return a copy.
+ * The conditions of the fault-free recovery phase, and how soon the system must make progress in
+ * it. The components are frozen: start from a short constructor and use the methods that return a
+ * copy.
  *
  * @param latency one-way network latency in this phase; there is no loss or duplication
  * @param sync how long the healthy disks take to sync
- * @param bound the correct system whose servers missed nothing completes an operation within this
- *     time with probability above 1 - 1e-9, on clocks that run true
- * @param catchUp how much longer it may take for each operation of the run that a server missed
- * @param turn how much longer it may take for each client, where they have to wait for each other
- * @param core how many servers are up and connected at least
+ * @param bound the time within which a correct system completes an operation with probability above
+ *     1 - 1e-9, if its clocks are accurate and no server has to catch up
+ * @param catchUp the extra time allowed for each operation of the run that a server missed
+ * @param turn the extra time allowed for each client, if clients have to wait for each other
+ * @param core the minimum number of servers that are up and connected
  * @param settling for a system that needs only the core to be healed ({@link Healing#CORE}): how
  *     long leaders may keep changing after every client has made progress, on accurate clocks;
  *     empty for a system that needs all faults to end
  * @param rest the maximum time to quiescence (locks free, nothing in doubt) once every server is up
  *     and the load has ended, on accurate clocks. The run waits for it only if an invariant
  *     {@linkplain dev.faultline.check.Invariant#judgesRest checks the quiescent state}
- * @param proof how the system shows that it works again
+ * @param proof how the recovery phase verifies that the system works again
  */
 @API(status = API.Status.STABLE)
 public record Recovery(
@@ -38,7 +39,7 @@ public record Recovery(
     Optional<Duration> settling,
     Duration rest,
     Proof proof) {
-  /** How a system shows that it works again. */
+  /** How the recovery phase verifies that the system works again. */
   public enum Proof {
     /** The load ends, and each client must complete a write within the time limit. */
     PROBES,
@@ -76,9 +77,7 @@ public record Recovery(
     this(latency, sync, bound, catchUp, turn, core, settling, bound);
   }
 
-  /**
-   * Creates the recovery settings of a system that makes progress only once all faults have ended.
-   */
+  /** Creates a recovery for a system that makes progress only once all faults have ended. */
   public Recovery(
       Distribution latency, Distribution sync, Duration bound, Duration catchUp, int core) {
     this(latency, sync, bound, catchUp, Duration.ZERO, core, Optional.empty());

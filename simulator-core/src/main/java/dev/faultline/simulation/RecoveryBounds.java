@@ -12,29 +12,20 @@ import java.util.stream.Collectors;
  * protocol declares, plus allowances for backlogs, slow clocks and the like.
  */
 record RecoveryBounds(Simulation simulation) {
-  /**
-   * The maximum extra time allowed for draining a backlog; repeated slowdowns can produce an
-   * arbitrarily long backlog.
-   */
+  /** The cap on the time allowed to drain a backlog; repeated slowdowns make backlogs unbounded. */
   private static final long MAX_BACKLOG = Duration.ofDays(1000).toNanos();
 
-  /**
-   * The cap on a recovery time limit. Valid settings can multiply to more than the 292 years that
-   * virtual time can represent.
-   */
+  /** The cap on a time limit; valid settings can exceed the 292 years that virtual time holds. */
   private static final Duration MAX_BOUND = Duration.ofDays(100 * 365);
 
-  /**
-   * The factor on the time to drain a backlog, because queued requests trigger responses and
-   * further requests.
-   */
-  private static final int ROUNDS = 3;
+  /** Multiplies the time to drain a backlog, because queued requests cause further messages. */
+  private static final int BACKLOG_FACTOR = 3;
 
   /**
    * Caps the backlog that the wait for quiescence allows for, as a multiple of the run's time so
    * far. A healthy server needs no longer than that for the work that arrived in this time.
    */
-  private static final int OVERLOAD = 10;
+  private static final int MAX_BACKLOG_RATIO = 10;
 
   /**
    * Returns the probe deadline: the declared bound plus allowances for catch-up, clients that take
@@ -49,8 +40,12 @@ record RecoveryBounds(Simulation simulation) {
     long open = load.map(settings -> settings.timeout().toNanos()).orElse(0L);
     long orderedInFlightNanos = orderedInFlightNanos();
     // Servers with a service time must also process the messages that accumulated meanwhile.
-    long gathered = simulation.settings().service().isPresent() ? orderedInFlightNanos : 0;
-    return onSlowClock(nanos) + open + orderedInFlightNanos + gathered + ROUNDS * backlog();
+    long accumulated = simulation.settings().service().isPresent() ? orderedInFlightNanos : 0;
+    return onSlowClock(nanos)
+        + open
+        + orderedInFlightNanos
+        + accumulated
+        + BACKLOG_FACTOR * backlog();
   }
 
   /**
@@ -64,10 +59,7 @@ record RecoveryBounds(Simulation simulation) {
         : onSlowClock(recovery.bound().toNanos()) + open + orderedInFlightNanos();
   }
 
-  /**
-   * Returns the time allowed for the system to become quiescent. It includes the time until
-   * in-flight messages arrive, because they may start new work.
-   */
+  /** Returns the time allowed for quiescence; in-flight messages add to it, as they start work. */
   long forQuiescence(Recovery recovery, long operations) {
     long nanos = nanos(recovery.rest().plus(recovery.catchUp().multipliedBy(operations)));
     long now = simulation.engine().now();
@@ -78,7 +70,7 @@ record RecoveryBounds(Simulation simulation) {
     // The run waits for all of this time, and one slowdown fault can leave a backlog of days.
     return onSlowClock(nanos)
         + Math.max(0, last - now)
-        + ROUNDS * Math.min(backlog(), OVERLOAD * now);
+        + BACKLOG_FACTOR * Math.min(backlog(), MAX_BACKLOG_RATIO * now);
   }
 
   /** Returns the longest server backlog, including in-flight messages that a fault delayed. */

@@ -10,13 +10,7 @@ import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The network latency and disk speed that apply while clients send their probe writes in the
- * recovery phase.
- *
- * @param latency one way; nothing is lost, duplicated or corrupted
- * @param sync how long a disk takes to sync
- */
+/** The one-way latency of the fault-free network, and the disk sync time, while clients probe. */
 record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
   /** The value to pass as random bits to a distribution to get its median. */
   private static final long MEDIAN = 1L << 63;
@@ -39,10 +33,7 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
         faster(declared.sync, settings.disk().sync()));
   }
 
-  /**
-   * Returns whether a timeout is longer than a median round trip plus two median disk syncs, since
-   * one sync may queue behind another.
-   */
+  /** Returns whether a timeout exceeds a median round trip plus two syncs, as one may queue. */
   private boolean suits(Timeout timeout) {
     return timeout.longest().toNanos() > 2 * (latency.sample(MEDIAN) + sync.sample(MEDIAN));
   }

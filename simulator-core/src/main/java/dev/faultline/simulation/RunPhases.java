@@ -7,11 +7,9 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Traffic;
-import dev.faultline.node.Machine;
 import dev.faultline.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Takes a run through its phases: faults, recovery and final checks. */
 final class RunPhases {
@@ -30,7 +28,7 @@ final class RunPhases {
 
   RunResult toEnd() {
     simulation.runFaultPhase();
-    count();
+    countMessagesAndSyncs();
     Workload workload = simulation.workload();
     if (!simulation.isStopped()
         && simulation.settings().recovery() != Healing.NONE
@@ -42,19 +40,14 @@ final class RunPhases {
   }
 
   RunResult endNow() {
-    count();
+    countMessagesAndSyncs();
     return result();
   }
 
-  private void count() {
+  private void countMessagesAndSyncs() {
     messages = simulation.network().sent();
-    syncs = 0;
-    for (Machine<?> machine : simulation.cluster().all()) {
-      syncs += machine.syncs();
-    }
+    simulation.cluster().all().forEach(machine -> syncs += machine.syncs());
   }
-
-  // Final checks.
 
   private RunResult result() {
     Workload workload = simulation.workload();
@@ -75,14 +68,15 @@ final class RunPhases {
             simulation.gauges().curves(),
             simulation.metrics().read(simulation.cluster(), simulation.network(), now),
             simulation.faults().spans());
+    simulation.recorder().exceeded().ifPresent(undecided::add);
     if (workload != null) {
-      workload.ledger().reconcile(Traffic.of(ending).classes());
+      checkOperations(workload, Traffic.of(ending));
     }
     checks.addAll(0, judges.results());
     for (Validation validation : simulation.options().validations()) {
-      judge(validation, ending);
+      validate(validation, ending);
     }
-    findUndecidedReasons(workload, ending);
+
     long planned = settings.duration().toNanos();
     return RunResult.builder(settings.seed(), verdict(), ending)
         .findings(judges.violations(), checks, undecided)
@@ -95,7 +89,7 @@ final class RunPhases {
         .build();
   }
 
-  private void judge(Validation validation, Ending ending) {
+  private void validate(Validation validation, Ending ending) {
     Validation.Judgement judgement = validation.judge(ending);
     judgement.violation().ifPresent(judges::add);
     checks.add(
@@ -107,21 +101,13 @@ final class RunPhases {
             judgement.worst()));
   }
 
-  private void findUndecidedReasons(@Nullable Workload workload, Ending ending) {
-    simulation.recorder().exceeded().ifPresent(undecided::add);
-    boolean purposeful =
-        simulation.options().validations().stream().anyMatch(Validation::seesPurpose);
-    if (workload != null && !purposeful && !anySucceeded(ending)) {
+  private void checkOperations(Workload workload, Traffic traffic) {
+    workload.ledger().reconcile(traffic.classes());
+    // Only the fault phase counts: successes during recovery would hide a phase without any.
+    if (simulation.options().validations().stream().noneMatch(Validation::seesPurpose)
+        && !traffic.anySucceeded()) {
       undecided.add(RunResult.NOTHING_SUCCEEDED);
     }
-  }
-
-  /**
-   * Returns whether any operation of the fault phase succeeded. The recovery phase is ignored,
-   * because its successes would hide a fault phase without any.
-   */
-  private static boolean anySucceeded(Ending ending) {
-    return Traffic.of(ending).anySucceeded();
   }
 
   private Verdict verdict() {

@@ -114,7 +114,7 @@ public record RunResult(
         Readings.NONE);
   }
 
-  /** A result without gauges. */
+  /** Creates a result without gauges and {@link Readings}. */
   public RunResult(
       long seed,
       Verdict verdict,
@@ -216,12 +216,12 @@ public record RunResult(
     return Traffic.of(history, readings, measured(), duration);
   }
 
-  /** The availability of the fault phase after its warm-up, with its outages. */
+  /** Returns the availability and outages of the fault phase after its warm-up. */
   public Availability availability() {
     return traffic().availability();
   }
 
-  /** The latency of the fault phase after its warm-up; empty when no operation succeeded. */
+  /** Returns the latency of the fault phase after its warm-up; empty if no operation succeeded. */
   public Optional<Latency> latency() {
     return traffic().latency();
   }
@@ -231,7 +231,7 @@ public record RunResult(
     return FaultImpact.of(ending());
   }
 
-  /** Computes the {@link #impacts} together with the dips that are attributed to no fault. */
+  /** Computes the {@link #impacts}, and the drops in goodput that no fault explains. */
   public ImpactReport impactReport() {
     return ImpactReport.of(ending());
   }
@@ -245,7 +245,7 @@ public record RunResult(
     return LevelSummary.of(level, measured(), end);
   }
 
-  /** How many operations never started because their client was busy with successful ones. */
+  /** Returns how many operations never started because their client was busy with successes. */
   public long clientBusy() {
     return traffic().clientBusy();
   }

@@ -164,10 +164,7 @@ public record RunSettings(
         Retention.FULL);
   }
 
-  /**
-   * Returns the settings of a run without faults or clients, with default disks and accurate
-   * clocks.
-   */
+  /** Returns settings without faults or clients, with default disks and accurate clocks. */
   public static RunSettings calm(long seed, Duration duration, List<NodeId> nodes) {
     return new RunSettings(
         seed,
@@ -189,7 +186,7 @@ public record RunSettings(
         Bounds.DEFAULT);
   }
 
-  /** All servers: members and spares, in order. */
+  /** Returns all servers: the members and then the spares. */
   public List<NodeId> servers() {
     return Stream.concat(nodes.stream(), spares.stream()).toList();
   }
@@ -197,10 +194,7 @@ public record RunSettings(
   /** Returns the region, zone and rack of each server and client. */
   public Placement placement() {
     Domains domains = network.geography().domains();
-    if (domains.isEmpty()) {
-      return Placement.NONE;
-    }
-    return new Placement(domains, servers(), clients());
+    return domains.isEmpty() ? Placement.NONE : new Placement(domains, servers(), clients());
   }
 
   /** Returns the ids of the workload's clients. */
@@ -268,7 +262,7 @@ public record RunSettings(
     });
   }
 
-  /** Returns a copy with this source of random decisions. */
+  /** Returns a copy with these overrides of the seed's random draws. */
   public RunSettings with(Chance other) {
     return edited(draft -> draft.chance = other);
   }
@@ -299,7 +293,7 @@ public record RunSettings(
   }
 
   private RunSettings edited(Consumer<Draft> edit) {
-    Draft draft = new Draft(this);
+    Draft draft = new Draft();
     edit.accept(draft);
     return new RunSettings(
         seed,
@@ -325,44 +319,24 @@ public record RunSettings(
   }
 
   /** A mutable copy of the settings, in which a {@code with} method replaces one field. */
-  private static final class Draft {
-    private Chance chance;
-    private List<NodeId> spares;
-    private Optional<Deployment<?>> upgrade;
-    private Optional<Distribution> service;
-    private Healing recovery;
-    private NetworkSettings network;
-    private DiskSettings disk;
-    private ClockSettings clock;
-    private List<FaultAction> actions;
-    private List<FaultRule> rules;
-    private Optional<WorkloadSettings> workload;
-    private List<PlannedOperation> operations;
-    private boolean replayed;
-    private Bounds bounds;
-    private Duration warmUp;
-    private Retention history;
-    private Semantics semantics;
-
-    Draft(RunSettings from) {
-      chance = from.chance;
-      spares = from.spares;
-      upgrade = from.upgrade;
-      service = from.service;
-      recovery = from.recovery;
-      network = from.network;
-      disk = from.disk;
-      clock = from.clock;
-      actions = from.actions;
-      rules = from.rules;
-      workload = from.workload;
-      operations = from.operations;
-      replayed = from.replayed;
-      bounds = from.bounds;
-      warmUp = from.warmUp;
-      history = from.history;
-      semantics = from.semantics;
-    }
+  private final class Draft {
+    private Chance chance = chance();
+    private List<NodeId> spares = spares();
+    private Optional<Deployment<?>> upgrade = upgrade();
+    private NetworkSettings network = network();
+    private DiskSettings disk = disk();
+    private ClockSettings clock = clock();
+    private Optional<Distribution> service = service();
+    private List<FaultAction> actions = actions();
+    private List<FaultRule> rules = rules();
+    private Optional<WorkloadSettings> workload = workload();
+    private List<PlannedOperation> operations = operations();
+    private boolean replayed = replayed();
+    private Healing recovery = recovery();
+    private Bounds bounds = bounds();
+    private Duration warmUp = warmUp();
+    private Retention history = history();
+    private Semantics semantics = semantics();
   }
 
   /**

@@ -16,7 +16,6 @@ final class ServerGroups {
   /**
    * Returns the groups, each sorted and without duplicates.
    *
-   * @param servers all servers of the system
    * @throws IllegalArgumentException if faults could not target one of the groups
    */
   static SequencedMap<String, List<NodeId>> checked(

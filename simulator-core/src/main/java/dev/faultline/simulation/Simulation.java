@@ -49,10 +49,7 @@ public final class Simulation {
   private final List<FactWatch> watches = new ArrayList<>();
   private @Nullable LongConsumer beforeEach;
 
-  /**
-   * The latest {@linkplain #withoutFaults fault-free rerun} of this simulation, with which its
-   * recovery is compared.
-   */
+  /** The latest {@linkplain #withoutFaults fault-free rerun}, to which recovery is compared. */
   private @Nullable Simulation baseline;
 
   /** A pending wait for a fact that matches a predicate. */
@@ -104,18 +101,12 @@ public final class Simulation {
 
   // Steps.
 
-  /**
-   * Runs the next entry of the event queue; returns false when nothing is left or the run was
-   * stopped.
-   */
+  /** Runs the next entry of the event queue; returns false if none is left or the run stopped. */
   public boolean step() {
     return !isStopped() && !engine.isIdle() && contract.thread().during(this::fireNext);
   }
 
-  /**
-   * Runs every event up to and including this time since the start, and advances virtual time to
-   * it.
-   */
+  /** Runs all events up to and including this virtual time, and advances the clock to it. */
   public void runUntil(Duration time) {
     runTo(time.toNanos());
     if (!isStopped() && engine.now() < time.toNanos()) {
@@ -160,10 +151,7 @@ public final class Simulation {
     return Optional.ofNullable(watch.found).map(type::cast);
   }
 
-  /**
-   * Runs every entry of the event queue that is scheduled up to this time; the clock stays at the
-   * time of the last entry.
-   */
+  /** Runs all queue entries up to and including this time; the clock stays at the last entry. */
   void runTo(long time) {
     contract.thread().during(() -> fireUntil(time));
   }
@@ -218,10 +206,7 @@ public final class Simulation {
     beforeEach = visitor;
   }
 
-  /**
-   * Turns on or off the trace or event recorder ({@code Tape}) that the options set; while off it
-   * costs no time.
-   */
+  /** Turns the trace or trace listener of the options on or off; while off, it costs no time. */
   public void trace(boolean on) {
     recorder.mute(!on);
   }
@@ -234,12 +219,12 @@ public final class Simulation {
 
   // Interventions.
 
-  /** Begins a fault now. */
+  /** Injects a fault now. */
   public void apply(FaultAction action) {
     wiring.faults.apply(action);
   }
 
-  /** Stops a node. */
+  /** Crashes a node, as a power loss does. */
   public void crash(NodeId node) {
     wiring.cluster.get(node).crash();
   }
@@ -261,10 +246,7 @@ public final class Simulation {
     return flights;
   }
 
-  /**
-   * Returns the message that the next entry of the event queue delivers; empty if that entry is not
-   * a message arrival.
-   */
+  /** Returns the message that the next queue entry delivers; empty if it is no message arrival. */
   Optional<Flight> nextArrival() {
     Event event = engine.next();
     return event != null && Engine.receiverOf(event) == wiring.network
@@ -313,7 +295,7 @@ public final class Simulation {
 
   // Views.
 
-  /** Virtual time since the start. */
+  /** Returns the virtual time since the start. */
   public Duration now() {
     return Duration.ofNanos(engine.now());
   }
@@ -323,7 +305,7 @@ public final class Simulation {
     return wiring.cluster.get(node).view();
   }
 
-  /** Returns whether the node is running. */
+  /** Returns whether the node is running or paused, as opposed to down. */
   public boolean isUp(NodeId node) {
     return wiring.cluster.get(node).isUp();
   }
@@ -333,12 +315,12 @@ public final class Simulation {
     return judges.violations();
   }
 
-  /** A hash over every event, fact and operation so far. */
+  /** Returns the hash of every event, fact and operation so far. */
   public long fingerprint() {
     return recorder.fingerprint();
   }
 
-  /** How many events there were so far. */
+  /** Returns the number of events so far. */
   public long events() {
     return recorder.events();
   }

@@ -9,9 +9,12 @@ import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.RuleExpander;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
+import dev.faultline.node.Context;
 import dev.faultline.node.Machine;
+import dev.faultline.node.Node;
 import dev.faultline.node.World;
 import dev.faultline.random.Choices;
+import dev.faultline.random.Distribution;
 import dev.faultline.random.Ordinals;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
@@ -23,6 +26,7 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
+import dev.faultline.workload.Client;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.Workload;
@@ -33,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the components of one run, connects them and starts the nodes. */
@@ -92,7 +97,7 @@ final class SimulationAssembler {
             settings.clock(),
             new Hooks(),
             contract.thread());
-    world.follow(settings.semantics());
+    world.useSemantics(settings.semantics());
     this.faults =
         new FaultInjector(
             cluster, engine, network, recorder, choices, settings.duration().toNanos());
@@ -109,7 +114,7 @@ final class SimulationAssembler {
       new RuleExpander(faults, engine, choices).plan(settings.rules());
     }
     if (workload != null && settings.recovery() != Healing.NONE) {
-      GoodputRecoveryCheck.prepare(deployment, workload.ledger());
+      GoodputRecoveryCheck.prepare(deployment, settings.semantics(), workload.ledger());
     }
     contract.checkSetUp(judges);
     if (!contract.setUpFailed()) {
@@ -127,8 +132,17 @@ final class SimulationAssembler {
 
   private final class FactRouter implements Recorder.FactListener {
     @Override
-    public void on(Fact fact, NodeId node, long time, long event) {
-      dispatch(fact, node, time, event);
+    public void on(Fact fact, NodeId reporter, long time, long event) {
+      judges.on(fact, reporter, time, event);
+      NodeId node = pooled ? reporter.machine() : reporter;
+      for (FactObserver observer : observers) {
+        observer.on(fact, node, time, event);
+      }
+      faults.on(fact, node, time);
+      if (fact instanceof Level level && cluster.get(node).isUp()) {
+        gauges.on(level, reporter, node, time);
+      }
+      listener.accept(fact);
     }
 
     @Override
@@ -170,8 +184,7 @@ final class SimulationAssembler {
     Set<NodeId> members = new HashSet<>(settings.nodes());
     for (NodeId id : settings.servers()) {
       boolean member = members.contains(id);
-      Machine<M> machine =
-          new Machine<>(world, id, network.size(), system::node, settings.service());
+      Machine<M> machine = connect(world, id, system::node, settings.service());
       settings
           .upgrade()
           .ifPresent(
@@ -179,7 +192,6 @@ final class SimulationAssembler {
       if (member) {
         machine.format(disk -> system.format(id, disk));
       }
-      network.connect(machine);
       cluster.addServer(machine, member);
     }
     ServerGroups.checked(system.groups(), settings.nodes())
@@ -194,15 +206,8 @@ final class SimulationAssembler {
 
   private <M> void addAdministrator(Deployment<M> system, World world) {
     if (system.administrator().isPresent()) {
-      Machine<M> machine =
-          new Machine<>(
-              world,
-              Simulation.ADMINISTRATOR,
-              network.size(),
-              system.administrator().get(),
-              Optional.empty());
-      network.connect(machine);
-      cluster.addAdministrator(machine);
+      cluster.addAdministrator(
+          connect(world, Simulation.ADMINISTRATOR, system.administrator().get(), Optional.empty()));
     } else if (!settings.spares().isEmpty()) {
       throw new IllegalArgumentException("spares are of no use: the system takes no orders");
     }
@@ -211,8 +216,8 @@ final class SimulationAssembler {
   private Workload addClients(WorkloadSettings load, World world) {
     Service service = Services.named(load.service(), GuardedDeployment.originOf(deployment));
     List<Machine<?>> machines = new ArrayList<>();
-    for (int i = 1; i <= load.clients(); i++) {
-      machines.add(addClient(deployment, NodeId.of("c" + i), load.service(), world));
+    for (NodeId id : settings.clients()) {
+      machines.add(addClient(deployment, id, load.service(), world));
     }
     boolean explicit = settings.replayed() || !settings.operations().isEmpty();
     Optional<List<PlannedOperation>> operations =
@@ -229,18 +234,21 @@ final class SimulationAssembler {
   }
 
   private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {
-    Machine<M> machine =
-        new Machine<>(
-            world,
-            id,
-            network.size(),
-            context ->
-                pooled
-                    ? new SessionPool<>(context, own -> system.client(service, own), engine::now)
-                    : system.client(service, context),
-            Optional.empty());
-    network.connect(machine);
+    Function<Context<M>, Client<M, ?, ?>> client = context -> system.client(service, context);
+    Function<Context<M>, Client<M, ?, ?>> pool =
+        context -> new SessionPool<>(context, client, engine::now);
+    Machine<M> machine = connect(world, id, pooled ? pool : client, Optional.empty());
     cluster.addClient(machine);
+    return machine;
+  }
+
+  private <M> Machine<M> connect(
+      World world,
+      NodeId id,
+      Function<Context<M>, ? extends Node<M>> program,
+      Optional<Distribution> serviceTime) {
+    Machine<M> machine = new Machine<>(world, id, network.size(), program, serviceTime);
+    network.connect(machine);
     return machine;
   }
 
@@ -249,18 +257,5 @@ final class SimulationAssembler {
       each.from().forEach(cluster::get);
       each.to().forEach(cluster::get);
     }
-  }
-
-  private void dispatch(Fact fact, NodeId reporter, long time, long event) {
-    judges.on(fact, reporter, time, event);
-    NodeId node = pooled ? reporter.machine() : reporter;
-    for (FactObserver observer : observers) {
-      observer.on(fact, node, time, event);
-    }
-    faults.on(fact, node, time);
-    if (fact instanceof Level level && cluster.get(node).isUp()) {
-      gauges.on(level, reporter, node, time);
-    }
-    listener.accept(fact);
   }
 }

@@ -25,22 +25,11 @@ final class StallObserver {
   private final long leaderships;
 
   /** The first and last arrival time of each message type, in virtual nanoseconds. */
-  private final Map<String, Arrivals> kinds = new TreeMap<>();
+  private final Map<String, Arrivals> arrivals = new TreeMap<>();
 
-  private static final class Arrivals {
-    private final long first;
-    private long last;
+  private record Arrivals(long first, long last) {}
 
-    Arrivals(long first) {
-      this.first = first;
-    }
-  }
-
-  /**
-   * Starts observing now.
-   *
-   * @param servers the servers that should be serving, without those still partitioned or paused
-   */
+  /** Starts observing the servers that should be serving: those not still partitioned or paused. */
   StallObserver(Simulation simulation, List<NodeId> servers) {
     this.simulation = simulation;
     this.servers = servers;
@@ -55,8 +44,9 @@ final class StallObserver {
         .filter(this::isAmongServers)
         .ifPresent(flight -> {
           String name = TypeName.of(Envelope.typeOf(flight.message())).name();
-          kinds.computeIfAbsent(name, added -> new Arrivals(flight.arrives())).last =
-              flight.arrives();
+          Arrivals earlier = arrivals.get(name);
+          long first = earlier == null ? flight.arrives() : earlier.first();
+          arrivals.put(name, new Arrivals(first, flight.arrives()));
         });
   }
 
@@ -69,8 +59,8 @@ final class StallObserver {
     long now = simulation.engine().now();
     long middle = begin + (now - begin) / 2;
     List<String> recurring = new ArrayList<>();
-    kinds.forEach((name, kind) -> {
-      if (kind.first <= middle && kind.last > middle) {
+    arrivals.forEach((name, times) -> {
+      if (times.first() <= middle && times.last() > middle) {
         recurring.add(name);
       }
     });

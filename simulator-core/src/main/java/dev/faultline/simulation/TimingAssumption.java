@@ -23,10 +23,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record TimingAssumption(
     Optional<Duration> delay, boolean connected, Optional<Duration> pause, boolean steadyClocks) {
-  /**
-   * No timing assumption: the system tolerates any message delay or loss, partition, pause and
-   * clock jump.
-   */
+  /** No timing assumption: any delay, loss, partition, pause and clock jump is tolerated. */
   public static final TimingAssumption NONE =
       new TimingAssumption(Optional.empty(), false, Optional.empty(), false);
 

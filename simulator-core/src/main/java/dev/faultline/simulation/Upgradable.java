@@ -11,10 +11,11 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -71,7 +72,7 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
 
   @Override
   public List<Invariant> invariants() {
-    return distinctByName(before.invariants(), after.invariants(), Invariant::name);
+    return union(before.invariants(), after.invariants(), Invariant::name);
   }
 
   @Override
@@ -86,27 +87,24 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
 
   @Override
   public List<Sometimes> sometimes() {
-    return distinctByName(before.sometimes(), after.sometimes(), Sometimes::name);
+    return union(before.sometimes(), after.sometimes(), Sometimes::name);
   }
 
   @Override
   public List<Timeout> timeouts() {
-    return Stream.concat(before.timeouts().stream(), after.timeouts().stream()).distinct().toList();
+    return union(before.timeouts(), after.timeouts(), Function.identity());
   }
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return Stream.concat(before.misfits(run).stream(), after.misfits(run).stream())
-        .distinct()
-        .toList();
+    return union(before.misfits(run), after.misfits(run), Function.identity());
   }
 
-  /** Concatenates two lists, keeping the first element of each name. */
-  private static <T> List<T> distinctByName(
-      List<T> first, List<T> second, Function<T, String> name) {
-    TreeSet<String> seen = new TreeSet<>();
+  /** Concatenates two lists, keeping only the first element with each key. */
+  private static <T> List<T> union(List<T> first, List<T> second, Function<T, ?> key) {
+    Set<Object> seen = new HashSet<>();
     return Stream.concat(first.stream(), second.stream())
-        .filter(each -> seen.add(name.apply(each)))
+        .filter(each -> seen.add(key.apply(each)))
         .toList();
   }
 

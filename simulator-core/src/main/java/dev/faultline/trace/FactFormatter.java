@@ -14,24 +14,21 @@ final class FactFormatter {
 
   /** Formats {@code Promised(3, n2)} as {@code "promised (ballot 3, previous n2)"}. */
   static String of(Fact fact) {
-    String name = splitCamelCase(fact.getClass().getSimpleName()).toLowerCase(Locale.ROOT);
+    String name = words(fact.getClass().getSimpleName());
     if (!fact.getClass().isRecord()) {
       return name;
     }
     RecordShape shape = RecordShape.of(fact.getClass());
     String components =
         IntStream.range(0, shape.size())
-            .mapToObj(i ->
-                splitCamelCase(shape.name(i)).toLowerCase(Locale.ROOT)
-                    + " "
-                    + value(shape.read(fact, i)))
+            .mapToObj(i -> words(shape.name(i)) + " " + value(shape.read(fact, i)))
             .collect(Collectors.joining(", "));
     return components.isEmpty() ? name : name + " (" + components + ")";
   }
 
-  /** Splits a name before each capital letter. */
-  private static String splitCamelCase(String name) {
-    return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", " ");
+  /** Splits a camel-case name into lower-case words. */
+  private static String words(String name) {
+    return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
   }
 
   private static String value(@Nullable Object value) {

@@ -26,16 +26,10 @@ final class RecordHasher {
         }
       };
 
-  /**
-   * The number of hashed records after which a single method handle is built for the class.
-   * Building it only pays off from this number on, which a short run never reaches.
-   */
+  /** The records to hash before building a single method handle; it pays off only in long runs. */
   private static final int COMPILE_THRESHOLD = 5_000;
 
-  /**
-   * The number of runtime classes that are remembered for each record component, to give them fast
-   * paths.
-   */
+  /** The number of runtime classes per record component that get a fast path. */
   private static final int PROFILED_CLASSES = 3;
 
   /** The maximum depth of inlining, which is bounded because record types can be recursive. */
@@ -65,11 +59,7 @@ final class RecordHasher {
     this.seen = new Class<?>[shape.size()][PROFILED_CLASSES];
   }
 
-  /**
-   * Returns the hasher for a record class.
-   *
-   * @throws IllegalArgumentException if the class is not a record
-   */
+  /** Returns the hasher for a record class; throws {@link IllegalArgumentException} for others. */
   static RecordHasher of(Class<?> type) {
     return HASHERS.get(type);
   }
@@ -145,10 +135,7 @@ final class RecordHasher {
         reader, ofSimple(shape.type(i)).orElseGet(() -> ofProfiled(i, depth)));
   }
 
-  /**
-   * Returns a handle that hashes a record component, with a fast path for each runtime class seen
-   * in that component so far and a fallback for other classes.
-   */
+  /** Returns a handle that hashes a component, with a fast path for each class seen in it. */
   private MethodHandle ofProfiled(int component, int depth) {
     MethodHandle hasClass =
         findStatic(RecordHasher.class, "hasClass", boolean.class, Class.class, Object.class);

@@ -53,10 +53,7 @@ public final class Recorder {
   private Fact[] facts = new Fact[16];
   private NodeId[] reporters = new NodeId[16];
 
-  /**
-   * The hashes of the facts that the running handler has reported. They are computed inside the
-   * handler, so that an unhashable fact fails that handler.
-   */
+  /** The hashes of reported facts; computed in the handler, so that an unhashable fact fails it. */
   private long[] hashes = new long[16];
 
   private boolean[] silent = new boolean[16];
@@ -72,14 +69,7 @@ public final class Recorder {
   private long eventsAtInstant;
   private @Nullable String exceeded;
 
-  /**
-   * Creates the recorder for one run.
-   *
-   * @param withContents whether the contents of messages are hashed into the fingerprint
-   * @param maxEvents the maximum number of events in the run
-   * @param maxEventsPerInstant the maximum number of events at one instant
-   * @param tape an observer of the run, or null
-   */
+  /** Creates a recorder; {@code withContents} also hashes message contents into the fingerprint. */
   public Recorder(
       boolean withContents,
       long maxEvents,
@@ -220,7 +210,6 @@ public final class Recorder {
     reporters[reported++] = node;
   }
 
-  /** Returns the {@link StructuralHash} of a record. */
   private long hash(Object record) {
     return hashers.get(record.getClass()).hash(record);
   }
@@ -266,7 +255,6 @@ public final class Recorder {
     return current;
   }
 
-  /** Returns the number of events so far. */
   public long events() {
     return events;
   }

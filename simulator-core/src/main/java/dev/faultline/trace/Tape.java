@@ -15,10 +15,7 @@ public interface Tape {
   /** The reason passed to {@link #held} for a message that a clog fault holds back on its link. */
   String CLOGGED = "its link was clogged";
 
-  /**
-   * The reason passed to {@link #held} for a message that TCP retransmitted, or that queued behind
-   * such a message.
-   */
+  /** The reason passed to {@link #held} for a message that a TCP retransmission delayed. */
   String RETRANSMITTED = "it or an earlier one was retransmitted";
 
   /**

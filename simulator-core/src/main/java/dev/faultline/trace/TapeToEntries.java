@@ -6,11 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A trace listener that formats a run's events as trace entries and passes them to a consumer.
- *
- * @param sink receives each entry
- */
+/** A trace listener that formats a run's events as trace entries and passes them to a consumer. */
 public record TapeToEntries(Consumer<TraceEntry> sink) implements Tape {
   @Override
   public void handled(

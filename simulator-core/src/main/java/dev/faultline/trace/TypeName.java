@@ -3,10 +3,7 @@ package dev.faultline.trace;
 import dev.faultline.values.Hash;
 import org.apiguardian.api.API;
 
-/**
- * The name of a kind of event, with its hash: the simple name of a message's class, the name of a
- * timer, the key of a fault.
- */
+/** The name of an event type, with its hash: a message's class, a timer's name or a fault's key. */
 @API(status = API.Status.STABLE)
 public record TypeName(String name, long key) {
   private static final ClassValue<TypeName> OF_CLASS =

@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
  * query on every event. It cannot be iterated, so identity hash codes never affect a run.
  */
 public final class ClassTable<V> {
-  /**
-   * The number of hash buckets. The table is kept sparse, because a collision costs a second probe
-   * and a mispredicted branch.
-   */
+  /** Keeps the table sparse, because a collision costs a second probe and a mispredicted branch. */
   private static final int BUCKETS = 256;
 
   private record Entry<V>(Class<?> type, V value, @Nullable Entry<V> next) {}

@@ -8,8 +8,7 @@ import org.apiguardian.api.API;
  * How much faster (positive) or slower (negative) a clock runs than true time; written {@code
  * 200ppm}, {@code -50ppb} or {@code 10%}.
  *
- * @param partsPerBillion above -900 000 000 (a tenth of true speed) and at most 8 000 000 000 (nine
- *     times)
+ * @param partsPerBillion from -900 000 000 (a tenth of true speed) to 8 000 000 000 (nine times)
  */
 @API(status = API.Status.STABLE)
 public record Drift(long partsPerBillion) {

@@ -13,10 +13,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record DurationRange(Duration min, Duration max) {
   public DurationRange {
-    if (min.isNegative()) {
-      throw new IllegalArgumentException(
-          "a duration is not negative, got " + Durations.format(min));
-    }
+    Require.notNegative("a duration", min);
     if (max.compareTo(min) < 0) {
       throw new IllegalArgumentException(
           "a range goes from the shorter to the longer duration, got "

@@ -21,9 +21,8 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Reads a duration.
+   * Parses a number followed by one of the units ns, us, ms, s, m and h.
    *
-   * @param text a number and one of ns, us, ms, s, m, h
    * @throws IllegalArgumentException when the unit is missing or the text has another form
    */
   public static Duration parse(String text) {

@@ -4,10 +4,7 @@ package dev.faultline.values;
 final class NaturalOrder {
   private NaturalOrder() {}
 
-  /**
-   * Returns a positive key that sorts like {@link #compare} if the name is one letter followed by a
-   * number, as most are; otherwise 0.
-   */
+  /** Returns a positive key that sorts like {@link #compare} for names like {@code n12}, else 0. */
   static long sortKey(String name) {
     int length = name.length();
     boolean isPlain =

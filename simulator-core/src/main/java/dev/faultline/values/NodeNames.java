@@ -14,10 +14,7 @@ public record NodeNames(Map<NodeId, String> byNode) {
   /** Every node is shown under its id. */
   public static final NodeNames NONE = new NodeNames(Map.of());
 
-  /**
-   * Matches a whole word that may be a node id. It does not match the end of the ballot {@code
-   * 1.n2}, or part of {@code n1-7}.
-   */
+  /** Matches a whole word that may be a node id, but no part of {@code 1.n2} or {@code n1-7}. */
   private static final Pattern WORD =
       Pattern.compile("(?<![\\w.-])[A-Za-z][A-Za-z0-9_]{0,62}(?!\\w|-\\w)");
 

@@ -25,11 +25,7 @@ public final class NodeTable<V> {
     return (V) values[slotOf(node.key())];
   }
 
-  /**
-   * Adds the value for a node.
-   *
-   * @throws IllegalArgumentException if the node already has a value
-   */
+  /** Adds the value for a node; throws {@link IllegalArgumentException} if it already has one. */
   public void add(NodeId node, V value) {
     if (get(node) != null) {
       throw new IllegalArgumentException("there are two nodes named " + node);

@@ -6,7 +6,7 @@ import org.apiguardian.api.API;
 /**
  * An event rate, summed over all sources; written {@code 200/s}, {@code 3/m} or {@code 1/h}.
  *
- * @param perSecond above 0, finite
+ * @param perSecond above 0 and at most 1 000 000 000
  */
 @API(status = API.Status.STABLE)
 public record Rate(double perSecond) {

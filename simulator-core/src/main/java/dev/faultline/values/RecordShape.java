@@ -4,7 +4,6 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -28,42 +27,43 @@ public final class RecordShape {
         }
       };
 
+  private static final List<Class<?>> INTEGRAL =
+      List.of(long.class, int.class, short.class, byte.class);
+
   private final Class<?> type;
-  private final MethodHandles.Lookup lookup;
+
   private final long typeKey;
-  private final String[] names;
+  private final RecordComponent[] components;
   private final String[] keys;
   private final boolean[] integral;
   private final MethodHandle[] readers;
   private final Class<?>[] types;
-  private final Type[] genericTypes;
+
   private final MethodHandle constructor;
 
   private RecordShape(Class<?> type) {
-    RecordComponent[] components = type.getRecordComponents();
-    if (components == null) {
+    if (!type.isRecord()) {
       throw new IllegalArgumentException(type.getName() + " is not a record");
     }
     this.type = type;
-    lookup = privateLookup(type);
+    components = type.getRecordComponents();
     typeKey = Hash.of(type.getSimpleName());
-    names = Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new);
     keys = Arrays.stream(components).map(RecordShape::key).toArray(String[]::new);
+    types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
     integral = new boolean[components.length];
     readers = new MethodHandle[components.length];
-    for (int i = 0; i < components.length; i++) {
-      Class<?> componentType = components[i].getType();
-      integral[i] =
-          componentType == long.class
-              || componentType == int.class
-              || componentType == short.class
-              || componentType == byte.class;
-      readers[i] = reader(components[i].getAccessor(), integral[i]);
+    try {
+      MethodHandles.Lookup lookup = privateLookup(type);
+      for (int i = 0; i < components.length; i++) {
+        integral[i] = INTEGRAL.contains(types[i]);
+        MethodType reader =
+            MethodType.methodType(integral[i] ? long.class : Object.class, Object.class);
+        readers[i] = lookup.unreflect(components[i].getAccessor()).asType(reader);
+      }
+      constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types));
+    } catch (ReflectiveOperationException e) {
+      throw failed(e);
     }
-    types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-    genericTypes =
-        Arrays.stream(components).map(RecordComponent::getGenericType).toArray(Type[]::new);
-    constructor = canonicalConstructor();
   }
 
   /**
@@ -96,7 +96,7 @@ public final class RecordShape {
   public Optional<Record> sectionDefaults(int component) {
     Type held =
         types[component] == Optional.class
-                && genericTypes[component] instanceof ParameterizedType optional
+                && components[component].getGenericType() instanceof ParameterizedType optional
             ? optional.getActualTypeArguments()[0]
             : types[component];
     return held instanceof Class<?> section && section.isRecord()
@@ -104,10 +104,7 @@ public final class RecordShape {
         : Optional.empty();
   }
 
-  /**
-   * Reads a component that is a nested configuration record (a section). Returns empty if it is
-   * absent or is not a section.
-   */
+  /** Reads a nested configuration record (a section); empty if it is absent or not a section. */
   public Optional<Record> section(Object record, int component) {
     Object value = read(record, component);
     return sectionDefaults(component)
@@ -146,7 +143,7 @@ public final class RecordShape {
 
   /** Returns the name of a component. */
   public String name(int component) {
-    return names[component];
+    return components[component].getName();
   }
 
   /** Returns the key under which a record component is written in scenario files. */
@@ -154,10 +151,7 @@ public final class RecordShape {
     return keys[component];
   }
 
-  /**
-   * Returns the key under which a record component is written in scenario files: its name, unless
-   * {@link Spelled} overrides it.
-   */
+  /** Returns a component's key in scenario files: its name, unless {@link Spelled} overrides it. */
   public static String key(RecordComponent component) {
     Spelled spelled = component.getAnnotation(Spelled.class);
     return spelled == null ? component.getName() : spelled.value();
@@ -176,7 +170,7 @@ public final class RecordShape {
   /** Returns whether a component is declared as a {@code List} of the given element type. */
   public boolean isListOf(Class<?> element, int component) {
     return types[component] == List.class
-        && genericTypes[component] instanceof ParameterizedType list
+        && components[component].getGenericType() instanceof ParameterizedType list
         && list.getActualTypeArguments()[0] == element;
   }
 
@@ -188,7 +182,7 @@ public final class RecordShape {
     return readers[component];
   }
 
-  /** Reads a whole number without boxing it. */
+  /** Reads an {@linkplain #isIntegral integral} component without boxing it. */
   public long readLong(Object record, int component) {
     try {
       return (long) readers[component].invokeExact(record);
@@ -197,7 +191,7 @@ public final class RecordShape {
     }
   }
 
-  /** Reads any component. */
+  /** Reads a component of any type; an integral one is returned as a {@code Long}. */
   public @Nullable Object read(Object record, int component) {
     if (integral[component]) {
       return readLong(record, component);
@@ -262,31 +256,9 @@ public final class RecordShape {
     return value;
   }
 
-  private MethodHandle reader(Method accessor, boolean isIntegral) {
-    try {
-      return lookup
-          .unreflect(accessor)
-          .asType(MethodType.methodType(isIntegral ? long.class : Object.class, Object.class));
-    } catch (IllegalAccessException e) {
-      throw failed(e);
-    }
-  }
-
-  private MethodHandle canonicalConstructor() {
-    try {
-      return lookup.findConstructor(type, MethodType.methodType(void.class, types));
-    } catch (ReflectiveOperationException e) {
-      throw failed(e);
-    }
-  }
-
   /** Returns a lookup with private access, because records need not be public. */
-  private static MethodHandles.Lookup privateLookup(Class<?> type) {
-    try {
-      return MethodHandles.privateLookupIn(type, MethodHandles.lookup());
-    } catch (IllegalAccessException e) {
-      throw failed(e);
-    }
+  private static MethodHandles.Lookup privateLookup(Class<?> type) throws IllegalAccessException {
+    return MethodHandles.privateLookupIn(type, MethodHandles.lookup());
   }
 
   private static IllegalStateException failed(Throwable cause) {

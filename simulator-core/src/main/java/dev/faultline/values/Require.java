@@ -15,7 +15,7 @@ public final class Require {
   }
 
   public static void positive(String what, Duration value) {
-    if (value.isNegative() || value.isZero()) {
+    if (!value.isPositive()) {
       throw new IllegalArgumentException(what + " is above 0, got " + Durations.format(value));
     }
   }

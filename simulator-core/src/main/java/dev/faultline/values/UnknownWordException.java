@@ -9,12 +9,7 @@ public final class UnknownWordException extends IllegalArgumentException {
   private final List<String> known;
   private final String advice;
 
-  /**
-   * Creates the exception for an unknown word in a setting.
-   *
-   * @param where the path of the setting, such as {@code steps[1].at}
-   * @param known the accepted words, at least one
-   */
+  /** Creates the exception for the setting at path {@code where}; {@code known} is not empty. */
   public UnknownWordException(String where, String word, List<String> known) {
     this(where, word, known, "");
   }

@@ -3,7 +3,7 @@ package dev.faultline.values;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** A setting that can list alternatives to itself, for campaigns that vary the configuration. */
+/** A setting that can list alternative values, for campaigns that vary the configuration. */
 @API(status = API.Status.STABLE)
 public interface Varied {
   /**

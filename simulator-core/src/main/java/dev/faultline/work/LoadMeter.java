@@ -11,10 +11,7 @@ import java.util.List;
  * on every change instead of sampling, so it schedules no events and misses nothing.
  */
 public final class LoadMeter {
-  /**
-   * The highest number of concurrent jobs that the histogram distinguishes; this is its last
-   * bucket.
-   */
+  /** The last bucket of the histogram of concurrent jobs; it also counts all higher numbers. */
   private static final int MAX_JOBS = 64;
 
   private final Engine engine;
@@ -170,7 +167,6 @@ public final class LoadMeter {
     }
   }
 
-  /** Returns the measurements so far. */
   public ServerLoad load(NodeId server) {
     accumulate();
     long until = Math.min(engine.now(), period.until());

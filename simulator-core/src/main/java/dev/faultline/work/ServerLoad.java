@@ -120,10 +120,7 @@ public record ServerLoad(
         up);
   }
 
-  /**
-   * Returns the mean of a measurement over a list. It sums in list order, because the summation
-   * algorithm of streams may differ between JDKs.
-   */
+  /** Returns a mean, summed in list order because stream summation may differ between JDKs. */
   private static <T> double mean(List<T> all, ToDoubleFunction<T> measure) {
     double sum = 0;
     for (T each : all) {

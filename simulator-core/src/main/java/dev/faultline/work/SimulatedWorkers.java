@@ -27,10 +27,7 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   private final long busyBefore;
   private final Deque<QueuedJob<J>> queue = new ArrayDeque<>();
 
-  /**
-   * The workers created so far. They are created lazily, because a pool may have thousands of which
-   * few are ever busy.
-   */
+  /** The workers so far; created lazily, as a pool may have thousands that are never busy. */
   private final List<Worker> workers = new ArrayList<>();
 
   private final Deque<Worker> idle = new ArrayDeque<>();
@@ -40,12 +37,7 @@ public final class SimulatedWorkers<J> implements Workers<J> {
 
   private record QueuedJob<J>(J job, long since, long timeout) {}
 
-  /**
-   * Creates the worker pool of one incarnation of a node.
-   *
-   * @param meter measures the machine's load, and outlives this pool
-   * @param requireAlive throws if the incarnation that owns the pool may not act
-   */
+  /** Creates one incarnation's pool; {@code requireAlive} throws if that incarnation has ended. */
   public SimulatedWorkers(
       WorkHost host,
       Engine engine,
@@ -145,10 +137,7 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     private @Nullable J job;
     private long cause;
 
-    /**
-     * Whether this worker is running a job. It becomes false when the job's duration has elapsed,
-     * even if the job's completion handler is still queued.
-     */
+    /** Whether the job's duration is still running; its completion handler may be queued longer. */
     private boolean working;
 
     /** The work remaining at {@code since}, in nanoseconds at normal speed. */
@@ -229,7 +218,6 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     return (long) Math.min(waiting + longest, Distribution.MAX_NANOS);
   }
 
-  /** Returns the number of jobs started. */
   public long begun() {
     return begun;
   }

@@ -2,6 +2,7 @@ package dev.faultline.work;
 
 import dev.faultline.engine.Event;
 
+/** The machine that runs a {@link SimulatedWorkers} pool. */
 public interface WorkHost {
   /** Returns the number of the running event; 0 between events. */
   long currentEvent();
@@ -9,7 +10,6 @@ public interface WorkHost {
   /** Returns the current slowdown factor for work. */
   double slowness();
 
-  /** Returns whether the machine is paused. */
   boolean isPaused();
 
   /** Runs the completion handler of a job as soon as the node can. */

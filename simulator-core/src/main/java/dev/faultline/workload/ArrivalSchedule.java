@@ -20,12 +20,7 @@ interface ArrivalSchedule {
    */
   long after(long last, long bits);
 
-  /**
-   * Creates one client's schedule for a workload.
-   *
-   * @param client the client's index, from 0
-   * @param start when the operations begin
-   */
+  /** Creates the schedule of the client at this index, from 0, beginning at time {@code start}. */
   static ArrivalSchedule of(WorkloadSettings load, int client, long start) {
     if (load.isClosedLoop()) {
       return gaps(load.think().orElse(new Distribution.Constant(Duration.ZERO)));
@@ -63,10 +58,7 @@ interface ArrivalSchedule {
     return (last, bits) -> timeOfTurn.applyAsLong(turns.nextLong());
   }
 
-  /**
-   * Returns a function from an operation's number to its scheduled time. It repeats the listed
-   * arrival times in a cycle, scaled to the given mean gap.
-   */
+  /** Maps operation numbers to times by repeating the listed times, scaled to the mean gap. */
   private static LongUnaryOperator repeated(List<Duration> times, double meanGap) {
     int count = times.size();
     long first = times.getFirst().toNanos();
@@ -77,10 +69,7 @@ interface ArrivalSchedule {
     };
   }
 
-  /**
-   * Returns a schedule with Poisson arrivals during bursts of length {@code on}, one burst per
-   * {@code period}, and no arrivals between them.
-   */
+  /** Returns Poisson arrivals that occur only in the first {@code on} nanoseconds of a period. */
   private static ArrivalSchedule bursts(double meanGap, long on, long period) {
     ArrivalSchedule within = poisson(meanGap * on / period);
     return (last, bits) -> {

@@ -55,7 +55,7 @@ public sealed interface Arrivals {
     }
   }
 
-  /** The rate of all clients together at a moment; it may be 0. */
+  /** The rate of all clients together at one point of a {@link Curve}; it may be 0. */
   record Point(
       @About("When.") Duration at,
       @About("The rate of all clients together.") @Spelled("rate") double perSecond) {

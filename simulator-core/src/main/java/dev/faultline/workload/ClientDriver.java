@@ -25,11 +25,8 @@ final class ClientDriver {
   /** The pause after a failure, so that a closed loop that fails at once still advances time. */
   private static final long PAUSE_AFTER_FAILURE = 1_000_000;
 
-  /**
-   * The time between the operations of a closed-loop client that crashed before it got any
-   * response, so that its usual pace is unknown.
-   */
-  private static final long UNKNOWN_PACE = 100_000_000;
+  /** The time between operations of a crashed closed-loop client that never got a response. */
+  private static final long FALLBACK_INTERVAL = 100_000_000;
 
   private final Engine engine;
   private final Recorder recorder;
@@ -39,7 +36,7 @@ final class ClientDriver {
   private final Capacity capacity;
   private final ProcessIds processes;
   private final LongFunction<Record> probes;
-  private final Receiver whenDue = this::due;
+  private final Receiver onScheduled = this::scheduled;
   private final Deque<Scheduled> queue = new ArrayDeque<>();
 
   private final List<Unstarted> unstarted = new ArrayList<>();
@@ -56,7 +53,7 @@ final class ClientDriver {
   private int open;
 
   private boolean starting;
-  private @Nullable Event watchdog;
+  private @Nullable Event timeoutEvent;
   private @Nullable Scheduled probe;
   private long attempts;
   private boolean progressed;
@@ -64,8 +61,8 @@ final class ClientDriver {
   /** Whether the client has crashed at least once, ending its operations. */
   private boolean hasCrashed;
 
-  private long answers;
-  private long answerNanos;
+  private long successes;
+  private long successNanos;
 
   /** When an operation last ended without success. */
   private long lastFailureTime = -1;
@@ -73,21 +70,14 @@ final class ClientDriver {
   /** The operation that ended last. */
   private @Nullable Operation last;
 
-  /**
-   * An operation and its scheduled time.
-   *
-   * @param time virtual nanoseconds
-   */
+  /** An operation and its scheduled time in virtual nanoseconds. */
   private record Scheduled(long time, Record operation) {}
 
   /** An operation that was still queued when the load ended; see {@link Ledger#cutOff}. */
   private record Unstarted(
       Scheduled due, long droppedAt, long behind, long timeout, boolean clientDied) {}
 
-  /**
-   * An operation that has left the client's queue. It is both the handler that invokes the
-   * operation and the callback for its outcome.
-   */
+  /** A started operation: both the handler that invokes it and the callback for its outcome. */
   private final class OpenOperation implements Runnable, Consumer<Outcome<Object>> {
     private final Scheduled due;
     private final long process = processes.acquire();
@@ -134,12 +124,7 @@ final class ClientDriver {
     }
   }
 
-  /**
-   * Creates the driver of one client.
-   *
-   * @param index the client's index, from 0
-   * @param probes creates the n-th probe operation, from 1
-   */
+  /** Creates the driver of a client; {@code probes} creates its n-th probe write, from 1. */
   ClientDriver(
       Engine engine,
       Recorder recorder,
@@ -177,7 +162,7 @@ final class ClientDriver {
     }
   }
 
-  /** How many operations a closed loop keeps open. */
+  /** Returns how many operations a closed loop keeps open. */
   private int loops() {
     return capacity.isUnlimited() ? 1 : capacity.most();
   }
@@ -185,11 +170,11 @@ final class ClientDriver {
   private void scheduleNext(long pause) {
     long next = source.next(engine.now() + pause);
     if (next < end) {
-      engine.scheduleOperation(next, index, whenDue);
+      engine.scheduleOperation(next, index, onScheduled);
     }
   }
 
-  private void due(Event event) {
+  private void scheduled(Event event) {
     if (engine.now() >= end) {
       return;
     }
@@ -243,10 +228,7 @@ final class ClientDriver {
     machine.call(event, due.operation(), begun);
   }
 
-  /**
-   * Fails the queued operations that have exceeded their timeout. The reason depends on whether
-   * they waited behind a failure or behind successes.
-   */
+  /** Fails the queued operations that timed out, noting whether they waited behind a failure. */
   private void dropExpired(boolean clientDied) {
     Scheduled first = queue.peek();
     while (first != null && first != probe && first.time() + timeout < engine.now()) {
@@ -270,12 +252,12 @@ final class ClientDriver {
   private void complete(OpenOperation operation, Outcome<?> outcome) {
     last = close(operation, outcome, false);
     Tape tape = recorder.tape();
-    if (tape != null && !isDead()) {
+    if (tape != null && !isDownAfterCrash()) {
       tape.ended(recorder.current(), operation.id);
     }
     if (outcome instanceof Outcome.Ok<?>) {
-      answers++;
-      answerNanos += engine.now() - operation.invoked;
+      successes++;
+      successNanos += engine.now() - operation.invoked;
     } else {
       lastFailureTime = engine.now();
     }
@@ -300,9 +282,11 @@ final class ClientDriver {
    * nanosecond.
    */
   private long pauseAfter(Outcome<?> outcome) {
-    if (isDead()) {
+    if (isDownAfterCrash()) {
       // Keep the usual pace, so that the ledger shows how much load was lost with the client.
-      return answers == 0 ? UNKNOWN_PACE : Math.max(PAUSE_AFTER_FAILURE, answerNanos / answers);
+      return successes == 0
+          ? FALLBACK_INTERVAL
+          : Math.max(PAUSE_AFTER_FAILURE, successNanos / successes);
     }
     if (outcome instanceof Outcome.Failed<?>) {
       return PAUSE_AFTER_FAILURE;
@@ -312,7 +296,7 @@ final class ClientDriver {
 
   private Operation close(OpenOperation operation, Outcome<?> outcome, boolean isCutOff) {
     Operation ended = operation.ended(outcome);
-    if (isDead()) {
+    if (isDownAfterCrash()) {
       ledger.endAtCrash(ended, operation.isOpen);
     } else if (outcome instanceof Outcome.Unknown<?> && operation.hasLostItsClient()) {
       ledger.endWithClient(ended, operation.isOpen);
@@ -359,8 +343,8 @@ final class ClientDriver {
 
   /** Arms one timer for the oldest deadline; it is rescheduled if it fires early. */
   private void armTimeout() {
-    if (watchdog == null && oldest != null) {
-      watchdog = engine.schedule(oldest.deadline, this::onTimeout);
+    if (timeoutEvent == null && oldest != null) {
+      timeoutEvent = engine.schedule(oldest.deadline, this::onTimeout);
     }
   }
 
@@ -369,7 +353,7 @@ final class ClientDriver {
       complete(oldest, new Outcome.Unknown<>());
     }
     if (oldest == null) {
-      watchdog = null;
+      timeoutEvent = null;
     } else {
       engine.reschedule(event, oldest.deadline, engine.nextSequence());
     }
@@ -387,12 +371,12 @@ final class ClientDriver {
     }
   }
 
-  private boolean isDead() {
+  private boolean isDownAfterCrash() {
     return hasCrashed && !machine.isUp();
   }
 
   /** Returns the scheduled times of the open operations whose client is still alive. */
-  LongStream openSince() {
+  LongStream openScheduledTimes() {
     LongStream.Builder times = LongStream.builder();
     for (OpenOperation each = oldest; each != null; each = each.newer) {
       if (!each.hasLostItsClient()) {
@@ -403,19 +387,15 @@ final class ClientDriver {
   }
 
   /** Continues with these operations after the fault phase, until {@link #endLoad}. */
-  void goOn(OperationSource more) {
+  void continueWith(OperationSource more) {
     source = more;
     end = OperationSource.NEVER;
     begin();
   }
 
-  /**
-   * Stops the load and queues a probe operation to show that the system has recovered.
-   *
-   * @param timeoutNanos the timeout of each attempt, in nanoseconds
-   */
+  /** Stops the load, and retries a probe write with this timeout per attempt until one succeeds. */
   void probe(long timeoutNanos) {
-    rest();
+    stop();
     timeout = timeoutNanos;
     probeAgain();
   }
@@ -433,17 +413,17 @@ final class ClientDriver {
   }
 
   /** Returns whether this client is up and its probe has not succeeded yet. */
-  boolean isStuck() {
+  boolean awaitsProbe() {
     return !progressed && machine.isUp();
   }
 
-  /** Stops scheduling operations. */
+  /** Stops scheduling operations; queued ones still start. */
   void endLoad() {
     end = 0;
   }
 
   /** Stops the load and drops the queue, so nothing starts even if the machine restarts. */
-  void rest() {
+  void stop() {
     endLoad();
     dropQueue();
   }
@@ -469,7 +449,7 @@ final class ClientDriver {
     while (oldest != null) {
       close(oldest, new Outcome.Unknown<>(), true);
     }
-    unstarted.forEach(this::enter);
+    unstarted.forEach(this::recordUnstarted);
     unstarted.clear();
   }
 
@@ -477,7 +457,7 @@ final class ClientDriver {
    * Records in the ledger an operation that was still queued when the load ended. Such operations
    * get their ids last and are not hashed, so they do not change the run's fingerprint.
    */
-  private void enter(Unstarted dropped) {
+  private void recordUnstarted(Unstarted dropped) {
     Scheduled due = dropped.due();
     long time = dropped.droppedAt();
     long process = processes.acquire();

@@ -15,10 +15,7 @@ public final class Cohorts {
   private final long start;
   private final NavigableMap<Long, Cohort> bySlot = new TreeMap<>();
 
-  /**
-   * How many operations were scheduled in a range of time slots, and how many of them have ended
-   * and succeeded.
-   */
+  /** How many operations were scheduled in some time slots, and how many ended and succeeded. */
   public record Cohort(long due, long ended, long succeeded) {
     private Cohort plus(Cohort other) {
       return new Cohort(due + other.due, ended + other.ended, succeeded + other.succeeded);
@@ -46,15 +43,12 @@ public final class Cohorts {
     }
   }
 
-  /** Returns the counts of scheduled, ended and successful operations for one time slot. */
+  /** Returns the operation counts for one time slot. */
   public Cohort in(long slot) {
     return bySlot.getOrDefault(slot, NONE);
   }
 
-  /**
-   * Returns the counts of scheduled, ended and successful operations for time slots {@code [from,
-   * to)}; slots are numbered from 0.
-   */
+  /** Returns the operation counts for time slots {@code [from, to)}, which are numbered from 0. */
   public Cohort between(long from, long to) {
     return bySlot.subMap(from, to).values().stream().reduce(NONE, Cohort::plus);
   }

@@ -8,17 +8,10 @@ public interface Counter {
   /** Called when a running client starts an operation; the time is in virtual nanoseconds. */
   void started(long now);
 
-  /**
-   * Called when an operation has ended.
-   *
-   * @param started whether {@link #started} was called for it
-   */
+  /** Called when an operation has ended; {@code started} is whether {@link #started} saw it. */
   void ended(Operation operation, boolean started);
 
-  /**
-   * Called when an operation has ended, with the ledger entry that says how it is counted; runs
-   * call this overload.
-   */
+  /** Called with the ledger entry of an operation that has ended; runs call this overload. */
   default void ended(LedgerEntry entry, boolean started) {
     ended(entry.operation(), started);
   }

@@ -15,7 +15,7 @@ final class ExplicitOperationSource implements OperationSource {
   }
 
   @Override
-  public long next(long free) {
+  public long next(long lastEnded) {
     PlannedOperation next = operations.peek();
     return next == null ? NEVER : next.at().toNanos();
   }

@@ -23,11 +23,8 @@ final class GeneratedOperations implements OperationSource {
   private static final long KEY = 0;
   private static final long KIND = 1;
 
-  /**
-   * The offset added to the numbers of operations generated after the fault phase, to keep them
-   * distinct from earlier ones.
-   */
-  private static final long FIRST_LATE = 1_000_000_000_000L;
+  /** The first operation number after the fault phase, distinct from all earlier numbers. */
+  private static final long FIRST_AFTER_FAULTS = 1_000_000_000_000L;
 
   private final NodeId client;
   private final boolean isClosedLoop;
@@ -39,12 +36,7 @@ final class GeneratedOperations implements OperationSource {
   private long number;
   private long time;
 
-  /**
-   * Creates the generator for one client.
-   *
-   * @param index the client's index, from 0
-   * @param start the earliest scheduled time, in virtual nanoseconds
-   */
+  /** Creates the generator for the client at this index, from 0, starting at a virtual time. */
   GeneratedOperations(
       NodeId client,
       int index,
@@ -58,14 +50,14 @@ final class GeneratedOperations implements OperationSource {
     this.choices = choices;
     this.schedule = ArrivalSchedule.of(settings, index, start);
     this.time = start;
-    this.number = start == 0 ? 0 : FIRST_LATE;
+    this.number = start == 0 ? 0 : FIRST_AFTER_FAULTS;
     this.timed = number;
   }
 
   @Override
-  public long next(long free) {
+  public long next(long lastEnded) {
     long bits = choices.bits(Decision.OPERATION_TIME, client.key(), ++timed, 0);
-    time = schedule.after(isClosedLoop ? free : time, bits);
+    time = schedule.after(isClosedLoop ? lastEnded : time, bits);
     return time;
   }
 
@@ -80,12 +72,12 @@ final class GeneratedOperations implements OperationSource {
     return operation;
   }
 
-  /** Picks the random arguments of one operation, each when it is first asked for. */
+  /** Draws the random arguments of one operation, each on first use. */
   private final class Choice implements Chooser {
     private final Optional<Operation> last;
     private @Nullable String key;
     private @Nullable Set<String> chosen;
-    private long asked = KIND;
+    private long lastOrdinal = KIND;
     private boolean writes;
 
     Choice(Optional<Operation> last) {
@@ -105,7 +97,7 @@ final class GeneratedOperations implements OperationSource {
       if (chosen == null) {
         chosen = new HashSet<>(Set.of(key()));
       }
-      String other = mix.keys().pickOther(chosen, bits(++asked)).orElse(key());
+      String other = mix.keys().pickOther(chosen, bits(++lastOrdinal)).orElse(key());
       chosen.add(other);
       return other;
     }
@@ -117,7 +109,7 @@ final class GeneratedOperations implements OperationSource {
 
     @Override
     public long number(long most) {
-      return 1 + Long.remainderUnsigned(bits(++asked), most);
+      return 1 + Long.remainderUnsigned(bits(++lastOrdinal), most);
     }
 
     @Override

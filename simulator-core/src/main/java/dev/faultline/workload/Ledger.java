@@ -19,10 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Accounts for all operations: each scheduled operation gets exactly one {@link LedgerEntry}, which
- * is kept in the history or counted.
- */
+/** Accounts for each scheduled operation with exactly one {@link LedgerEntry}, kept or counted. */
 public final class Ledger {
   /**
    * The system counts as stalled if at least one in this many open operations is overdue; normal
@@ -38,29 +35,26 @@ public final class Ledger {
   private final boolean keepsHistory;
   private final FaultTimes faults;
   private final UnfinishedOperationAgeLimits ages;
-  private long due;
+  private long scheduled;
   private long begun;
   private @Nullable Cohorts cohorts;
   private long owed;
-  private long dueInFaultPhase;
+  private long scheduledInFaultPhase;
 
-  /** Whether the fault phase ended in a stall. */
+  /** Whether the fault phase ended in a stall: see {@link #endFaultPhase}. */
   private boolean stalled;
 
   /**
    * Creates a ledger for a run without faults.
    *
-   * @param end of the fault phase, virtual nanoseconds
+   * @param end the end of the fault phase, in virtual nanoseconds
    * @param counter receives the operations; if it is present, no history is kept
    */
   public Ledger(long end, Optional<? extends Counter> counter) {
     this(end, counter, counter.isEmpty(), new FaultTimes());
   }
 
-  /**
-   * Creates a ledger that knows when faults begin and end, and that can pass operations to a
-   * counter and also keep them in a history.
-   */
+  /** Creates a ledger that knows the times of faults, and can both count and keep operations. */
   public Ledger(
       long end, Optional<? extends Counter> counter, boolean keepsHistory, FaultTimes faults) {
     this.end = end;
@@ -71,10 +65,10 @@ public final class Ledger {
   }
 
   void scheduled(long time, NodeId client, Record operation) {
-    due++;
+    scheduled++;
     if (time < end) {
       owed++;
-      dueInFaultPhase++;
+      scheduledInFaultPhase++;
       if (keepsHistory) {
         recording.add(new PlannedOperation(Duration.ofNanos(time), client, operation));
       }
@@ -112,7 +106,7 @@ public final class Ledger {
     }
     LedgerEntry entry = LedgerEntry.of(operation);
     if (entry.succeeded()) {
-      ages.learn(operation, faults.first());
+      ages.recordSuccess(operation, faults.first());
     }
     enter(entry, started);
   }
@@ -121,14 +115,14 @@ public final class Ledger {
    * Determines whether the fault phase ended in a stall. If so, later responses show only that the
    * faults or the load ended, and do not count as successes.
    *
-   * @param dueTimes of the operations that are open, virtual nanoseconds
+   * @param scheduledTimes when each open operation was scheduled, in virtual nanoseconds
    * @param saturated whether an open loop left a server no idle time, so that even early successes
    *     were late
    */
-  void endFaultPhase(long[] dueTimes, boolean saturated) {
+  void endFaultPhase(long[] scheduledTimes, boolean saturated) {
     long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
-    long overdue = Arrays.stream(dueTimes).filter(time -> end - time >= limit).count();
-    stalled = overdue > 0 && overdue * STALLED_ONE_IN >= dueTimes.length;
+    long overdue = Arrays.stream(scheduledTimes).filter(time -> end - time >= limit).count();
+    stalled = overdue > 0 && overdue * STALLED_ONE_IN >= scheduledTimes.length;
   }
 
   /** Records an operation that ended without a result some time after its client crashed. */
@@ -152,7 +146,7 @@ public final class Ledger {
    * Records an operation that was open when the run ended, or queued when the load ended.
    *
    * @param behind nanoseconds since it, or the oldest operation ahead of it, was scheduled
-   * @param timeout of operations, nanoseconds
+   * @param timeout the timeout of operations, in nanoseconds
    */
   void cutOff(Operation operation, boolean started, long behind, long timeout) {
     boolean neverStarted = !started && behind >= Math.min(ages.backlog(), timeout);
@@ -197,30 +191,29 @@ public final class Ledger {
   }
 
   /**
-   * Checks at the end of the run that the counts of succeeded, failed and all other operations add
-   * up to the number scheduled.
+   * Checks that every operation scheduled in the fault phase is counted in exactly one class.
    *
-   * @throws IllegalStateException when they do not, which is a bug of the simulator
+   * @throws IllegalStateException if not, which is a bug of the simulator
    */
   public void reconcile(ClassCounts classes) {
-    if (owed != 0 || classes.total() != dueInFaultPhase) {
+    if (owed != 0 || classes.total() != scheduledInFaultPhase) {
       throw new IllegalStateException(
-          dueInFaultPhase
-              + " operations fell due, "
+          scheduledInFaultPhase
+              + " operations were scheduled, "
               + owed
               + " have no entry, and the classes are "
               + classes);
     }
   }
 
-  /** When the fault phase ends, virtual nanoseconds. */
+  /** Returns when the fault phase ends, in virtual nanoseconds. */
   long until() {
     return end;
   }
 
   /** Returns the number of operations scheduled so far, excluding probes. */
-  long due() {
-    return due;
+  long scheduledCount() {
+    return scheduled;
   }
 
   /** Returns the number of operations that have left their clients' queues so far. */
@@ -228,10 +221,7 @@ public final class Ledger {
     return begun;
   }
 
-  /**
-   * Starts counting operations per time slot from time {@code from}, which must not have passed,
-   * and returns the counts. If counting has already started, it returns the existing counts.
-   */
+  /** Returns the counts per time slot; the first call starts them at {@code from}, now or later. */
   public Cohorts follow(long from) {
     if (cohorts == null) {
       cohorts = new Cohorts(from);

@@ -11,16 +11,12 @@ interface OperationSource {
   /**
    * Advances to the next operation.
    *
-   * @param free when the client's last operation ended; only a closed loop uses it
+   * @param lastEnded when the client's last operation ended; only a closed loop uses it
    * @return its scheduled time in virtual nanoseconds; {@link #NEVER} if there are no more
    */
-  long next(long free);
+  long next(long lastEnded);
 
-  /**
-   * Returns the operation that is scheduled now.
-   *
-   * @param last the client's last operation that has ended, if one has
-   */
+  /** Returns the operation scheduled now, given the client's last ended operation, if any. */
   Record operation(Optional<Operation> last);
 
   /** Returns whether the next operation waits for the previous one to end. */

@@ -16,10 +16,7 @@ final class RateCurve implements ArrivalSchedule {
 
   private final List<Arrivals.Point> points;
 
-  /**
-   * The factor that converts the rate at a point of the curve to one client's operations per
-   * nanosecond.
-   */
+  /** Converts a rate on the curve to one client's operations per nanosecond. */
   private final double scale;
 
   /** The index of the first point of the rate curve that is still in the future. */

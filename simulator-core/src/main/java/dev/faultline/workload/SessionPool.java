@@ -62,10 +62,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, MultiSes
   private static final class Session<M> {
     private final Client<M, Object, Object> client;
 
-    /**
-     * The deadline of this session's open operation, in virtual nanoseconds; in the past when the
-     * session is idle.
-     */
+    /** The virtual deadline of this session's open operation; in the past if it is idle. */
     private long busyUntil;
 
     private long invocations;
@@ -91,7 +88,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, MultiSes
   /**
    * Creates the session pool of one client.
    *
-   * @param context of the client's machine
+   * @param context the context of the client's machine
    * @param programs creates the protocol's client for each session
    * @param now supplies virtual time, so that the workload's timeouts do not drift with the
    *     machine's clock
@@ -135,10 +132,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, MultiSes
     throw new UnsupportedOperationException("a pool needs the timeout to reuse a session");
   }
 
-  /**
-   * Starts an operation on the first idle session, so that a light load uses few sessions and keeps
-   * them warm.
-   */
+  /** Starts an operation on the first idle session, so a light load uses few, warm sessions. */
   @Override
   public void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
     long time = now.getAsLong();
@@ -198,10 +192,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, MultiSes
     sessions.forEach(session -> session.client.terminated(how));
   }
 
-  /**
-   * Returns a snapshot of the first session's state only, because a trace takes a snapshot after
-   * every event.
-   */
+  /** Returns only the first session's state, because a trace takes a snapshot after every event. */
   @Override
   public Record view() {
     return sessions.getFirst().client.view();

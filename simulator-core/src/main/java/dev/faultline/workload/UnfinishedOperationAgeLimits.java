@@ -19,7 +19,7 @@ final class UnfinishedOperationAgeLimits {
   /** The minimum wait that counts as a backlog or a hang, however fast the system was. */
   private static final long LONG_WAIT = 1_000_000_000;
 
-  private static final int USUAL_MEANS = 3;
+  private static final int MEAN_LATENCY_FACTOR = 3;
 
   private final long end;
   private final Latencies firstQuarter = Latencies.fine();
@@ -32,7 +32,7 @@ final class UnfinishedOperationAgeLimits {
   }
 
   /** Records the latency of an operation that has just succeeded. */
-  void learn(Operation success, long firstFault) {
+  void recordSuccess(Operation success, long firstFault) {
     long now = success.completed();
     long took = now - success.invoked();
     if (now < end && now < firstFault) {
@@ -48,37 +48,28 @@ final class UnfinishedOperationAgeLimits {
     }
   }
 
-  /**
-   * Returns the waiting time below which an operation that is cut off at the end counts as merely
-   * in progress, instead of lost.
-   */
+  /** Returns the age below which an operation cut off at the end counts as running, not lost. */
   long grace(boolean started) {
-    return Math.max(usual(), Math.min(started ? LONGEST_GRACE : LONG_WAIT, end / 100));
+    return Math.max(typicalLimit(), Math.min(started ? LONGEST_GRACE : LONG_WAIT, end / 100));
   }
 
-  /**
-   * Returns how long a client's oldest operation must have waited for the client's queue to count
-   * as a backlog.
-   */
+  /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */
   long backlog() {
-    return Math.max(LONG_WAIT, usual());
+    return Math.max(LONG_WAIT, typicalLimit());
   }
 
   /** Returns the waiting time from which an operation counts as overdue: far longer than normal. */
   long overdue() {
-    return Math.max(LONG_WAIT, Math.max(2 * firstQuarter.percentile(99), least()));
+    return Math.max(LONG_WAIT, Math.max(2 * firstQuarter.percentile(99), lowerBound()));
   }
 
-  private long usual() {
-    long early = (long) (USUAL_MEANS * firstTenthNanos / (double) Math.max(1, firstTenth));
-    return Math.max(least(), Math.min(early, end / 10));
+  private long typicalLimit() {
+    long early = (long) (MEAN_LATENCY_FACTOR * firstTenthNanos / (double) Math.max(1, firstTenth));
+    return Math.max(lowerBound(), Math.min(early, end / 10));
   }
 
-  /**
-   * Returns a lower bound for the waiting-time limits, based on the fastest successful operation.
-   * It matters in runs that are too slow to have early successes.
-   */
-  private long least() {
+  /** Returns a floor for the limits, from the fastest success, for runs without early successes. */
+  private long lowerBound() {
     return fastest == Long.MAX_VALUE ? 0 : fastest + Math.min(fastest, end / 10);
   }
 }

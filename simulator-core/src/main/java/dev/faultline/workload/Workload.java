@@ -30,18 +30,14 @@ public final class Workload {
   private final OperationMix mix;
   private final Ledger ledger;
 
-  /**
-   * The drivers of the clients that are currently sending probe writes to show that the system has
-   * recovered.
-   */
+  /** The drivers of the clients whose probe writes are currently awaited. */
   private List<ClientDriver> probing = drivers;
 
   /**
-   * Creates a workload that keeps its history.
+   * Creates a workload that keeps its history and schedules nothing from virtual time {@code end}
+   * on.
    *
-   * @param machines the machines of the clients, in order
    * @param operations explicit operations instead of generated ones
-   * @param end when the fault phase ends, virtual nanoseconds: nothing is scheduled later
    * @throws IllegalArgumentException when an explicit operation names a client that does not exist
    */
   public Workload(
@@ -127,14 +123,10 @@ public final class Workload {
     }
   }
 
-  /**
-   * Marks the end of a fault phase that is followed by a recovery phase.
-   *
-   * @param saturated whether an open loop left a server no idle time
-   */
+  /** Marks the start of recovery; {@code saturated} if an open loop left a server no idle time. */
   public void endFaultPhase(boolean saturated) {
     ledger.endFaultPhase(
-        drivers.stream().flatMapToLong(ClientDriver::openSince).toArray(), saturated);
+        drivers.stream().flatMapToLong(ClientDriver::openScheduledTimes).toArray(), saturated);
   }
 
   /**
@@ -146,7 +138,7 @@ public final class Workload {
     for (int i = 0; i < drivers.size(); i++) {
       ClientDriver driver = drivers.get(i);
       if (clients.contains(driver.client())) {
-        driver.goOn(
+        driver.continueWith(
             new GeneratedOperations(driver.client(), i, load, mix, choices, ledger.until()));
       }
     }
@@ -165,10 +157,7 @@ public final class Workload {
     drivers.forEach(ClientDriver::endLoad);
   }
 
-  /**
-   * Returns the workload settings for load after the fault phase: an arrival schedule that would
-   * run out is replaced by Poisson arrivals at its mean rate.
-   */
+  /** Returns the load after the faults: finite arrivals become Poisson ones at their mean rate. */
   private WorkloadSettings unboundedLoad() {
     boolean ends =
         switch (settings.arrivals().orElse(null)) {
@@ -179,35 +168,28 @@ public final class Workload {
     if (!ends) {
       return settings;
     }
-    double perNano = Math.min(1, Math.max(1.0, (double) ledger.due()) / ledger.until());
+    double perNano = Math.min(1, Math.max(1.0, (double) ledger.scheduledCount()) / ledger.until());
     return settings.withArrivals(Optional.of(new Rate(perNano * 1e9)), new Arrivals.Poisson());
   }
 
   /**
-   * Starts the probes: every client drops its queue, lets open operations end, and then performs
-   * one write to show that the system works, retrying with a new one if it fails.
-   *
-   * @param timeoutNanos the timeout of each write
+   * Starts the probes: every client drops its queue, lets open operations end, and then retries
+   * writes with this timeout until one succeeds.
    */
   public void probe(long timeoutNanos) {
     probe(timeoutNanos, 0, drivers.size());
   }
 
   /**
-   * Starts the probes of a range of clients; only their progress is awaited from now on.
-   *
-   * @param first the index of the first client, from 0
-   * @param most the maximum number of clients
+   * Like {@link #probe(long)}, for at most {@code most} clients from index {@code first}; only
+   * their progress is awaited from now on.
    */
   public void probe(long timeoutNanos, int first, int most) {
     probing = List.copyOf(drivers.subList(first, Math.min(first + most, drivers.size())));
     probing.forEach(driver -> driver.probe(timeoutNanos));
   }
 
-  /**
-   * Creates the write with which a client probes for recovery. All clients write to one key, which
-   * exposes livelock between servers.
-   */
+  /** Creates a client's probe write. All clients use one key, to expose livelock among servers. */
   private Record probe(String client, long attempt) {
     String key = service.usesUpKeys() ? "probe-" + attempt : "k1";
     String value = client + "-probe-" + attempt;
@@ -218,15 +200,15 @@ public final class Workload {
         .orElseThrow(() -> new IllegalStateException(service.name() + " has nothing to write"));
   }
 
-  /** The clients that are up and whose probe has not succeeded yet. */
+  /** Returns the clients that are up and whose probe has not succeeded yet. */
   public List<NodeId> withoutProgress() {
-    return probing.stream().filter(ClientDriver::isStuck).map(ClientDriver::client).toList();
+    return probing.stream().filter(ClientDriver::awaitsProbe).map(ClientDriver::client).toList();
   }
 
   /** Returns whether a running client's probe has yet to succeed; called after every event. */
   public boolean awaitsProgress() {
     for (int i = 0; i < probing.size(); i++) {
-      if (probing.get(i).isStuck()) {
+      if (probing.get(i).awaitsProbe()) {
         return true;
       }
     }
@@ -240,7 +222,7 @@ public final class Workload {
 
   /** Stops the load and drops all queued operations. */
   public void rest() {
-    drivers.forEach(ClientDriver::rest);
+    drivers.forEach(ClientDriver::stop);
   }
 
   /** Ends all open operations with an unknown outcome. */
@@ -248,7 +230,6 @@ public final class Workload {
     drivers.forEach(ClientDriver::end);
   }
 
-  /** Returns the ledger that accounts for the operations. */
   public Ledger ledger() {
     return ledger;
   }

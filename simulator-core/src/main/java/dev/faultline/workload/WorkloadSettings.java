@@ -46,10 +46,8 @@ public record WorkloadSettings(
   private static final int MAX_LOOPS = 1_000_000;
 
   public WorkloadSettings {
-    if (clients < 1) {
-      throw new IllegalArgumentException("clients is at least 1, got " + clients);
-    }
-    if (timeout.isNegative() || timeout.isZero()) {
+    Require.atLeast(1, "clients", clients);
+    if (!timeout.isPositive()) {
       throw new IllegalArgumentException("timeout is above 0");
     }
     Require.atLeast(1, "open", open.most());
@@ -108,7 +106,7 @@ public record WorkloadSettings(
     return rate.isEmpty() && arrivals.isEmpty();
   }
 
-  /** How many operations all clients of a closed loop keep open together; 0 for an open loop. */
+  /** Returns how many operations a closed loop keeps open in total; 0 for an open loop. */
   public int closedLoops() {
     return isClosedLoop() ? clients * (open.isUnlimited() ? 1 : open.most()) : 0;
   }
@@ -158,9 +156,7 @@ public record WorkloadSettings(
    */
   public record Keys(int count, Popularity distribution) {
     public Keys {
-      if (count < 1) {
-        throw new IllegalArgumentException("count is at least 1, got " + count);
-      }
+      Require.atLeast(1, "count", count);
     }
   }
 

@@ -1,4 +1,4 @@
-/** The load generator: which operations clients start and when, and the ledger of them. */
+/** The load generator: which operations clients start and when, and the ledger that counts them. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.workload;

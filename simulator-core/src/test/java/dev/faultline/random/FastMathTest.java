@@ -23,7 +23,7 @@ class FastMathTest {
             bits()
                 .filter(bits ->
                     FastMath.exponential(mean, bits)
-                        != SampledValueBounds.clamp(-StrictMath.log1p(-Draws.unit(bits)) * mean)))
+                        != FastMath.clamp(-StrictMath.log1p(-Draws.unit(bits)) * mean)))
         .isEmpty();
   }
 
@@ -34,8 +34,7 @@ class FastMathTest {
     assertThat(
             bits()
                 .mapToDouble(bits -> StrictMath.tan(Math.PI * Draws.unit(bits)))
-                .filter(x ->
-                    FastMath.exp(scale, x) != SampledValueBounds.clamp(scale * StrictMath.exp(x))))
+                .filter(x -> FastMath.exp(scale, x) != FastMath.clamp(scale * StrictMath.exp(x))))
         .isEmpty();
   }
 
