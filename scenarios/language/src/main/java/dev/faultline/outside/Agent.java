@@ -15,8 +15,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Java agent that instruments classes on the ordinary class path, such as in tests, as {@link
- * WatchingLoader} does for others. Start it with {@code java -javaagent:scenarios.jar}.
+ * A Java agent that detects nondeterministic calls in classes on the ordinary class path, such as
+ * in tests. Start it with {@code java -javaagent:scenarios.jar}.
  */
 @API(status = API.Status.STABLE)
 public final class Agent implements ClassFileTransformer {
@@ -90,9 +90,8 @@ public final class Agent implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether the agent should instrument this loader's classes. It skips loaders that cannot
-   * see Faultline, such as the JDK's, and a {@link WatchingLoader}, which instruments classes
-   * itself.
+   * Returns false for loaders that cannot see Faultline, such as the JDK's, and for a {@link
+   * WatchingLoader}, which instruments its classes itself.
    */
   private static boolean canSeeFaultline(@Nullable ClassLoader loader) {
     ClassLoader each = loader;

@@ -14,7 +14,7 @@ import org.objectweb.asm.Type;
  * inserted: a method reference, or a call whose receiver is below its arguments on the stack.
  */
 final class BridgeMethods {
-  /** The prefix of their names. */
+  /** The name prefix of bridge methods. */
   static final String PREFIX = "faultline$";
 
   private final String owner;
@@ -29,12 +29,11 @@ final class BridgeMethods {
     this.areSupported = !isInterface || version >= Opcodes.V1_8;
   }
 
-  /** Returns false for interfaces before Java 8, which cannot have methods with code. */
+  /** Returns whether the class can have bridge methods; an interface before Java 8 cannot. */
   boolean areSupported() {
     return areSupported;
   }
 
-  /** Returns the bridge method for a call, creating it if necessary. */
   Handle to(Handle call) {
     return byCall.computeIfAbsent(
         call,
@@ -60,12 +59,6 @@ final class BridgeMethods {
     };
   }
 
-  /**
-   * Writes all bridge methods into a class.
-   *
-   * @param type the class
-   * @param parent the name of its superclass
-   */
   void write(ClassVisitor type, String parent) {
     byCall.forEach((call, bridge) -> {
       int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;

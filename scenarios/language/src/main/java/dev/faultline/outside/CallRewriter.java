@@ -41,10 +41,9 @@ final class CallRewriter extends MethodVisitor {
   }
 
   /**
-   * Returns the instrumented subclass to instantiate in place of a JDK class, or the class itself.
-   * The superclass of the class being rewritten is not replaced, because {@code super(…)} looks
-   * like any other constructor call. {@code Random} is the exception, since {@link
-   * ClassInstrumenter} replaces it as a superclass too.
+   * Returns the instrumented subclass of a JDK class, or the class itself. The rewritten class's
+   * own superclass stays, because {@code super(…)} looks like any other constructor call. {@code
+   * Random} is the exception: {@link ClassInstrumenter} replaces it as a superclass too.
    */
   private String replacement(String made) {
     return made.equals(parent) && !made.equals(RANDOM)

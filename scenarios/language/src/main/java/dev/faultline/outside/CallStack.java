@@ -39,7 +39,6 @@ final class CallStack {
     this.inJdk = (int) frames.stream().takeWhile(CallStack::isOfJdk).count();
   }
 
-  /** Captures the current stack. */
   static CallStack capture() {
     return new CallStack(
         WALKER.walk(all ->

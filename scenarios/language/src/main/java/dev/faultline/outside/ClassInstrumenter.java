@@ -23,7 +23,10 @@ final class ClassInstrumenter extends ClassVisitor {
     this.bridges = new BridgeMethods(source);
   }
 
-  /** Returns the instrumented class; the same array if it has no such calls or would overflow. */
+  /**
+   * Returns the instrumented class file; the same array if the class makes no nondeterministic call
+   * or would exceed the JVM's size limits.
+   */
   static byte[] rewritten(byte[] classFile) {
     ClassReader source;
     try {

@@ -16,7 +16,7 @@ import java.util.List;
 final class NondeterminismAllowlist {
   static final String FILE = "META-INF/faultline/harmless";
 
-  /** Caches the list for each system under test, because campaigns query it in every run. */
+  /** Caches the allowlist of each system under test, because every run queries it. */
   private static final ClassValue<List<String>> BY_PROGRAM =
       new ClassValue<>() {
         @Override

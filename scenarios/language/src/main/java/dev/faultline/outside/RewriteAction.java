@@ -23,11 +23,11 @@ enum RewriteAction {
   RECEIVER("receiver"),
   /** A timeout on a future that may be complete; the hook gets the future. */
   DEADLINE("deadline"),
-  /** A factory call whose result may never be used; the result is wrapped. */
+  /** A factory call; its result is wrapped, so that only a use of it is reported. */
   RESULT("watched"),
   /** A shuffle, which is replaced by a seeded one. */
   SHUFFLE("shuffle"),
-  /** A constructor of an object that may never be used; an instrumented subclass is created. */
+  /** A constructor; an instrumented subclass is created, so that only a use is reported. */
   REPLACED("");
 
   private static final Map<String, RewriteAction> METHODS =
@@ -71,7 +71,7 @@ enum RewriteAction {
               java/util/concurrent/CompletableFuture.orTimeout
               """));
 
-  /** Methods that match only with exactly this descriptor. */
+  /** The actions for methods that are matched by owner, name and JVM descriptor. */
   private static final Map<String, RewriteAction> SIGNATURES =
       byMethod(
           Map.of(
@@ -92,7 +92,7 @@ enum RewriteAction {
               java/security/SecureRandom.<init>()V java/security/SecureRandom.<init>([B)V
               """));
 
-  /** Methods that match on any class, because subclasses and interfaces inherit them. */
+  /** The actions for methods that are matched on any owner, because subtypes inherit them. */
   private static final Map<String, RewriteAction> INHERITED =
       byMethod(
           Map.of(
@@ -111,7 +111,6 @@ enum RewriteAction {
     this.hook = hook;
   }
 
-  /** Returns the name of the hook in {@link Outside}. */
   String hook() {
     return hook;
   }
@@ -154,7 +153,7 @@ enum RewriteAction {
     return isParallel(owner, name, descriptor) ? RESULT : NONE;
   }
 
-  /** Returns whether it is a method that submits tasks to a JDK executor. */
+  /** Returns whether a method submits tasks to a JDK executor. */
   private static boolean isTask(String name, String descriptor) {
     return switch (name) {
       case "submit", "invoke" ->

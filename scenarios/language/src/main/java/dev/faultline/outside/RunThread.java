@@ -9,8 +9,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the thread that executes a run. A nondeterministic call in a handler is detected where it
- * happens, identically in every run, and before a race can begin.
+ * Detects nondeterminism on the thread that executes a run. A call is detected before it is made,
+ * so every run reports the same call and no race can begin.
  */
 public final class RunThread implements OwnThread {
   /**
@@ -29,16 +29,13 @@ public final class RunThread implements OwnThread {
         }
       };
 
-  /** A class of the system under test. */
+  /** Any class of the system under test; it identifies the jar and the class loader. */
   private final Class<?> program;
 
   private @Nullable Witness witness;
   private @Nullable Thread owner;
   private volatile @Nullable IllegalStateException trespass;
 
-  /**
-   * @param program a class of the system under test
-   */
   public RunThread(Class<?> program) {
     this.program = program;
   }
@@ -85,7 +82,7 @@ public final class RunThread implements OwnThread {
     return handler == null ? null : handler.chanceAside();
   }
 
-  /** Returns the observer of the running handler; null between handlers. */
+  /** Returns the listener for nondeterministic calls while a handler runs; otherwise null. */
   private @Nullable Witness handler() {
     return witness != null && witness.acting() != null ? witness : null;
   }

@@ -39,10 +39,7 @@ final class BugPreconditionCheck implements FactObserver, Validation {
     }
   }
 
-  /**
-   * Returns whether this is the next witness fact that the run must report. It compares the node
-   * name first, because formatting a fact is more expensive.
-   */
+  /** Compares the node name first, because formatting a fact is more expensive. */
   private boolean isNext(Fact fact, NodeId node) {
     String next = requiredFacts.get(reached);
     String start = node + " ";

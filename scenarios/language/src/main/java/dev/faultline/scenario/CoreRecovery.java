@@ -15,7 +15,7 @@ public final class CoreRecovery {
     return protocols.deploy(system).recovery().settling().isPresent();
   }
 
-  /** Returns whether a membership change makes it unknown which quorum is needed. */
+  /** Returns whether the faults change the membership, so that the quorum is not known. */
   public static boolean isUncertain(List<Fault> faults) {
     return faults.stream()
         .anyMatch(fault ->

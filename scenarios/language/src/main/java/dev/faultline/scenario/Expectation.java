@@ -14,8 +14,8 @@ public sealed interface Expectation {
   boolean metBy(RunResult result);
 
   /**
-   * Returns whether the invariant would end the run before the expected violation occurs, because
-   * it detects a root cause and is not the expected check.
+   * Returns whether the invariant must be skipped so that the expected violation can occur: it
+   * detects a root cause, and would end the run earlier.
    */
   default boolean isForestalledBy(Invariant invariant) {
     return false;

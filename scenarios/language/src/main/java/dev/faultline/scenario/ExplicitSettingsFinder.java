@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the protocol settings that a scenario states explicitly. It names them as the fields of the
- * configuration record do, which can differ from the YAML keys.
+ * Finds the protocol settings that a scenario states explicitly. Paths use the component names of
+ * the configuration record, which can differ from the YAML keys.
  */
 record ExplicitSettingsFinder(RenamedKeys renamed) {
 
@@ -22,8 +22,8 @@ record ExplicitSettingsFinder(RenamedKeys renamed) {
   }
 
   /**
-   * Like {@link #in}, but if the configuration lists every key, as Faultline writes it, returns
-   * only the paths whose values differ from the defaults.
+   * Returns the paths of the values that the user chose. In a file that lists every key, as
+   * Faultline writes it, those are the values that differ from the defaults.
    */
   List<String> chosenIn(Tree config, Tree defaults) {
     Map<String, String> written = values(config);

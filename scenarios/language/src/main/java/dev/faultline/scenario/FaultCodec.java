@@ -36,10 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class FaultCodec implements Form<Fault> {
   private static final List<String> STARTS = List.of("at", "on", "each", "every", "random");
 
-  /**
-   * The keys of the triggers that a node sets off. Only faults with such a trigger can use the
-   * target {@code reporter}, which means that node.
-   */
+  /** The trigger keys that allow the target {@code reporter}, the node that fired the trigger. */
   private static final List<String> WITH_REPORTER = List.of("on", "each");
 
   /** The duration of a one-time fault, which cannot be a range. */
@@ -58,8 +55,7 @@ final class FaultCodec implements Form<Fault> {
   /**
    * The optional kinds of fault that a system supports.
    *
-   * @param protocol its name, for messages
-   * @param orders whether it accepts admin commands
+   * @param protocol the protocol's name, for messages
    * @param upgrade whether {@code system.upgrade} is set
    */
   record Capabilities(String protocol, boolean orders, boolean upgrade) {}
@@ -82,7 +78,6 @@ final class FaultCodec implements Form<Fault> {
     return "a fault such as { at: 10s, for: 5s, crash: { target: leader } }";
   }
 
-  /** Returns the key of a fault's effect, such as {@code crash}. */
   String kind(Fault fault) {
     return effects.entry(fault.effect()).key();
   }
@@ -114,7 +109,6 @@ final class FaultCodec implements Form<Fault> {
     return given.getFirst();
   }
 
-  /** Rejects admin commands and upgrades that the system does not support. */
   private void rejectUnsupported(Effect effect, Keys keys) {
     if (effect instanceof Effect.Order && !capabilities.orders()) {
       throw keys.get(effects.entry(effect).key())

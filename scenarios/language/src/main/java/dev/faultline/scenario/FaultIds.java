@@ -26,8 +26,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Generates and validates fault ids. Ids key random draws, so an id describes the fault rather than
- * its list position: {@code crash-32s}, {@code pause-every-5s}. Duplicates get a numeric suffix.
+ * Generates and validates fault ids. A fault's random draws are keyed by its id, so the id
+ * describes the fault rather than its list position: {@code crash-32s}, {@code pause-every-5s}.
+ * Duplicates get a numeric suffix.
  */
 final class FaultIds {
   static final Form<String> FORM =
@@ -42,8 +43,7 @@ final class FaultIds {
   /**
    * Validates the explicit ids, and generates one for each fault that has none.
    *
-   * @param kind returns the key of a fault's effect
-   * @param list the source of the faults, for error positions
+   * @param list the YAML list of the faults, for error positions
    */
   static List<Fault> complete(List<Fault> faults, Function<Fault, String> kind, Value list) {
     List<Fault> complete = named(faults, kind, new HashSet<>(given(faults, list).keySet()));

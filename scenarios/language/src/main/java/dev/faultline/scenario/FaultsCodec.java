@@ -25,7 +25,6 @@ record FaultsCodec(FaultCodec fault) implements Form<List<Fault>> {
     return list().write(value);
   }
 
-  /** Returns the faults with generated ids in place of their own. */
   List<Fault> withUsualIds(List<Fault> faults) {
     return FaultIds.usual(faults, fault::kind);
   }

@@ -16,12 +16,6 @@ final class FuzzCodec {
 
   private FuzzCodec() {}
 
-  /**
-   * Returns the codec.
-   *
-   * @param config the codec of the protocol's settings
-   * @param services the services whose operations a mix can contain
-   */
   static Form<FuzzSection> of(
       FuzzConfigCodec config, List<Service> services, Form<Drift> drift, Forms forms) {
     return forms

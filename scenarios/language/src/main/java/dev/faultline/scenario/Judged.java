@@ -35,8 +35,7 @@ public record Judged(
   /**
    * Returns the checks that are available for a system.
    *
-   * @param protocol its name
-   * @param service the service that its clients use, if it has clients
+   * @param service the service that the clients use; empty without clients
    */
   public static Judged of(String protocol, Deployment<?> deployment, Optional<Service> service) {
     List<Invariant> invariants = deployment.invariants();
@@ -59,7 +58,6 @@ public record Judged(
     return checks;
   }
 
-  /** Returns the valid check names. */
   List<String> names() {
     List<String> names = new ArrayList<>();
     if (hasModel) {

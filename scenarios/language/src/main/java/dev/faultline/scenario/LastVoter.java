@@ -15,13 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Precheck for an admin command that would remove the last voting member. It considers only what is
- * certain before the run: commands at fixed times that target named servers or all servers.
+ * Precheck for an admin command that would remove the last voter. It considers only commands with a
+ * fixed time and known targets.
  */
 public final class LastVoter {
   private LastVoter() {}
 
-  /** An admin command with a fixed time and known targets. */
   private record FixedCommand(Fault fault, Duration time, Ask ask, Target target) {}
 
   /**

@@ -20,10 +20,7 @@ import java.util.stream.Stream;
 final class MisplacedKeys {
   private static final String CONFIG = "system.config.";
 
-  /**
-   * The maximum nesting depth of the sections that are searched. A limit is needed because a
-   * section can contain a section of its own type.
-   */
+  /** Limits the search of nested sections, because a section can contain its own type. */
   private static final int MAX_DEPTH = 4;
 
   /** The keys of each section, by path prefix. */

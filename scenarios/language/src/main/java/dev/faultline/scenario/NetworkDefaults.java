@@ -15,9 +15,8 @@ final class NetworkDefaults {
   private NetworkDefaults() {}
 
   /**
-   * Returns the round-trip time to scale defaults to: how long the worst-placed node waits for
-   * responses from a majority of servers. Returns empty for a stored run, which keeps the defaults
-   * that it ran with.
+   * Returns how long the worst-placed node waits for responses from a majority of servers. Returns
+   * empty for a stored run, whose defaults must not be scaled.
    */
   static Optional<Duration> of(Scenario scenario) {
     if (scenario.isStored()) {

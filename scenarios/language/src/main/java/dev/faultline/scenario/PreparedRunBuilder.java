@@ -83,16 +83,15 @@ final class PreparedRunBuilder {
     return after;
   }
 
-  /** Casts a configuration to the protocol's record type, which is what the reader creates. */
+  /** Casts a configuration to the protocol's record type. */
   @SuppressWarnings("unchecked")
   static <C extends Record> C config(Protocol<C> protocol, Record config) {
     return (C) protocol.defaults().getClass().cast(config);
   }
 
   /**
-   * Selects the invariants to check. A check that asks for all of a protocol's invariants omits
-   * those that need quiescence, if the run has no recovery phase or no clients. An invariant that
-   * is listed by name is always included, and the run reports if it could not be evaluated.
+   * Selects the invariants to check. Without a recovery phase or clients, invariants that need a
+   * quiescent system are omitted unless the scenario lists them by name.
    */
   private static List<Invariant> invariants(Scenario scenario, List<Invariant> applicable) {
     List<Check> checks = scenario.checks();
@@ -116,7 +115,6 @@ final class PreparedRunBuilder {
     return checks.contains(new Check.Rule(invariant.name()));
   }
 
-  /** Deploys the upgraded version, if any. */
   private static Optional<Deployment<?>> upgrade(Protocol<?> protocol, SystemSection system) {
     return system.upgraded().map(upgraded -> version(protocol, upgraded));
   }

@@ -18,12 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Adapts a scenario's settings when an override selects another protocol. A {@link Shared} setting
- * describes the application, such as the steps of a saga, so either it is kept or the switch of
- * protocol is refused.
+ * The overrides that adapt a scenario to another protocol. Protocol-specific settings are removed.
+ * A {@link Shared} setting, such as the steps of a saga, describes the application: it is kept, or
+ * the new protocol is rejected.
  *
- * @param overrides the extra overrides that remove the old protocol's settings and keep the
- *     clients' service
+ * @param overrides remove the old protocol's settings and keep the clients' service
  * @param dropped the paths or names of the user's settings that are removed
  */
 public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropped) {
@@ -36,10 +35,10 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
   }
 
   /**
-   * Returns the change for a variant; nothing is removed if the variant keeps the protocol.
+   * Returns the adapter for a variant of a scenario; it is empty if the protocol stays.
    *
    * @param original the scenario of the file with {@code settings} applied
-   * @param variant the overrides that are applied after the settings and this change
+   * @param variant the overrides that are applied last
    * @throws ScenarioException when the file or an override is invalid
    */
   public static ProtocolOverrideAdapter of(

@@ -175,7 +175,8 @@ public final class Protocols {
   }
 
   /**
-   * Returns the protocol with this name in a {@link GuardedProtocol}, which contains its errors.
+   * Returns the protocol with this name, wrapped in a {@link GuardedProtocol} that turns its
+   * exceptions into violations.
    *
    * @throws ScenarioException when there is none
    */

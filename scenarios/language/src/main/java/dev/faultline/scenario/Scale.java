@@ -49,12 +49,10 @@ public record Scale<T>(Class<T> type, ToDoubleFunction<T> sizes, DoubleFunction<
         .orElseThrow(() -> new IllegalArgumentException("there is nothing between such values"));
   }
 
-  /** Converts a value to a number. */
   public double size(T value) {
     return sizes.applyAsDouble(value);
   }
 
-  /** Converts a number to a value. */
   public T value(double size) {
     return values.apply(size);
   }

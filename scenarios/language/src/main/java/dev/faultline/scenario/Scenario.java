@@ -25,8 +25,8 @@ import org.apiguardian.api.API;
  * A valid scenario with every default filled in. Equal scenarios produce identical runs.
  *
  * <p>To build one in code, load or parse a minimal scenario and change it with {@link #edited};
- * {@link ScenarioDraft} is the builder. The constructors remain for compatibility: the canonical
- * one grows with the language, and no further overloads will be added.
+ * {@link ScenarioDraft} is the builder. This record gains no more components or constructors,
+ * because each new component breaks record patterns.
  */
 @API(status = API.Status.STABLE)
 public record Scenario(
@@ -166,10 +166,8 @@ public record Scenario(
   }
 
   /**
-   * Returns the semantics version for a scenario that states none: version 1 for a stored run,
-   * since only the first release stored runs without a version, and otherwise the current one.
-   *
-   * @param stored whether the scenario is a recording or a stored failure
+   * Returns the semantics version of a scenario that states none. A recording or stored failure
+   * without one is from the first release, so it gets version 1.
    */
   static Semantics unstated(boolean stored) {
     return stored ? Semantics.V1 : Semantics.CURRENT;

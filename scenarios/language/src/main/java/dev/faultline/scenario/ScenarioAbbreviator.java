@@ -35,7 +35,7 @@ final class ScenarioAbbreviator {
     this.protocols = protocols;
   }
 
-  /** Returns the default scenario, with the protocol defaults for this scenario's network. */
+  /** Like {@link #defaults}, but with the protocol's defaults scaled to this scenario's network. */
   Scenario usual() {
     SystemSection usual = defaults().system();
     Protocol<?> protocol = protocols.guarded(usual.protocol());
@@ -157,8 +157,8 @@ final class ScenarioAbbreviator {
   }
 
   /**
-   * Returns whether a workload key must be written even though it equals the value in {@link
-   * #defaults}, because that method copied it from the scenario.
+   * Returns whether a workload key is always written, because {@link #defaults} copies its value
+   * from the scenario.
    */
   private boolean isNamed(String key) {
     return key.equals("clients") || (key.equals("service") && !isDefaultService());

@@ -87,7 +87,7 @@ final class ScenarioGrammar {
    *
    * @param folder the base directory of data files
    * @param end faults and operations must begin before this time; empty for no limit
-   * @param domains returns the regions, zones and racks of the given nodes
+   * @param domains returns the regions, zones and racks for the scenario's nodes
    */
   static ScenarioGrammar of(
       Protocols protocols,
@@ -142,12 +142,10 @@ final class ScenarioGrammar {
         FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, forms));
   }
 
-  /** Returns the available checks. */
   Judged judged() {
     return judged;
   }
 
-  /** Returns the codec of the {@code checks} list. */
   Form<List<Check>> checks() {
     return Forms.list(new CheckCodec(judged, services), "a list of at least one check");
   }
@@ -245,7 +243,6 @@ final class ScenarioGrammar {
         .as(BoundsSection::bounds, BoundsSection::of);
   }
 
-  /** Returns the codec of the {@code faults} list. */
   FaultsCodec faults() {
     return new FaultsCodec(new FaultCodec(capabilities, moment, vocabulary, forms));
   }

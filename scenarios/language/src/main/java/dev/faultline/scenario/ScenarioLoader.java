@@ -25,7 +25,6 @@ public final class ScenarioLoader {
   private final DataFiles files = new DataFiles();
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-  /** Creates a loader for scenarios that use these protocols. */
   public ScenarioLoader(Protocols protocols) {
     this(protocols, remark -> {});
   }
@@ -113,7 +112,7 @@ public final class ScenarioLoader {
     return owner.flatMap(type -> RenamedKeys.of(type).alias(path.getLast()));
   }
 
-  /** Empty for a protocol without usable defaults, which the reader then refuses. */
+  /** Returns the class of a protocol's configuration; empty if its defaults are invalid. */
   private static Optional<Class<?>> configClass(Protocol<?> protocol) {
     try {
       return Optional.of(protocol.defaults().getClass());

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 /**
  * Reads a whole scenario. The system, the workload and the checks are read first, because they
  * determine what is valid in the other sections.
+ *
+ * @param folder the base directory of data files
  */
 final class ScenarioReader {
   private static final Pattern CLIENT = Pattern.compile("c([1-9][0-9]{0,3})");
@@ -36,21 +38,12 @@ final class ScenarioReader {
   private final Protocols protocols;
   private final Path folder;
 
-  /**
-   * Creates a reader.
-   *
-   * @param folder the base directory of data files
-   */
   ScenarioReader(Protocols protocols, Path folder) {
     this.protocols = protocols;
     this.folder = folder;
   }
 
-  /**
-   * Reads a scenario.
-   *
-   * @param name the name to use if the scenario has none
-   */
+  /** Reads a scenario, which is called {@code name} unless it states a name. */
   Scenario read(Value root, String name) {
     if (!(root.tree() instanceof Mapping)) {
       throw root.expected("a scenario, which has a system and more");
@@ -99,9 +92,8 @@ final class ScenarioReader {
   }
 
   /**
-   * Returns whether Faultline wrote the file, as a recording or a stored failure. The file of a run
-   * that never ended has neither section {@code recorded} nor {@code found}; it is recognized by
-   * the name {@code scenario.yaml} and by listing every default.
+   * Like {@link Scenario#isStored}, but before the scenario is decoded. It also recognizes the file
+   * of a run that hung: that is named {@code scenario.yaml} and lists every default.
    */
   private static boolean isStored(Keys keys, String fileName) {
     Predicate<String> has = key -> keys.get(key).isPresent();
@@ -121,10 +113,7 @@ final class ScenarioReader {
                 .allMatch(has));
   }
 
-  /**
-   * Rejects a protocol setting that conflicts with the rest of the scenario. Stored runs are
-   * exempt, because they already ran on the network that was generated for them.
-   */
+  /** Rejects a protocol setting that conflicts with the rest of the scenario. */
   private void rejectIncompatibleSetting(Scenario scenario, Value root) {
     if (scenario.isStored()) {
       return;
@@ -139,9 +128,9 @@ final class ScenarioReader {
   }
 
   /**
-   * Scales the defaults of omitted protocol settings to the network's round-trip time. If the
-   * result conflicts with the explicit settings, the unscaled defaults stay, and a precheck warns
-   * of what cannot work.
+   * Scales the defaults of omitted protocol settings to the network's round-trip time. If they then
+   * conflict with explicit settings, they stay unscaled, and a precheck warns of timeouts that are
+   * too short.
    */
   private Scenario scaledToNetwork(Scenario read, Keys keys, Forms forms) {
     SystemCodec form = new SystemCodec(protocols, forms, NetworkDefaults.of(read));
@@ -174,10 +163,7 @@ final class ScenarioReader {
     }
   }
 
-  /**
-   * Rejects a warm-up that ends, or a first arrival that comes, after the end of the run. Stored
-   * runs are exempt, because they may have been shortened.
-   */
+  /** Rejects a warm-up or a first arrival that does not fit before the end of the run. */
   private static void rejectLateStarts(Scenario scenario, Keys keys) {
     if (scenario.isStored()) {
       return;
@@ -202,10 +188,6 @@ final class ScenarioReader {
     }
   }
 
-  /**
-   * Rejects an admin command that would remove the last voter. Stored runs are exempt, because they
-   * also record admin commands that were refused.
-   */
   private static void rejectRemovingLastVoter(Scenario scenario, Keys keys, FaultsCodec form) {
     if (scenario.isStored()) {
       return;

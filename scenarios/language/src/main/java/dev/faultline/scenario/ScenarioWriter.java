@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 public final class ScenarioWriter {
   private final Protocols protocols;
 
-  /** Creates a writer for scenarios that use these protocols. */
   public ScenarioWriter(Protocols protocols) {
     this.protocols = protocols;
   }
@@ -37,7 +36,7 @@ public final class ScenarioWriter {
     return TreePrinter.print(abbreviation.of(tree(scenario), tree(abbreviation.usual()), usualIds));
   }
 
-  /** Returns whether the abbreviated YAML takes at most half the size limit of a scenario file. */
+  /** Returns whether {@link #printBriefly} needs at most half the size limit of a scenario file. */
   public boolean fitsInFile(Scenario scenario) {
     return printBriefly(scenario).length() <= SourceText.MAX_BYTES / 2;
   }
@@ -54,8 +53,8 @@ public final class ScenarioWriter {
   }
 
   /**
-   * Prints a scenario in full with the former names of renamed keys. Hashes that seed random draws
-   * use this text, so that renaming a key changes no draw.
+   * Prints a scenario in full with the former names of renamed keys. Random seeds are derived from
+   * this text, so renaming a key must not change it.
    */
   public String printWithFormerKeys(Scenario scenario) {
     Optional<Protocol<?>> protocol = protocols.find(scenario.system().protocol());

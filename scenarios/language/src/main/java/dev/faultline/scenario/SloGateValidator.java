@@ -24,7 +24,9 @@ final class SloGateValidator {
   private SloGateValidator() {}
 
   /**
-   * @param written the source of each check, in the scenario's order
+   * Rejects the first gate that cannot be evaluated.
+   *
+   * @param written the YAML of each check, in the scenario's order
    * @param service the service that the workload uses
    */
   static void refuse(Scenario scenario, List<Value> written, Optional<Service> service) {

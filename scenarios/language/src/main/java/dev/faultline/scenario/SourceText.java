@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Reads a scenario file of up to 1 MiB, or a recording (known by its first lines) of 32 MiB. */
+/** Reads the text of a scenario file: at most 1 MiB, or 32 MiB if it is a recording. */
 final class SourceText {
   static final int MAX_BYTES = 1 << 20;
   private static final int MAX_RECORDING_BYTES = 32 << 20;
@@ -24,11 +24,6 @@ final class SourceText {
 
   private SourceText() {}
 
-  /**
-   * Reads a file.
-   *
-   * @throws InputException when there is no such text file, or it is too long
-   */
   static String read(Path file) {
     Place place = Place.whole(file.toString());
     if (Files.isDirectory(file)) {

@@ -128,7 +128,6 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
         .write(PreparedRunBuilder.config(protocol, system.config()));
   }
 
-  /** Returns the codec of a protocol's configuration. */
   <C extends Record> RecordForm<C> config(Protocol<C> protocol, List<NodeId> servers) {
     return config(NetworkDefaults.defaults(protocol, Optional.empty()), servers);
   }

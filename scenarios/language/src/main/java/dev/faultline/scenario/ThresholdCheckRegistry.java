@@ -18,10 +18,7 @@ import dev.faultline.scenario.form.OneOfForm;
 import dev.faultline.values.About;
 import java.util.List;
 
-/**
- * The table of threshold checks. Each kind is a record that evaluates a run and has a description;
- * this class assigns its YAML key and its codec.
- */
+/** Assigns a YAML key and a codec to each kind of threshold check. */
 final class ThresholdCheckRegistry {
   private ThresholdCheckRegistry() {}
 

@@ -7,18 +7,15 @@ import dev.faultline.scenario.form.Forms;
 
 /** Codecs for thresholds, one for each unit. */
 final class ThresholdCodecs {
-  /** A threshold on a duration. */
   static final Form<Threshold> DURATION =
       threshold(
           Unit.DURATION,
           "a duration with a comparison such as \"< 800ms\"",
           "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)");
 
-  /** A threshold on a number. */
   static final Form<Threshold> NUMBER =
       threshold(Unit.NUMBER, "a number with a comparison such as \"< 9\"", "[0-9]*\\.?[0-9]+");
 
-  /** A threshold on a number or a percentage of operations. */
   static final Form<Threshold> NUMBER_OR_SHARE =
       Forms.text(
           "a number or a share with a comparison such as \"<= 0\" or \"< 1%\"",
@@ -29,8 +26,8 @@ final class ThresholdCodecs {
   private ThresholdCodecs() {}
 
   /**
-   * Parses a threshold on a count or a percentage of operations. It rejects decimals such as 0.99
-   * and 1.0: elsewhere they mean shares, and as counts they would always pass.
+   * Parses a threshold on a count or a percentage of operations. It rejects decimals such as 0.99:
+   * users mean a share, but as a count it would always pass.
    */
   private static Threshold numberOrShare(String text) {
     boolean isShare = text.strip().endsWith("%");

@@ -22,7 +22,6 @@ final class ValueRangeCodec<T> implements Form<Possible<T>> {
     this.several = ranged ? between(item, oneOf(item)) : oneOf(item);
   }
 
-  /** Returns the codec for ranges of this type. */
   static <T> ValueRangeCodec<T> of(Class<?> type, Form<T> item) {
     return new ValueRangeCodec<>(item, Scale.of(type).isPresent());
   }

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The names of a system's facts and messages, found by reflection. A protocol declares them as
- * sealed interfaces, so one member of a hierarchy leads to all the others.
+ * The names of a system's facts and messages, found by reflection on their sealed interfaces.
  *
- * @param facts empty if they cannot be determined; any name is then accepted
- * @param messages empty if they cannot be determined; any name is then accepted
+ * @param facts the facts that campaigns draw triggers from; empty if unknown, and any name is then
+ *     accepted
+ * @param messages empty if unknown, and any name is then accepted
  */
 public record Vocabulary(List<String> facts, List<String> messages) {
   /** Caches the names of all classes of a sealed hierarchy, because reflection is slow. */
@@ -37,7 +37,6 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     messages = List.copyOf(messages);
   }
 
-  /** Returns the fact and message names of a system. */
   public static Vocabulary of(Deployment<?> deployment) {
     return new Vocabulary(
         facts(deployment.invariants()), messages(GuardedDeployment.typeOf(deployment)));

@@ -15,7 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Codec for the {@code workload} section. The service determines the valid operation kinds. */
+/**
+ * Codec for the {@code workload} section. The service determines the valid operation kinds.
+ *
+ * @param services the services that the protocol offers, the default one first
+ * @param multiplexes whether a client can have many operations in flight on one session
+ */
 final class WorkloadCodec implements Form<WorkloadSettings> {
   static final int MAX_CLIENTS = 10_000;
   static final int MAX_KEYS = 1_000_000;
@@ -28,7 +33,6 @@ final class WorkloadCodec implements Form<WorkloadSettings> {
   private final Forms forms;
   private final Semantics semantics;
 
-  /** Creates the codec for a protocol that offers these services, the default one first. */
   WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, Semantics semantics) {
     this.semantics = semantics;
     this.multiplexes = multiplexes;

@@ -32,7 +32,6 @@ record WorkloadSection(
     @About("The keys that operations use.") Keys keys,
     @About("The share of each kind of operation; together 100%.") SortedMap<String, Share> mix,
     @About("When an open operation is given up and counts as unknown.") Duration timeout) {
-  /** The YAML keys of {@code workload.keys}, the key space of operations. */
   record Keys(
       @About("How many, k1 onwards.") int count,
       @About("How often each is used: equally often, or the k-th in proportion to 1/k.")

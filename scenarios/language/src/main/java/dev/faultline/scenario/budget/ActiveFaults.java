@@ -9,8 +9,8 @@ import java.util.Queue;
 import java.util.SequencedMap;
 
 /**
- * The faults that are active at one time. Faults with equal effects are counted together, because
- * thousands may overlap while naming the same few servers.
+ * The faults that are active at one time. Equal effects share one counter, because thousands of
+ * them may overlap.
  */
 final class ActiveFaults {
   private final Queue<FaultWindow> byEnd =
@@ -34,7 +34,6 @@ final class ActiveFaults {
     return new Injection(window.effect(), window.repeats());
   }
 
-  /** Returns the number of active faults for each effect. */
   Map<Injection, Integer> counts() {
     return counts;
   }

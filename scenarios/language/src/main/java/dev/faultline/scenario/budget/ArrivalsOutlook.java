@@ -7,10 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Precheck that a workload's listed arrival times roughly span the whole run. If the workload also
- * has a rate, the list repeats.
- */
+/** Precheck that a workload's listed arrival times span the run and are not rounded. */
 public final class ArrivalsOutlook {
   /**
    * The minimum number of arrival times for the warning about rounded times. A shorter list was
@@ -42,7 +39,10 @@ public final class ArrivalsOutlook {
                 + "; export finer timestamps, or give the rate as arrivals.curve");
   }
 
-  /** Warns if some arrivals are after the end of the run, or all are in its first half. */
+  /**
+   * Warns if some arrivals are after the end of the run, or all are in its first half. A workload
+   * with a rate repeats its list, and gets no warning.
+   */
   public static Optional<String> warning(WorkloadSettings load, Duration duration) {
     if (load.rate().isPresent()
         || !(load.arrivals().orElse(null) instanceof Arrivals.Times(List<Duration> times))) {

@@ -55,12 +55,10 @@ record BudgetScope(
     return scopes;
   }
 
-  /** Returns whether this scope is the whole system. */
   boolean isWhole() {
     return name.equals(WHOLE);
   }
 
-  /** Returns those of the nodes that belong to this scope. */
   List<NodeId> among(List<NodeId> nodes) {
     return nodes.stream().filter(servers::contains).toList();
   }

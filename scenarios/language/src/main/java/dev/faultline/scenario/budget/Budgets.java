@@ -34,7 +34,6 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     }
   }
 
-  /** Returns the fault budgets of a system. */
   public static Budgets of(Deployment<?> system) {
     SequencedMap<String, Group> groups = new LinkedHashMap<>();
     system
@@ -109,12 +108,6 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
         : effect;
   }
 
-  /**
-   * Returns the budget scopes: the whole system, and its groups.
-   *
-   * @param members the members of the system
-   * @param spares the spares, which faults may also target
-   */
   List<BudgetScope> scopes(List<NodeId> members, List<NodeId> spares) {
     return BudgetScope.of(this, members, spares);
   }

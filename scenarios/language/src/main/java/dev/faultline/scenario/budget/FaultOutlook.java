@@ -68,10 +68,8 @@ public final class FaultOutlook {
   }
 
   /**
-   * Like {@link #warnings}, but only those that can explain a safety violation. Stopped servers are
-   * omitted, because they only halt the service.
-   *
-   * @see #warnings
+   * Returns those {@link #warnings} that can explain a safety violation. Stopped servers cannot,
+   * because they only halt the service.
    */
   public static List<String> excuses(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
@@ -111,8 +109,8 @@ public final class FaultOutlook {
   }
 
   /**
-   * Returns the middle of a warning: when the fault begins, then the protocol's name. A start at
-   * time zero is omitted, since it only means that the fault can be injected at any time.
+   * Returns text such as {@code " at 3 s; raft"} for a warning. Time zero is omitted, because it
+   * only means that the fault can be injected at any time.
    */
   private String at(FaultWindow window) {
     String when = window.from() == 0 ? "" : startText.of(window);
@@ -176,7 +174,7 @@ public final class FaultOutlook {
         .toList();
   }
 
-  /** Stops or disconnects the servers that an effect names. */
+  /** Stops or disconnects the servers that an effect targets by name. */
   private static void stopNamed(Effect effect, ServerConnectivityTracker connectivity) {
     if (effect instanceof Effect.Partition(Cut cut) && !isDrawn(effect)) {
       connectivity.cut(cut);

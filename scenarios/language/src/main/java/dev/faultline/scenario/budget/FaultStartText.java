@@ -14,8 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Describes when faults begin. The {@link FaultWindow} of a triggered fault starts at the earliest
- * possible time, which is not when the user will see it, so the trigger is named instead.
+ * Describes when a fault begins, for warnings: by its trigger if it has one, otherwise by its time.
  */
 final class FaultStartText {
   private static final List<String> ORDINALS =
@@ -23,10 +22,7 @@ final class FaultStartText {
 
   private record Start(long time, Effect effect) {}
 
-  /**
-   * The description of each triggered fault's trigger. The map is never iterated, so its order
-   * cannot affect the output.
-   */
+  /** The text for each triggered fault; never iterated. */
   private final Map<Start, String> triggers = new HashMap<>();
 
   FaultStartText(RunSettings settings, Budgets budgets) {

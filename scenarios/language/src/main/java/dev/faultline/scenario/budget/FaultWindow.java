@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An interval of virtual time in which a fault can be active.
+ * An interval of virtual time in which a fault can be active. Times are in nanoseconds.
  *
- * @param from the start in nanoseconds, inclusive
- * @param to the end in nanoseconds, exclusive
- * @param lasts the maximum duration of one injection in nanoseconds
- * @param repeats whether the fault can be injected repeatedly in it, on different nodes
+ * @param from inclusive
+ * @param to exclusive
+ * @param lasts the maximum duration of one injection
+ * @param repeats whether the fault can be injected repeatedly, on different nodes
  */
 record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeats) {
-  /** The number of injections of a periodic fault that are analyzed; in practice all of them. */
+  /** The maximum number of injections of a periodic fault that are analyzed. */
   private static final int MAX_INJECTIONS = 10_000;
 
   /** Returns all fault windows of a run, sorted by start time. */
@@ -56,10 +56,7 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return new FaultWindow(from, to, lasts, budgets.resolveTarget(effect), repeats);
   }
 
-  /**
-   * Returns this window extended to the end of the last batch, if the fault is a rolling restart,
-   * which stops one batch of servers at a time.
-   */
+  /** Extends the window of a rolling restart to the end of its last batch. */
   private FaultWindow spanningAllBatches(List<NodeId> servers, long end, boolean isAtTime) {
     if (!(effect instanceof Effect.RollingRestart rolling)) {
       return this;
@@ -144,10 +141,7 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return lasts.map(duration -> Math.min(end, from + duration.toNanos())).orElse(end);
   }
 
-  /**
-   * Returns the duration of one injection in nanoseconds. A fault without a duration lasts for the
-   * rest of the run.
-   */
+  /** Returns the nanoseconds of one injection; without a duration, those of the whole run. */
   private static long length(Optional<Duration> lasts, long end) {
     return lasts.map(Duration::toNanos).orElse(end);
   }
@@ -157,7 +151,6 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return Durations.words(Duration.ofNanos(from));
   }
 
-  /** Returns whether the fault wipes disks. */
   boolean isWipe() {
     return effect instanceof Effect.Crash crash && crash.wipe();
   }
@@ -166,7 +159,6 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return effect instanceof Effect.Order;
   }
 
-  /** Returns whether the fault is an admin command that removes members. */
   boolean isRemoval() {
     return effect instanceof Effect.Order order && order.ask() instanceof Ask.Remove;
   }
@@ -188,7 +180,9 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return new FaultWindow(from, Math.max(to, ordered), lasts, effect, repeats);
   }
 
-  /** Returns whether this is an admin command after which the wiped disks are no longer needed. */
+  /**
+   * Returns whether this fault is an admin command that adds, replaces or removes these servers.
+   */
   private boolean names(Target lost) {
     return effect instanceof Effect.Order order
         && order.target() instanceof Target.Named ordered

@@ -45,16 +45,11 @@ final class MaxAffectedServers {
     return affected.total();
   }
 
-  /** Counts the servers that a fault can affect. The fault must have a target. */
   void add(FaultWindow window) {
     add(window.effect(), window.repeats());
   }
 
-  /**
-   * Counts the servers that a fault can affect. The fault must have a target.
-   *
-   * @param repeats whether the fault can be injected repeatedly
-   */
+  /** Adds the servers that a fault with a target can affect, once or by repeated injection. */
   void add(Effect effect, boolean repeats) {
     add(effect.aim().orElseThrow(), repeats, 1);
   }

@@ -16,10 +16,6 @@ final class MembershipPredictor {
   private final List<NodeId> initial;
   private final List<FaultWindow> orders;
 
-  /**
-   * @param initial the initial members
-   * @param windows the fault windows, sorted by start time
-   */
   MembershipPredictor(List<NodeId> initial, List<FaultWindow> windows) {
     this.initial = initial;
     this.orders =

@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Precheck that responses can arrive before the protocol's timeouts expire. It is enough that they
- * sometimes reach the best-placed node in time.
+ * Precheck that responses can arrive before the protocol's timeouts expire. It warns only if even
+ * the best-placed node would always time out.
  */
 public final class NetworkOutlook {
-  /** The round-trip time of light over 100 km of fiber. */
+  /** The shortest plausible round-trip time between regions: 100 km of fiber. */
   private static final Duration NEAREST_REGIONS = Duration.ofMillis(1);
 
   private final RunSettings settings;
@@ -37,11 +37,6 @@ public final class NetworkOutlook {
     this.network = new RoundTrips(settings.network(), settings.placement());
   }
 
-  /**
-   * Returns a warning for each setting that cannot work on the scenario's network.
-   *
-   * @return empty when every response can arrive in time
-   */
   public static List<String> warnings(RunSettings settings, Deployment<?> deployment) {
     NetworkOutlook precheck = new NetworkOutlook(settings);
     RenamedKeys renamed = RenamedKeys.of(GuardedDeployment.typeOf(deployment));

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 public final class RestartTimingPrecheck {
   private RestartTimingPrecheck() {}
 
-  /** Returns a warning for each grace period and each rolling restart that is cut short. */
   public static List<String> warnings(RunSettings run, Budgets budgets) {
     List<String> warnings = new ArrayList<>();
     for (FaultAction action : run.actions()) {
@@ -44,9 +43,8 @@ public final class RestartTimingPrecheck {
   }
 
   /**
-   * Returns a warning if the grace period of a {@code stop} is longer than the node's downtime. It
-   * ignores the default grace period, which usually outlasts the fault and which the user may not
-   * have written.
+   * Warns if the grace period of a {@code stop} is longer than the node's downtime. The default
+   * grace period is exempt, because it usually is.
    */
   private static Optional<String> shortenedGrace(Effect effect, String key, Duration down) {
     return effect instanceof Effect.Stop stop

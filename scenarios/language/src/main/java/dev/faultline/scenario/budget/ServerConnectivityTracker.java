@@ -16,12 +16,10 @@ final class ServerConnectivityTracker {
   /** The peers of each server; empty as long as no link is cut. */
   private final List<BitSet> peers = new ArrayList<>();
 
-  /** Starts with all servers up and connected. */
   ServerConnectivityTracker(List<NodeId> servers) {
     this.servers = servers;
   }
 
-  /** Marks these servers as down. */
   void stop(Collection<NodeId> nodes) {
     down.or(indexes(nodes));
   }

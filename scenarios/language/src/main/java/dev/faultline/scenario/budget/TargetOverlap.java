@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Decides whether a fault or a link can affect some servers or their messages. A target that is
- * drawn from all servers always can.
+ * Decides whether a fault or a link can affect a given set of servers or their messages.
  *
  * @param groups returns the servers of a named group; empty for clients
  */
 record TargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups) {
-  /** Returns whether an effect can affect the servers. */
   boolean with(Effect effect) {
     return switch (effect) {
       case Effect.Partition partition -> with(partition);
@@ -36,10 +34,7 @@ record TargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups
     return from.isEmpty() || to.isEmpty() || hasAny(from) || hasAny(to);
   }
 
-  /**
-   * Returns whether a partition can affect the servers. A partition that names at most one of its
-   * sides affects every server.
-   */
+  /** A partition affects every server unless it lists the nodes on all of its sides. */
   private boolean with(Effect.Partition partition) {
     return switch (partition.cut()) {
       case Cut.Groups groups -> hasAny(partition.named());

@@ -40,12 +40,7 @@ final class TimingAssumptionCheck {
             settings.service().map(Distribution::longest).orElse(Duration.ZERO));
   }
 
-  /**
-   * Returns the assumptions that can be violated.
-   *
-   * @param windows the fault windows, sorted by start time
-   * @return empty when all assumptions hold
-   */
+  /** Returns the assumptions that can be violated; {@code windows} are sorted by start time. */
   static List<BrokenAssumption> breaches(
       RunSettings settings, Budgets budgets, List<FaultWindow> windows) {
     if (budgets.timing().equals(TimingAssumption.NONE)) {
@@ -58,19 +53,15 @@ final class TimingAssumptionCheck {
   }
 
   /**
-   * An assumption that can be violated.
-   *
-   * @param what the cause: {@code the faults can cut links at 3 s}
-   * @param reliedOn the assumption
+   * A timing assumption that can be violated, with a cause such as {@code the faults can cut links
+   * at 3 s}.
    */
   record BrokenAssumption(String what, String reliedOn) {
-    /** Returns the warning for the protocol with this name. */
     String of(String protocol) {
       return what + "; " + protocol + " relies on " + reliedOn;
     }
   }
 
-  /** Tests whether a fault violates one kind of timing assumption. */
   private interface AssumptionTest {
     Optional<BrokenAssumption> by(FaultWindow window, TimingAssumption reliedOn);
   }
@@ -126,8 +117,8 @@ final class TimingAssumptionCheck {
   }
 
   /**
-   * Returns the timing assumption, if any, that a fault violates by breaking TCP connections. Data
-   * sent on a broken connection is lost even after the node restarts, or is delayed by backoff.
+   * Checks for faults that break TCP connections. Data that is sent on a broken connection is lost
+   * even after the node restarts, or is delayed by backoff.
    */
   private Optional<BrokenAssumption> brokenConnection() {
     return first((window, reliedOn) ->
@@ -161,10 +152,6 @@ final class TimingAssumptionCheck {
                 "messages that arrive within " + Durations.words(most)));
   }
 
-  /**
-   * Returns whether these rates of loss and corruption can lose a message. A corrupted message is
-   * detected and dropped, so it counts as lost.
-   */
   private static boolean loses(Share loss, Share corrupt) {
     return !(loss.isNone() && corrupt.isNone());
   }

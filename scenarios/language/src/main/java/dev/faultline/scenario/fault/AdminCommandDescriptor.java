@@ -16,9 +16,7 @@ import java.util.function.Function;
 /**
  * Describes an admin command, such as a membership change or a leadership transfer.
  *
- * @param changesMembers whether it changes the voting members
- * @param written creates the codec of the command's keys
- * @param drawn draws a random command
+ * @param changesMembers whether the command changes the voting members
  */
 record AdminCommandDescriptor(
     String about,
@@ -75,9 +73,7 @@ record AdminCommandDescriptor(
     return forms -> forms.hit(forms.servers(), whom -> new Order(ask, whom), Order::target);
   }
 
-  /**
-   * Picks a random new membership from the members and spares, of the same size as the initial one.
-   */
+  /** Draws a new membership of the initial size from the members and spares. */
   private static Target randomMembers(Scene scene, Luck luck) {
     return new Target.Named(
         scene.servers().stream()

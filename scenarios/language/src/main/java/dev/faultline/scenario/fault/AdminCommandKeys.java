@@ -11,7 +11,6 @@ import java.util.Optional;
 final class AdminCommandKeys {
   private AdminCommandKeys() {}
 
-  /** The keys of {@code add}. */
   record Added(
       @About("The servers to add.") Target target,
       @About("Do they stay learners, without a vote?") boolean learner) {
@@ -27,7 +26,6 @@ final class AdminCommandKeys {
     }
   }
 
-  /** The keys of {@code replace}. */
   record Replaced(
       @About("The member to replace.") Target target,
       @About("Its replacement; a random spare when left out.") Optional<NodeId> by) {

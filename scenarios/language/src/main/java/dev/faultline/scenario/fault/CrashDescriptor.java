@@ -44,10 +44,7 @@ record CrashDescriptor(boolean wipe) implements Traits<Crash> {
     return !wipe;
   }
 
-  /**
-   * Returns the probability that a generated crash is too short to be detected. It is high, because
-   * an unnoticed restart exposes lost state.
-   */
+  /** Most generated crashes are too short to detect: an unnoticed restart exposes lost state. */
   @Override
   public double brief() {
     return 0.7;

@@ -15,7 +15,6 @@ public final class Cuts {
 
   private Cuts() {}
 
-  /** Draws a partition of any shape. */
   static Cut any(Pool pool, Luck luck) {
     if (!pool.scene().sites().isEmpty() && luck.at("around").chance(AROUND_SITES)) {
       return aroundSite(pool.scene(), luck);

@@ -47,10 +47,7 @@ record DiskFaultDescriptor() implements Traits<Effect> {
     return effect instanceof SlowDisk || effect instanceof FailSyncs ? 15 : 20;
   }
 
-  /**
-   * Returns whether the disk fault stops its node: failing syncs and a full disk do, because a
-   * failed sync stops the node.
-   */
+  /** Failing syncs and a full disk stop the node, because a failed sync is fatal. */
   @Override
   public boolean stops(Effect effect) {
     return effect instanceof FailSyncs || effect instanceof FullDisk;

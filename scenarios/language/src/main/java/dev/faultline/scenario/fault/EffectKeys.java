@@ -28,12 +28,10 @@ final class EffectKeys {
   /** The keys of {@code crash}, {@code wipe}, {@code kill} and {@code pause}. */
   record TargetOnly(@About("The affected nodes.") Target target) {}
 
-  /** The keys of {@code stop}. */
   record Stop(
       @About("The affected nodes.") Target target,
       @About("A node that has not exited after so long is killed.") Duration grace) {}
 
-  /** The keys of {@code slow}. */
   record Slow(
       @About("The affected nodes.") Target target,
       @About("How many times as long serving and syncing take, such as 10x.") double factor,
@@ -113,7 +111,6 @@ final class EffectKeys {
     }
   }
 
-  /** The keys of {@code clog}. */
   record ClogKeys(
       @About("Whose messages are held back, one or a list.") List<NodeId> from,
       @About("For whom they are held back, one or a list.") List<NodeId> to) {

@@ -17,11 +17,6 @@ import java.util.function.Function;
  * @param message the name of a message type
  */
 record FaultForms(Forms all, Form<Target> nodes, Form<Target> servers, Form<String> message) {
-  /**
-   * Returns the shared codecs for a scenario.
-   *
-   * @param messages the names of the protocol's messages; empty to accept any
-   */
   static FaultForms of(List<String> messages, Forms forms) {
     return new FaultForms(
         forms,

@@ -39,7 +39,6 @@ public enum FaultKind {
     this.traits = (Traits<Effect>) traits;
   }
 
-  /** Returns the kind of an effect. */
   public static FaultKind of(Effect effect) {
     return effect instanceof Effect.RollingRestart
         ? ROLLING_RESTART
@@ -51,7 +50,6 @@ public enum FaultKind {
     return this == ROLLING_RESTART ? "rollingRestart" : name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the descriptor of this kind. */
   public Traits<Effect> traits() {
     return traits;
   }

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 /**
  * Describes the faults that drop, delay, duplicate or corrupt individual messages.
  *
- * @param written creates the codec of the fault's keys
  * @param fate draws what happens to the messages
  */
 record MessageFaultDescriptor(
@@ -83,7 +82,6 @@ record MessageFaultDescriptor(
     return effect.count() == 1 ? 4 : 14;
   }
 
-  /** Returns weaker versions of the fault for shrinking, which affect fewer messages. */
   @Override
   public Stream<MessageFault> milder(MessageFault fault) {
     return Stream.of(1, 2, fault.count() / 2, fault.count() - 1)

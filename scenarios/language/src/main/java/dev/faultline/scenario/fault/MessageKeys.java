@@ -35,7 +35,6 @@ final class MessageKeys {
     }
   }
 
-  /** The keys of {@code delay}. */
   record Delayed(
       @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
       @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,
@@ -53,7 +52,6 @@ final class MessageKeys {
     }
   }
 
-  /** The keys of {@code duplicate}. */
   record Duplicated(
       @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
       @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,

@@ -53,10 +53,7 @@ record NetworkFaultDescriptor() implements Traits<Noise> {
     return 30 * ways(noise).count();
   }
 
-  /**
-   * Returns weaker versions of the fault for shrinking, each without one kind of degradation, such
-   * as loss.
-   */
+  /** Removes one kind of degradation, such as loss, in each weaker version. */
   @Override
   public Stream<Noise> milder(Noise noise) {
     RecordShape shape = RecordShape.of(Noise.class);
@@ -66,9 +63,7 @@ record NetworkFaultDescriptor() implements Traits<Noise> {
         .map(Noise.class::cast);
   }
 
-  /**
-   * Returns the indexes of the fields that are set in a network fault, such as its loss or latency.
-   */
+  /** Returns the indexes of the components that are set, such as loss or latency. */
   private static IntStream ways(Noise noise) {
     RecordShape shape = RecordShape.of(Noise.class);
     return IntStream.range(0, shape.size())

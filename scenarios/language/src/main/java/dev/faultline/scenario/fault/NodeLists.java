@@ -12,7 +12,6 @@ import java.util.Set;
 final class NodeLists {
   private NodeLists() {}
 
-  /** Reads a list of at least one node. */
   static List<NodeId> distinct(Value value, Form<?> list, Form<List<NodeId>> entry) {
     return distinct(value, list, entry, List.of());
   }

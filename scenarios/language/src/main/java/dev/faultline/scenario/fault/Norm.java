@@ -19,7 +19,6 @@ public record Norm(Duration latency, Duration sync, Duration service) {
     return sync.compareTo(service) > 0 ? sync : service;
   }
 
-  /** Multiplies a duration by a factor. */
   static Duration times(Duration time, double factor) {
     return Duration.ofNanos((long) (time.toNanos() * factor));
   }

@@ -83,8 +83,8 @@ final class PartitionCodec implements Form<Cut> {
   }
 
   /**
-   * Reads a partition that is given by its shape, such as {@code isolate}. A region, zone or rack
-   * is isolated as a whole, so its servers stay connected to each other.
+   * Reads a partition such as {@code { isolate: eu }}. An isolated region, zone or rack stays
+   * connected internally.
    */
   private Cut shape(Value value) {
     Cut cut = shapes.read(value);

@@ -9,20 +9,17 @@ import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
 
-/** The generator of fault parameters: it draws targets, durations and magnitudes. */
+/** Draws the parameters of random faults: targets, durations and magnitudes. */
 public interface Pool {
-  /** Returns the nodes and names that faults can refer to. */
   Scene scene();
 
-  /**
-   * Draws a random fault target: servers, or also clients in systems where client failures matter.
-   */
+  /** Draws a target: servers, or also clients in systems where client failures matter. */
   Target anybody(Luck luck);
 
-  /** Draws a random fault target of any number of servers. */
+  /** Draws a target of any number of servers. */
   Target target(Luck luck);
 
-  /** Draws a random fault target of one server. */
+  /** Draws a target of one server. */
   Target one(Luck luck);
 
   /** Draws the names of one or two servers. */
@@ -36,7 +33,6 @@ public interface Pool {
   /** Draws a round number from a log-uniform distribution. */
   double size(double least, double most, Luck luck);
 
-  /** Draws a slowdown factor. */
   default double factor(Luck luck) {
     return size(2, 1000, luck);
   }
@@ -52,6 +48,5 @@ public interface Pool {
   /** Draws a latency distribution with about this median. */
   Distribution around(Duration median, Luck luck);
 
-  /** Draws burst-loss settings. */
   BurstLoss bursts(Luck luck);
 }

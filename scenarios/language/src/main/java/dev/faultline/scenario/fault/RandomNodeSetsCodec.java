@@ -24,7 +24,7 @@ record RandomNodeSetsCodec(Forms forms, List<Site> sites) implements Form<Target
       @About("How many of the sets in which somebody is up, drawn.") int random,
       @About("Sets of nodes that fail together.") List<List<NodeId>> of) {}
 
-  /** Returns whether a mapping draws by location rather than from a server group. */
+  /** Returns whether a random target is drawn by location rather than from a server group. */
   boolean fits(Value value) {
     return value
         .get("of")

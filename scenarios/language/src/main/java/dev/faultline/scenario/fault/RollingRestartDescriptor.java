@@ -16,7 +16,6 @@ import java.util.Optional;
 record RollingRestartDescriptor() implements Traits<RollingRestart> {
   private static final List<String> STOP_MODES = List.of("stop", "kill", "crash");
 
-  /** The keys of {@code rollingRestart}. */
   record RestartKeys(
       @About("The servers that restart, in their order.") Target target,
       @About("From when a server is told to stop until it starts again.") Duration down,
@@ -88,10 +87,7 @@ record RollingRestartDescriptor() implements Traits<RollingRestart> {
     return 20;
   }
 
-  /**
-   * Returns zero: a generated rolling restart is never brief, because it would then end after its
-   * first batch.
-   */
+  /** A generated rolling restart is never brief, because it would end after its first batch. */
   @Override
   public double brief() {
     return 0;

@@ -41,7 +41,6 @@ public record Scene(
     sites = List.copyOf(sites);
   }
 
-  /** Creates a context without regions, zones or racks. */
   public Scene(
       List<NodeId> members,
       List<NodeId> servers,

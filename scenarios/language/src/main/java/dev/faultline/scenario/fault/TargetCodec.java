@@ -39,10 +39,9 @@ import tools.jackson.databind.node.ObjectNode;
  * a group name, or {@code { random: 1, of: participants }}. A region, a zone or a rack means its
  * servers.
  *
- * @param schema the name of its schema definition
+ * @param schema the name of the definition in the JSON Schema
  */
 record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) implements Form<Target> {
-  /** Returns the codec that accepts only servers. */
   static TargetCodec servers(Forms forms) {
     Roster all = forms.roster();
     return new TargetCodec(
@@ -51,7 +50,6 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
         "ServerTarget");
   }
 
-  /** Returns the codec that accepts servers and clients. */
   static TargetCodec nodes(Forms forms) {
     Roster all = forms.roster();
     return new TargetCodec(

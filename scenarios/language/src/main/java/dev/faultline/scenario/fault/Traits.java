@@ -13,7 +13,6 @@ import java.util.stream.Stream;
  * budget. Its {@link Effect} implements the fault itself.
  */
 public interface Traits<E extends Effect> {
-  /** Returns the descriptor for an effect. */
   static Traits<Effect> of(Effect effect) {
     return FaultKind.of(effect).traits();
   }
@@ -27,7 +26,7 @@ public interface Traits<E extends Effect> {
   /** Draws a random effect of this kind. */
   E draw(Pool pool, Luck luck);
 
-  /** Returns the complexity score that shrinking minimizes; a plain crash scores 0. */
+  /** Returns how hard the fault is to understand, which shrinking minimizes; 0 for a crash. */
   long strangeness(E effect);
 
   /** Returns all weaker versions of a fault's effect, which shrinking tries in its place. */
@@ -59,7 +58,7 @@ public interface Traits<E extends Effect> {
     return 0.4;
   }
 
-  /** Returns whether it is an admin command that changes the voting members. */
+  /** Returns whether this kind is an admin command that changes the voting members. */
   default boolean changesMembers() {
     return false;
   }

@@ -10,14 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An access log as a table: the Common Log Format and its extensions, and any other format with
- * fields between spaces, a time in brackets and a quoted request.
+ * Reads an access log as a table: the Common Log Format, or any format with space-separated fields,
+ * a time in brackets and a quoted request.
  *
- * <p>The first line names the columns: {@code time}, {@code request}, {@code status} after it, the
- * key of a field such as {@code rt=0.005}, and else the field's number. {@code method} and {@code
- * path} are added.
+ * <p>Column names are inferred from the first line: {@code time}, {@code request}, {@code status},
+ * the key of a field such as {@code rt=0.005}, or else the field's number. {@code method} and
+ * {@code path} are split from the request.
  *
- * @param timeField which field of the first line has the time, from 0
+ * @param timeField the zero-based index of the time in the first line
  */
 record AccessLog(TableText text, List<String> headings, int timeField) implements Table {
   private static final Pattern FIELD =

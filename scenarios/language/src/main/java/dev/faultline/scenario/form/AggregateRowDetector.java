@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Recognises tables whose rows are not one request each: load tools and monitoring systems also
- * write a row for each metric, interval or histogram bucket.
+ * Detects tables that have a row per metric, interval or histogram bucket instead of a row per
+ * request, as load tools and monitoring systems write them.
  */
 final class AggregateRowDetector {
   private static final Pattern METRIC = Pattern.compile("metric(name)?|measurement|field");
@@ -23,7 +23,7 @@ final class AggregateRowDetector {
   private String firstMetric = "";
 
   /**
-   * @param headings empty for a file without any
+   * @param headings empty if the file has no header row
    */
   AggregateRowDetector(List<String> headings) {
     this.headings = headings;
@@ -43,11 +43,7 @@ final class AggregateRowDetector {
     return heading.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
   }
 
-  /**
-   * Checks the next row.
-   *
-   * @throws IllegalArgumentException when it shows that rows are not requests
-   */
+  /** Throws an {@link IllegalArgumentException} if a row is not a single request. */
   void requireOneRequest(List<String> cells) {
     if (headings.size() > 1 && metricColumn >= 0 && metricColumn < cells.size()) {
       requireSameMetric(cells.get(metricColumn));

@@ -9,11 +9,6 @@ import java.lang.reflect.Modifier;
 final class AsTextCodecFactory {
   private AsTextCodecFactory() {}
 
-  /**
-   * Returns the codec of a type.
-   *
-   * @throws IllegalStateException when the type has no static {@code parse} method
-   */
   static <T> Form<T> of(Class<T> type, AsText text) {
     Method parse = parse(type);
     return Forms.text(

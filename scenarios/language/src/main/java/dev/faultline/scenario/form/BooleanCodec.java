@@ -5,11 +5,7 @@ import dev.faultline.scenario.tree.Tree.Kind;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Codec for a boolean.
- *
- * @param allowed both values, or only one
- */
+/** Codec for a boolean, which may be restricted to one value. */
 record BooleanCodec(List<Boolean> allowed) implements Form<Boolean> {
   BooleanCodec {
     allowed = List.copyOf(allowed);

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Selects the cells of a table that hold the times: by the scenario's options, else by the known
- * format of the exporting tool, else by the headings.
+ * The column and rows of a table that hold the times. They are chosen by the scenario's options,
+ * else by the known format of the exporting tool, else by the headings.
  *
- * @param dateColumn has the date, where {@code column} has the time of day alone
- * @param unit of plain numbers
- * @param alternatives other columns whose headings would also fit
+ * @param dateColumn the column with the date, if {@code column} has only the time of day
+ * @param unit the unit of numbers that have none
+ * @param alternatives other columns whose headings also match
  */
 record ColumnSelection(
     TableColumns columns,
@@ -113,7 +113,6 @@ record ColumnSelection(
         : row.cell(column);
   }
 
-  /** Returns the name of the selected column for messages. */
   String columnName() {
     return dateColumn.isPresent()
         ? "columns " + columns.name(dateColumn.getAsInt()) + " and " + columns.name(column)

@@ -46,8 +46,8 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   }
 
   /**
-   * Scores how well this table's separator fits: the number of sample rows with the expected number
-   * of columns. A header row with several columns outweighs any such number.
+   * Scores the separator by the number of sample rows that have the expected width. A header row
+   * with several columns outweighs all sample rows.
    */
   private long fit() {
     int width = sample.isEmpty() || heading.width() > 1 ? heading.width() : widthOfData();
@@ -110,8 +110,8 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   }
 
   /**
-   * Returns whether the header names a quantity such as "latency" and the next row does not. A word
-   * like "timeout" in that next row is then bad data, not the header.
+   * Returns whether the header names a quantity such as "latency" and the next row does not. A next
+   * row such as "timeout" is then bad data, not the header.
    */
   private static boolean namesQuantity(Row heading, Row next) {
     return isQuantity(heading.cell(0)) && !isQuantity(next.cell(0));

@@ -31,13 +31,13 @@ enum DataFileTimeUnit {
     this.spellings = spellings;
   }
 
-  /** The unit with this spelling, in any case. */
+  /** Returns the unit with this spelling, ignoring case. */
   static Optional<DataFileTimeUnit> named(String word) {
     String lower = word.toLowerCase(Locale.ROOT);
     return Arrays.stream(values()).filter(unit -> lower.matches(unit.spellings)).findFirst();
   }
 
-  /** The unit of a heading: {@code time (ms)}, {@code latency_us}, {@code durationSeconds}. */
+  /** Returns the unit in a heading such as {@code time (ms)} or {@code latency_us}. */
   static Optional<DataFileTimeUnit> ofHeading(String heading) {
     List<String> words = words(heading);
     return ofTitle(heading)
@@ -83,7 +83,7 @@ enum DataFileTimeUnit {
         .toList();
   }
 
-  /** The words of a heading in lower case, also those of {@code camelCase}. */
+  /** Splits a heading into lower-case words, also at {@code camelCase} boundaries. */
   static List<String> words(String heading) {
     return BETWEEN_WORDS
         .splitAsStream(heading)

@@ -6,15 +6,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The data files that were read for a scenario, with the notes and warnings about them. A section
- * may be read several times, and a sweep reads the scenario for each point, so large files are
- * cached.
+ * Caches large data files, and collects the notes and warnings about all data files of a scenario.
+ * The cache matters because a sweep reads the scenario once for each point.
  */
 public final class DataFiles {
   private final Map<List<?>, TimeColumnReader.Result> parsed;
   private final List<String> remarks = new ArrayList<>();
 
-  /** Creates an empty cache. */
   public DataFiles() {
     this(new ConcurrentHashMap<>());
   }
@@ -23,7 +21,7 @@ public final class DataFiles {
     this.parsed = parsed;
   }
 
-  /** Returns an instance for another scenario or thread, with this cache and its own remarks. */
+  /** Returns an instance for another scenario or thread, which shares only the cache. */
   public DataFiles fork() {
     return new DataFiles(parsed);
   }
@@ -38,7 +36,7 @@ public final class DataFiles {
     remarks.add(kind + path + ": " + remark.text().replaceAll("\\R", " "));
   }
 
-  /** Returns the cache, whose keys contain everything that a result depends on. */
+  /** Returns the cache, keyed by the file, its size and time, and the read options. */
   Map<List<?>, TimeColumnReader.Result> parsed() {
     return parsed;
   }

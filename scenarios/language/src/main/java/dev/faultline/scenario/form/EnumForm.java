@@ -26,7 +26,6 @@ public record EnumForm<T>(SequencedMap<String, T> words) implements Form<T> {
     return new EnumForm<>(words);
   }
 
-  /** Returns the codec that reads these words as strings. */
   public static EnumForm<String> of(List<String> words) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     words.forEach(word -> map.put(word, word));

@@ -17,7 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for one level of failure domains (regions, zones or racks): {@code { eu: [n1, c1..c4], us:
  * [us-a, us-b] }}, or a list of names.
  *
- * @param roster the nodes, before placement
  * @param parts the names of the domains of the next lower level
  */
 record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)

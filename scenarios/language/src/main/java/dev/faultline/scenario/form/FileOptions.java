@@ -33,7 +33,6 @@ record FileOptions(Path folder, Value value) {
     T from(Path file) throws IOException;
   }
 
-  /** Returns the value that holds the file name. */
   Value file() {
     return value.get("file").orElse(value);
   }
@@ -54,7 +53,7 @@ record FileOptions(Path folder, Value value) {
     return value.get("decimal").map(DECIMAL::read);
   }
 
-  /** The keys of {@code where}, each with the values that a row may have in that column. */
+  /** Returns the columns that {@code where} filters on, each with its accepted values. */
   Map<Value, List<String>> where() {
     Map<Value, List<String>> conditions = new LinkedHashMap<>();
     value
@@ -105,12 +104,11 @@ record FileOptions(Path folder, Value value) {
     }
   }
 
-  /** Reports how the file was read. */
   void report(List<DataFileDiagnostic> remarks) {
     value.files().ifPresent(files -> remarks.forEach(each -> files.report(value.path(), each)));
   }
 
-  /** Returns the schema of a mapping with the given subset of the options. */
+  /** Returns the schema of a mapping with these option keys. */
   static ObjectNode schema(List<String> keys, Schemas schemas) {
     ObjectNode text = Forms.TEXT.schema(schemas);
     ObjectNode values = schemas.anyOf(List.of(text, Forms.list(Forms.TEXT, "").schema(schemas)));

@@ -20,7 +20,6 @@ public interface Form<T> {
    */
   T read(Value value);
 
-  /** Writes a value. */
   Tree write(T value);
 
   /** Describes the values in JSON Schema, draft-07. */

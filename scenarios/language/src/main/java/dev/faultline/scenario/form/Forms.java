@@ -30,7 +30,6 @@ public final class Forms {
 
   static final String A_RATE = "^" + A_NUMBER + " */ *(s|m|min|h)$";
 
-  /** Any text; numbers and booleans are taken as they are spelled. */
   public static final Form<String> TEXT = new AnyTextCodec();
 
   public static final Form<Boolean> BOOLEAN = new BooleanCodec(List.of(true, false));
@@ -73,7 +72,6 @@ public final class Forms {
           "a drift such as 200ppm, 50ppb or 10%",
           "^[+-]?[0-9]*\\.?[0-9]+ *(ppb|ppm|%)$", Drift::parse, Drift::toString);
 
-  /** A 64-bit integer. */
   public static final Form<Long> SEED = new SeedCodec();
 
   /** A slowdown factor: {@code 20x}. */
@@ -115,17 +113,14 @@ public final class Forms {
     this.roster = roster;
   }
 
-  /** Returns the codecs for another set of nodes. */
   public Forms with(Roster others) {
     return new Forms(folder, others);
   }
 
-  /** Returns the codec for a distribution of durations. */
   public Form<Distribution> distribution() {
     return distribution;
   }
 
-  /** Returns the codec for the name of a server. */
   public Form<NodeId> server() {
     return oneServer();
   }
@@ -134,7 +129,6 @@ public final class Forms {
     return new NodeCodec(roster.servers(), List.of());
   }
 
-  /** Returns the codec for the name of a client. */
   public Form<NodeId> client() {
     return new NodeCodec(List.of(), roster.clients());
   }
@@ -149,7 +143,6 @@ public final class Forms {
     return new NodeRangeCodec(oneServer(), roster.groups());
   }
 
-  /** Returns the codec for the name of a server or client. */
   public Form<NodeId> node() {
     return oneNode();
   }
@@ -173,7 +166,6 @@ public final class Forms {
     return new ServerGroupCodec(roster);
   }
 
-  /** Returns the nodes that the scenario can name. */
   public Roster roster() {
     return roster;
   }
@@ -194,7 +186,6 @@ public final class Forms {
     return new ListCodec<>(item, what, 1);
   }
 
-  /** Returns the codec for a list that may be empty. */
   public static <T> Form<List<T>> listOrNone(Form<T> item, String what) {
     return new ListCodec<>(item, what, 0);
   }

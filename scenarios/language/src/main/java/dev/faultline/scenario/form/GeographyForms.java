@@ -14,7 +14,6 @@ import java.util.List;
  * @param roster the nodes, before placement
  */
 public record GeographyForms(Path folder, Roster roster, Domains domains) {
-  /** Reads the failure domains that a network section declares. */
   public static Domains read(Value network, Roster roster) {
     List<Domain> racks = level(network, form(Extent.RACK, roster, List.of(), List.of()));
     List<Domain> zones = level(network, form(Extent.ZONE, roster, List.of(), racks));

@@ -9,10 +9,7 @@ import java.util.Optional;
 
 /** A YAML mapping that has been checked for unknown keys. */
 public final class Keys {
-  /**
-   * The number of valid keys up to which an unknown-key error always lists them. With more, it
-   * lists them only if it has no spelling suggestion.
-   */
+  /** An unknown-key error lists more valid keys than this only if it has no spelling hint. */
   private static final int FEW = 8;
 
   private final Value mapping;
@@ -53,17 +50,14 @@ public final class Keys {
     return mapping;
   }
 
-  /** Returns the value of a key, if present. */
   public Optional<Value> get(String key) {
     return mapping.get(key);
   }
 
-  /** Reads the value of a key, if present. */
   public <T> Optional<T> read(String key, Form<T> form) {
     return get(key).map(form::read);
   }
 
-  /** Reads the value of a required key. */
   public <T> T require(String key, Form<T> form) {
     return form.read(get(key).orElseThrow(() -> missing(key, form.what())));
   }

@@ -4,13 +4,7 @@ import dev.faultline.scenario.tree.Tree;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Codec for a list.
- *
- * @param item the codec of each entry
- * @param what the description for error messages
- * @param least the minimum number of entries
- */
+/** Codec for a list with at least {@code least} entries. */
 record ListCodec<T>(Form<T> item, String what, int least) implements Form<List<T>> {
   @Override
   public List<T> read(Value value) {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
  */
 record LoadToolExport(
     String tool, String column, Optional<DataFileTimeUnit> unit, Optional<String> metric) {
-  /** The column of k6 that names the metric. */
   static final String METRIC = "metric_name";
 
   /** Recognizes the exports of k6, JMeter and hey by their columns. */

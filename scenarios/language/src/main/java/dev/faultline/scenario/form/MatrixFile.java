@@ -19,11 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A table of round trips, with the names of regions in its first row and its first column. Plain
- * numbers are milliseconds, unless the corner or a title names a unit: {@code rtt (us)}.
+ * A table of round-trip times, with region names in its first row and first column. Plain numbers
+ * are milliseconds, unless the top-left cell or a title names a unit: {@code rtt (us)}.
  */
 final class MatrixFile {
-  /** The name of the built-in matrix. */
   static final String BUILT_IN = "azure";
 
   private static final int MEBIBYTES = 1;
@@ -64,7 +63,6 @@ final class MatrixFile {
     table.read(this::add);
   }
 
-  /** Reads the round-trip times between these regions from the file that a scenario names. */
   static List<RoundTrip> read(FileOptions options, List<String> regions) {
     if (!options.name().equals(BUILT_IN)) {
       return options.read(
@@ -155,10 +153,7 @@ final class MatrixFile {
     return cells;
   }
 
-  /**
-   * Warns if the matrix has no row or no column for a region, and a misspelled name may be the
-   * reason.
-   */
+  /** Warns of a region without a row or column, if the cause may be a misspelled name. */
   private void warnOfMisspelling(
       List<String> regions, String side, Set<String> here, Set<String> opposite) {
     List<String> used = regions.stream().map(MatrixFile::key).toList();

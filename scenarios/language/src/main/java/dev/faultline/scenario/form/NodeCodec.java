@@ -21,7 +21,6 @@ record NodeCodec(List<NodeId> servers, List<NodeId> clients) implements Form<Nod
     return find(value.scalar(this, Kind.TEXT)).orElseThrow(() -> value.expected(what()));
   }
 
-  /** Returns the node with this name, if there is one. */
   Optional<NodeId> find(String name) {
     return Stream.concat(servers.stream(), clients.stream())
         .filter(node -> node.name().equals(name))

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the numbers of one file, each with or without a unit. {@code 1,230} is ambiguous, so the
- * cells are first {@linkplain #scan scanned} for one that reveals the decimal separator.
+ * Parses the numbers of one file, each with or without a unit. {@code 1,230} is ambiguous, so a
+ * first pass {@linkplain #scan scans} the cells for the decimal separator.
  */
 final class NumberParser {
   /** The decimal separator. */
@@ -84,10 +84,7 @@ final class NumberParser {
         .map(digits -> new Amount(new BigDecimal(digits + exponent), unit));
   }
 
-  /**
-   * Returns whether a cell has only digits. This fast path avoids a regular expression for the most
-   * common kind of cell.
-   */
+  /** A fast path that avoids a regular expression for the most common kind of cell. */
   private static boolean isInteger(String cell) {
     for (int i = 0; i < cell.length(); i++) {
       if (cell.charAt(i) < '0' || cell.charAt(i) > '9') {
@@ -166,7 +163,7 @@ final class NumberParser {
     return mark.equals(Optional.of(Mark.COMMA));
   }
 
-  /** Returns a warning if a number could also be read as a thousand times as much. */
+  /** Returns a warning if a separator could be either decimal or thousands, as in 1,230. */
   Optional<String> ambiguity() {
     return ambiguity;
   }

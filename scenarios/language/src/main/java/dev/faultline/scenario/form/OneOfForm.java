@@ -21,7 +21,6 @@ public final class OneOfForm<T> implements Form<T> {
     this.alternatives = alternatives;
   }
 
-  /** Returns a codec without alternatives. */
   public static <T> OneOfForm<T> of(String what) {
     return new OneOfForm<>(what, List.of());
   }
@@ -48,7 +47,6 @@ public final class OneOfForm<T> implements Form<T> {
     return what;
   }
 
-  /** Returns the keys of all alternatives. */
   public List<String> keys() {
     return alternatives.stream().map(Alternative::key).toList();
   }

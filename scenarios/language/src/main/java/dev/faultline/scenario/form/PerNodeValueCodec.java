@@ -50,10 +50,7 @@ record PerNodeValueCodec<T>(List<NodeId> servers, Form<T> item)
     return values;
   }
 
-  /**
-   * Returns the error message for an unknown server name. It offers no spelling suggestion, because
-   * a similar name is just another server.
-   */
+  /** Offers no spelling hint for an unknown server, because a similar name is another server. */
   private String unknown(String name) {
     List<NodeId> alike =
         Roster.tiers(servers).stream()

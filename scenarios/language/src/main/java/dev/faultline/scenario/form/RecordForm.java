@@ -22,13 +22,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Codec for a record: a mapping with a key for each component. The key is the component's name,
- * unless it is {@link dev.faultline.values.Spelled} otherwise or in {@link RenamedKeys}. Optional
+ * unless {@link dev.faultline.values.Spelled} or {@link RenamedKeys} gives another. Optional
  * components and those with a default can be omitted. An empty optional is not written, nor is an
  * empty list whose default is empty.
  *
- * <p>A component whose record has {@link dev.faultline.values.Defaults} is a section. Its omitted
- * keys come from this record's default, if that has the section. An absent section is written as
- * {@code false}, since it may be read over a default that has it.
+ * <p>A <em>section</em> is a component whose type has {@link dev.faultline.values.Defaults}. Its
+ * omitted keys come from the enclosing record's default, if that enables the section. A disabled
+ * section is written as {@code false}, because the default may enable it.
  */
 public final class RecordForm<R extends Record> implements Form<R> {
   private final Class<R> type;
@@ -49,7 +49,6 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return renamed.current(RecordShape.key(component));
   }
 
-  /** Returns the keys of the record that have two names. */
   public RenamedKeys renamed() {
     return renamed;
   }
@@ -65,7 +64,6 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return this;
   }
 
-  /** Sets the default of a key. */
   public RecordForm<R> orElse(String key, Object value) {
     defaults.put(key, value);
     return this;
@@ -137,7 +135,6 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return Tree.mapping(entries);
   }
 
-  /** Returns whether the default of a key is the empty list. */
   private boolean defaultsToEmpty(String key) {
     return List.of().equals(defaults.get(key));
   }
@@ -178,7 +175,6 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return MethodType.methodType((Class<?>) raw).wrap().returnType();
   }
 
-  /** Returns the default of a key as a tree. */
   Optional<Tree> defaultOf(String key) {
     Object value = defaults.get(key);
     return Optional.ofNullable(isSection(component(key)) ? value : unwrap(value))
@@ -192,7 +188,6 @@ public final class RecordForm<R extends Record> implements Form<R> {
         .orElseThrow();
   }
 
-  /** Returns the keys of all components, in order. */
   public List<String> names() {
     return Arrays.stream(type.getRecordComponents()).map(this::key).toList();
   }

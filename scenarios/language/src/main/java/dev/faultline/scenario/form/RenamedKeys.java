@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Aliases of scenario keys. A renamed key is documented, suggested and written under its current
- * name, and read under either name. Code keeps the former name: it is that of a released record
- * component, and it keys random draws.
+ * Aliases of scenario keys. A renamed key is documented and written under its current name, and
+ * read under either name. Record components keep the former name, because it is released API and
+ * keys random draws.
  *
  * @param currentByFormer the current name of each renamed key
  */
@@ -26,10 +26,7 @@ public record RenamedKeys(SortedMap<String, String> currentByFormer) {
   private static final Map<String, String> ORDERS =
       Map.of("patience", "timeout", "opening", "initialBalance", "sticks", "undoFails");
 
-  /**
-   * The renamed keys, from former to current name, for each class or package. These are relative to
-   * {@code dev.faultline}, so that no user's record is affected.
-   */
+  /** Maps former to current key names, for each class or package below {@code dev.faultline}. */
   private static final Map<String, Map<String, String>> TABLE =
       Map.ofEntries(
           Map.entry("scenario.Scenario", Map.of("chance", "randomness")),

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The nodes that a scenario can name.
  *
- * @param groups the system's named server groups in its order, then the servers of each site
+ * @param groups the system's server groups, then the servers of each region, zone and rack
  * @param sites the regions, zones and racks
  */
 public record Roster(
@@ -30,13 +30,11 @@ public record Roster(
     groups = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(groups));
   }
 
-  /** Creates a roster without regions, zones or racks. */
   public Roster(
       List<NodeId> servers, List<NodeId> clients, SequencedMap<String, List<NodeId>> groups) {
     this(servers, clients, groups, List.of());
   }
 
-  /** Creates a roster without groups. */
   public Roster(List<NodeId> servers, List<NodeId> clients) {
     this(servers, clients, new LinkedHashMap<>());
   }
@@ -68,7 +66,6 @@ public record Roster(
     return IntStream.rangeClosed(1, count).mapToObj(i -> NodeId.of(letter + i)).toList();
   }
 
-  /** Returns the first letter of a node's name. */
   public static String letter(NodeId node) {
     return node.name().substring(0, 1);
   }

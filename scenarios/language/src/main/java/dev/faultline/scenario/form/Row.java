@@ -7,19 +7,16 @@ import java.util.regex.Pattern;
 /**
  * A row of a {@link Table}.
  *
- * @param line where it begins, from 1
- * @param cells without quotes, surrounding space and empty cells at the end
- * @param width how many cells were written, empty ones included
+ * @param line the one-based line where the row begins
+ * @param cells the unquoted, trimmed cells, without empty ones at the end
+ * @param width the number of cells in the file, including empty ones
  */
 record Row(long line, List<String> cells, int width) {
-  /** What spreadsheets write for a failed formula, in any language: #N/A, #DIV/0!, #WERT!. */
+  /** Matches a spreadsheet's error value in any language: #N/A, #DIV/0!, #WERT!. */
   private static final Pattern ERROR =
       Pattern.compile("#(N/[ADB]|NV|[¡¿]?\\p{Lu}[\\p{Lu}/0_]*+[!?])");
 
-  /**
-   * Matches the start of a number or a date. An ordinal such as {@code 2nd-site} is a name, and
-   * does not match.
-   */
+  /** Matches the start of a number or a date, but not an ordinal such as {@code 2nd-site}. */
   private static final Pattern VALUE =
       Pattern.compile("(?![0-9]+(st|nd|rd|th)(\\P{L}|$))[+-]?[.,]?[0-9]");
 
@@ -73,7 +70,6 @@ record Row(long line, List<String> cells, int width) {
     }
   }
 
-  /** Returns an error about this row. */
   IllegalArgumentException error(String problem) {
     return new IllegalArgumentException("line " + line + ": " + problem);
   }

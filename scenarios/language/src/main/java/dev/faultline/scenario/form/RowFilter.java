@@ -97,7 +97,6 @@ final class RowFilter {
     return sentences;
   }
 
-  /** Describes the conditions for messages. */
   String description() {
     return conditions.stream()
         .map(condition -> condition.name() + " is " + Words.either(condition.wanted()))

@@ -40,7 +40,7 @@ public final class Schemas {
   private final Map<Class<?>, RecordForm<?>> forms = new HashMap<>();
   private final SortedMap<String, ObjectNode> named = new TreeMap<>();
 
-  /** The records that are defined under their simple names; later namesakes get qualified names. */
+  /** The record that owns each simple name; a later record of that name gets a qualified one. */
   private final Map<String, Class<?>> bySimpleName = new HashMap<>();
 
   public Schemas() {
@@ -89,7 +89,6 @@ public final class Schemas {
     return bySimpleName.computeIfAbsent(simple, name -> type) == type ? simple : whole;
   }
 
-  /** Returns all definitions, by name. */
   public ObjectNode definitions() {
     ObjectNode definitions = object();
     SortedMap<String, JsonNode> sorted = new TreeMap<>(named);
@@ -102,17 +101,14 @@ public final class Schemas {
     return definitions;
   }
 
-  /** Returns a new empty JSON object. */
   public ObjectNode object() {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  /** Returns the schema for strings that match a pattern. */
   public ObjectNode text(String pattern) {
     return object().put("type", "string").put("pattern", pattern);
   }
 
-  /** Returns the schema for integers within inclusive bounds. */
   ObjectNode whole(long least, long most) {
     ObjectNode schema = object().put("type", "integer");
     if (least > Integer.MIN_VALUE) {
@@ -128,12 +124,10 @@ public final class Schemas {
         : object().set("type", array(types));
   }
 
-  /** Returns the schema for one of these strings. */
   public ObjectNode words(Collection<String> words) {
     return object().put("type", "string").set("enum", array(words));
   }
 
-  /** Returns the union of these schemas. */
   public ObjectNode anyOf(List<ObjectNode> schemas) {
     ArrayNode options = JsonNodeFactory.instance.arrayNode();
     schemas.forEach(options::add);
@@ -145,7 +139,6 @@ public final class Schemas {
     return one instanceof ObjectNode first ? anyOf(List.of(first, other)) : other;
   }
 
-  /** Returns the intersection of these schemas. */
   public ObjectNode allOf(List<ObjectNode> schemas) {
     ArrayNode parts = JsonNodeFactory.instance.arrayNode();
     schemas.forEach(parts::add);

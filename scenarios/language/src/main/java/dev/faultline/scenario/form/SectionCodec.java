@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for a section that can be enabled or disabled: {@code false}, {@code true}, or the keys
  * that differ from the defaults.
  *
- * @param keys has a default for every key
+ * @param keys the codec of the section's record, with a default for every key
  */
 record SectionCodec<R extends Record>(RecordForm<R> keys) implements Form<Optional<R>> {
   @Override

@@ -23,16 +23,15 @@ interface Table {
     return log.isPresent() ? log.get() : CsvTable.of(text, start);
   }
 
-  /** The names of the columns; empty if the file has none. */
+  /** Returns the column names; empty if the file has no header row. */
   List<String> headings();
 
-  /** The rows above the headings. */
+  /** Returns the rows above the header row. */
   List<Row> titles();
 
-  /** The first rows below the headings. */
+  /** Returns the first rows below the header row. */
   List<Row> sample();
 
-  /** Returns the cell separator. */
   char separator();
 
   /**

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The columns of a table, which are counted from 0 here and from 1 by users.
+ * The columns of a table. Indexes start at 0; users number columns from 1.
  *
- * @param headings empty for a file without any
+ * @param headings empty if the file has no header row
  */
 record TableColumns(List<String> headings, int count) {
   private static final int MAX_LISTED = 20;
@@ -58,13 +58,11 @@ record TableColumns(List<String> headings, int count) {
                     + Spelling.hint(text, headings)));
   }
 
-  /** Returns the name of a column for messages. */
   String name(int column) {
     boolean numbered = column >= headings.size() || headings.get(column).matches("[0-9]*");
     return numbered ? Integer.toString(column + 1) : "'" + headings.get(column) + "'";
   }
 
-  /** Returns the list of columns for messages. */
   String all() {
     if (headings.isEmpty()) {
       return count == 1 ? "1" : "1 to " + count;

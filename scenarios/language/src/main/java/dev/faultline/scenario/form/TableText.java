@@ -12,15 +12,14 @@ import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The text of a data file, which can be streamed any number of times: UTF-8, UTF-16, or else
- * Windows-1252, as spreadsheets save it; plain or compressed with gzip.
+ * The text of a data file, which can be streamed repeatedly. The file may be gzipped, and is UTF-8,
+ * UTF-16, or else Windows-1252, as spreadsheets save it.
  */
 final class TableText {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
   private static final int LONGEST_LINE = 1 << 20;
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
-  /** Opens the bytes of a file. */
   interface Source {
     InputStream open() throws IOException;
   }

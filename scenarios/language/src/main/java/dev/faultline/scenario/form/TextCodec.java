@@ -8,10 +8,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Codec for a value type with a text format.
  *
- * @param what the description for error messages
  * @param pattern a regular expression for the text, valid in JavaScript too
  * @param parse throws an {@link IllegalArgumentException} for invalid text
- * @param print the inverse of {@code parse}
  */
 record TextCodec<T>(
     String what, String pattern, Function<String, T> parse, Function<T, String> print)

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/** Turns the cells of one column into nanoseconds, and remembers how it read them. */
+/** Converts the cells of one column to nanoseconds, and records which formats it saw. */
 final class TimeCells {
   /**
-   * The smallest plausible Unix timestamp in seconds, in the year 2001. The range from it to about
-   * 2100 is narrow enough that a timestamp's magnitude reveals its unit.
+   * The smallest plausible Unix timestamp in seconds (2001). The range up to 2100 is narrow enough
+   * that a timestamp's magnitude reveals its unit.
    */
   private static final BigDecimal EPOCH_FROM = new BigDecimal("1e9");
 
@@ -98,7 +98,6 @@ final class TimeCells {
             + advice);
   }
 
-  /** Returns whether the cells were times of day without a date. */
   boolean lackDates() {
     return timestamps.lackDates();
   }

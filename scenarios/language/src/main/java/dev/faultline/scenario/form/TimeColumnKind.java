@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What a column of times can hold, and the headings by which it is recognised. */
+/** The kinds of time column, arrival times and durations, and how their headings are matched. */
 enum TimeColumnKind {
   ARRIVALS("arrivals", "time, date or arriv") {
     @Override

@@ -27,16 +27,13 @@ final class TimeColumnReader {
   /** A file above this size is parsed only once, and its durations are reduced to quantiles. */
   private static final int LARGE = 1 << 20;
 
-  /**
-   * The threshold, in nanoseconds, above which arrival times are taken as Unix timestamps. No run
-   * lasts this long.
-   */
+  /** Arrival times above these nanoseconds are Unix timestamps, since no run lasts as long. */
   private static final long TIMESTAMPS_FROM = Duration.ofDays(3650).toNanos();
 
   private static final long HALF_A_DAY = Duration.ofHours(12).toNanos();
   private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|average|mean):?");
 
-  /** The times in ascending order, with the notes and warnings about them. */
+  /** The times in ascending order, with a note on how they were read and any warnings. */
   record Result(List<Duration> times, List<DataFileDiagnostic> remarks) {}
 
   private final FileOptions options;
@@ -69,7 +66,6 @@ final class TimeColumnReader {
     this.shape = new AggregateRowDetector(table.headings());
   }
 
-  /** Reads the file that a scenario names, and reports how. */
   static List<Duration> read(FileOptions options, TimeColumnKind quantity) {
     Result result = options.read(MEBIBYTES, file -> cached(file, options, quantity));
     options.report(result.remarks());

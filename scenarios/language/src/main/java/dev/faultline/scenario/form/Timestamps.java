@@ -40,9 +40,10 @@ final class Timestamps {
   private boolean dateIsKnown;
 
   /**
-   * Nanoseconds since 1970; empty when the text is no timestamp.
+   * Returns the nanoseconds since 1970; empty if the text is not a timestamp.
    *
-   * @throws IllegalArgumentException when the date changes and its day and month can be swapped
+   * @throws IllegalArgumentException when the date changes and the order of day and month is
+   *     ambiguous
    */
   OptionalLong read(String text) {
     if (text.length() > LONGEST || !text.contains(":")) {

@@ -28,12 +28,10 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
   private static final Pattern BOOLEAN_TEXT = Pattern.compile("(?i)true|false");
   private static final Pattern LEADING_ZERO = Pattern.compile("[+-]?0[0-9].*");
 
-  /** Creates a value that collects no remarks on data files. */
   public Value(Tree tree, String path) {
     this(tree, path, Optional.empty());
   }
 
-  /** Returns an error at this value's position. */
   public InputException error(String problem) {
     return new InputException(tree.place(), (path.isEmpty() ? "" : path + ": ") + problem);
   }
@@ -45,8 +43,8 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
 
   /**
    * Runs a constructor, and turns its {@link IllegalArgumentException} into an error at this value.
-   * If the message begins with a key of this value, or with a path and a colon ({@code
-   * steps[1].undo: …}), the error is positioned as far along that path as the tree goes.
+   * If the message begins with a key or a path ({@code steps[1].undo: …}), the error points at that
+   * nested value.
    */
   public <T> T checked(Supplier<T> made) {
     return checked(made, UnaryOperator.identity());
@@ -97,10 +95,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         : get(step);
   }
 
-  /**
-   * Returns the text of this value if it is a scalar of one of these kinds. Otherwise throws an
-   * error that says what the codec expected.
-   */
+  /** Returns the text of this scalar, or throws if it is of none of these kinds. */
   public String scalar(Form<?> form, Kind... kinds) {
     if (tree instanceof Scalar scalar && List.of(kinds).contains(scalar.kind())) {
       return scalar.text();
@@ -142,10 +137,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         : Optional.empty();
   }
 
-  /**
-   * Returns the keys of this mapping with their positions. If it is not a mapping, throws an error
-   * that says what the codec expected.
-   */
+  /** Returns the keys of this mapping with their positions, or throws if it is no mapping. */
   List<Value> keys(Form<?> form) {
     if (!(tree instanceof Mapping mapping)) {
       throw expected(form.what());
@@ -155,10 +147,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         .toList();
   }
 
-  /**
-   * Returns the entries of this list. If it is not a list, throws an error that says what the codec
-   * expected.
-   */
+  /** Returns the entries of this list, or throws if it is no list. */
   public List<Value> items(Form<?> form) {
     if (!(tree instanceof Sequence)) {
       throw expected(form.what());

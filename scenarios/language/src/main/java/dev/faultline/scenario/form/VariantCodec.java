@@ -57,7 +57,6 @@ final class VariantCodec<T> implements Form<T> {
     return Character.toLowerCase(simple.charAt(0)) + simple.substring(1);
   }
 
-  /** Returns the {@link About} text of a class, or an empty string. */
   static String about(Class<?> type) {
     About about = type.getAnnotation(About.class);
     return about == null ? "" : about.value();
@@ -68,10 +67,7 @@ final class VariantCodec<T> implements Form<T> {
     return values.as(type::cast, value -> record.type().cast(value));
   }
 
-  /**
-   * Returns the codec for a record with a single field, which is written as just that field's
-   * value.
-   */
+  /** Returns the codec that writes a one-component record as just that component. */
   private static <R extends Record> Form<R> only(RecordForm<R> record) {
     RecordComponent component = record.type().getRecordComponents()[0];
     return record
@@ -105,10 +101,7 @@ final class VariantCodec<T> implements Form<T> {
     return value;
   }
 
-  /**
-   * Returns a spelling suggestion for an unknown tag. A valid tag that only lacks its value gets
-   * none.
-   */
+  /** Returns a spelling hint for an unknown tag; none for a valid tag that lacks its value. */
   private String hint(String word) {
     List<String> all = new ArrayList<>(words.words().keySet());
     all.addAll(mappings.keys());

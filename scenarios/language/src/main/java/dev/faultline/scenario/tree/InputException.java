@@ -29,22 +29,17 @@ public final class InputException extends RuntimeException {
     return text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
   }
 
-  /**
-   * Shortens a long error message by omitting its middle. The end is kept, because it has the
-   * user's input and the spelling suggestion.
-   */
+  /** Omits the middle of a long message; the end has the input and the spelling hint. */
   private static String shortened(String text) {
     return text.length() <= LONGEST
         ? text
         : text.substring(0, LONGEST - END) + " … " + text.substring(text.length() - END);
   }
 
-  /** Returns the position of the invalid input. */
   public Place place() {
     return place;
   }
 
-  /** Returns the one-line message for the user. */
   public String line() {
     return line;
   }

@@ -14,8 +14,8 @@ public final class LookAlikes {
   private LookAlikes() {}
 
   /**
-   * Returns a hint for an error message about the first look-alike character in the error's line or
-   * the line above, where a value may have begun. Returns an empty string if there is none.
+   * Returns an error suffix that names the first look-alike in the error's line or the line above,
+   * where the value may begin; an empty string if there is none.
    */
   public static String hint(String text, Place place) {
     List<String> lines = text.lines().limit(place.line()).toList();

@@ -36,17 +36,16 @@ public final class Overrides {
   }
 
   /**
-   * Replaces a part of a tree.
+   * Applies an override of the form {@code path=value}.
    *
-   * @param override {@code path=value}
-   * @throws InputException when it has another form or its path leads nowhere
+   * @throws InputException when the override is malformed, or its path is invalid
    */
   public static Tree apply(String override, Tree tree) {
     return apply(override, tree, path -> Optional.empty());
   }
 
   /**
-   * Replaces a part of a tree, which may have a key under another name than the override.
+   * Applies an override whose path may use an alias of a key in the tree.
    *
    * @param aliases returns the other name of the last key of a path, if it has one
    */
@@ -107,9 +106,9 @@ public final class Overrides {
   }
 
   /**
-   * Renames a mapping's entry to the key in the override's path, if the entry uses that key's
-   * alias. An entry that an earlier override set is not renamed, so that the scenario reader
-   * rejects it; a sweep would otherwise vary one setting along two axes.
+   * Gives an entry the spelling that the override uses for its key. An entry from an earlier
+   * override keeps its spelling, so that the reader rejects the duplicate: a sweep would otherwise
+   * vary one setting along two axes.
    */
   private Mapping respelled(Mapping mapping, int step) {
     String key = steps.get(step);

@@ -13,7 +13,7 @@ public final class Spelling {
     return nearest(word, known).map(near -> "; did you mean '" + near + "'?").orElse("");
   }
 
-  /** Returns the closest known word within about a third of its length; the first on a tie. */
+  /** Returns the closest known word, the first on a tie; at most a third of it may differ. */
   public static Optional<String> nearest(String word, Collection<String> known) {
     String best = null;
     int least = Integer.MAX_VALUE;

@@ -3,9 +3,8 @@ package dev.faultline.scenario.tree;
 import java.util.List;
 import java.util.Optional;
 
-/** A YAML value: text, a list or a mapping. */
+/** A YAML value: a scalar, a list or a mapping. Factory methods give it no source position. */
 public sealed interface Tree {
-  /** Returns the source position. */
   Place place();
 
   /** Describes the value for messages: {@code '12'}, {@code a list}. */
@@ -34,7 +33,6 @@ public sealed interface Tree {
     }
   }
 
-  /** A list. */
   record Sequence(List<Tree> items, Place place) implements Tree {
     public Sequence {
       items = List.copyOf(items);
@@ -52,7 +50,6 @@ public sealed interface Tree {
       entries = List.copyOf(entries);
     }
 
-    /** Returns the entry with this key, if present. */
     public Optional<Entry> find(String key) {
       return entries.stream().filter(entry -> entry.key().equals(key)).findFirst();
     }
@@ -63,44 +60,33 @@ public sealed interface Tree {
     }
   }
 
-  /**
-   * A key and its value.
-   *
-   * @param place of the key
-   */
+  /** A key and its value; the position is that of the key. */
   record Entry(String key, Tree value, Place place) {}
 
-  /** Creates a string without a source position. */
   static Scalar text(String text) {
     return new Scalar(text, Kind.TEXT, Place.NOWHERE);
   }
 
-  /** Creates a number without a source position. */
   static Scalar number(Number number) {
     return new Scalar(number.toString(), Kind.NUMBER, Place.NOWHERE);
   }
 
-  /** Creates a boolean without a source position. */
   static Scalar truth(boolean value) {
     return new Scalar(Boolean.toString(value), Kind.BOOLEAN, Place.NOWHERE);
   }
 
-  /** Creates a list without a source position. */
   static Sequence list(List<? extends Tree> items) {
     return new Sequence(List.copyOf(items), Place.NOWHERE);
   }
 
-  /** Creates a mapping without a source position. */
   static Mapping mapping(List<Entry> entries) {
     return new Mapping(entries, Place.NOWHERE);
   }
 
-  /** Creates a single-key mapping without a source position. */
   static Mapping mapping(String key, Tree value) {
     return mapping(List.of(entry(key, value)));
   }
 
-  /** Creates an entry without a source position. */
   static Entry entry(String key, Tree value) {
     return new Entry(key, value, Place.NOWHERE);
   }

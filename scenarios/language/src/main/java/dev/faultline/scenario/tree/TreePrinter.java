@@ -15,11 +15,11 @@ public final class TreePrinter {
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
-  /** Text that needs no quotes within braces: it begins like a word or a number. */
+  /** Matches text that needs no quotes in flow style. */
   private static final Pattern PLAIN_WITHIN =
       Pattern.compile("[\\p{L}0-9_./-][\\p{L}\\p{M}\\p{N}\\p{P}\\p{S} &&[^:#,\\[\\]{}]]*");
 
-  /** Text that needs no quotes on a line of its own. */
+  /** Matches text that needs no quotes in block style. */
   private static final Pattern PLAIN =
       Pattern.compile("[\\p{L}0-9_./-][\\p{L}\\p{M}\\p{N}\\p{P}\\p{S} &&[^:#]]*");
 
@@ -34,7 +34,6 @@ public final class TreePrinter {
 
   private TreePrinter() {}
 
-  /** Prints a document. */
   public static String print(Mapping document) {
     TreePrinter printer = new TreePrinter();
     document.entries().forEach(entry -> printer.entry(entry, 0));
@@ -103,10 +102,7 @@ public final class TreePrinter {
     };
   }
 
-  /**
-   * Formats a mapping key, with quotes unless it is a plain word. Words need none, because YAML 1.2
-   * reads even {@code on} as a string.
-   */
+  /** Quotes a key unless it is a plain word; YAML 1.2 reads even {@code on} as a string. */
   private static String key(Entry entry) {
     return WORD.matcher(entry.key()).matches() ? entry.key() : quoted(entry.key());
   }

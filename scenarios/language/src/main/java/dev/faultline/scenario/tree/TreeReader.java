@@ -226,7 +226,6 @@ public final class TreeReader {
     return " (" + marked.getContext() + ", begun in line " + line + ")";
   }
 
-  /** Creates source positions from a one-based line and column. */
   private interface Places {
     Place at(int line, int column);
   }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The anchors of a YAML document. Trees are immutable, so an alias shares its anchor's tree.
- * Readers still visit every copy, and nested aliases grow exponentially, so expansion is limited.
+ * Resolves the aliases of a YAML document. Their expanded size is limited, because nested aliases
+ * grow exponentially and readers visit every copy.
  */
 final class YamlAnchors {
   /** The limit on the characters that all aliases expand to; it equals the file size limit. */
@@ -18,7 +18,6 @@ final class YamlAnchors {
   private final Set<String> unfinished = new LinkedHashSet<>();
   private long expanded;
 
-  /** Marks the start of an anchor's value. */
   void begin(String name) {
     unfinished.add(name);
   }
