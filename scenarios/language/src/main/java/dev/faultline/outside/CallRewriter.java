@@ -25,10 +25,7 @@ final class CallRewriter extends MethodVisitor {
   private final String parent;
   private final BridgeMethods bridges;
 
-  /**
-   * @param parent the superclass of the class being rewritten
-   * @param bridges the bridge methods of that class
-   */
+  /** Creates a rewriter for a method of a class whose superclass is {@code parent}. */
   CallRewriter(MethodVisitor next, String parent, BridgeMethods bridges) {
     super(Opcodes.ASM9, next);
     this.parent = parent;
@@ -45,10 +42,10 @@ final class CallRewriter extends MethodVisitor {
    * own superclass stays, because {@code super(…)} looks like any other constructor call. {@code
    * Random} is the exception: {@link ClassInstrumenter} replaces it as a superclass too.
    */
-  private String replacement(String made) {
-    return made.equals(parent) && !made.equals(RANDOM)
-        ? made
-        : REPLACEMENTS.getOrDefault(made, made);
+  private String replacement(String type) {
+    return type.equals(parent) && !type.equals(RANDOM)
+        ? type
+        : REPLACEMENTS.getOrDefault(type, type);
   }
 
   @Override
@@ -75,7 +72,7 @@ final class CallRewriter extends MethodVisitor {
     String called = action == RewriteAction.REPLACED ? replacement(owner) : owner;
     super.visitMethodInsn(opcode, called, name, descriptor, ofInterface);
     if (action == RewriteAction.RESULT) {
-      watch(Type.getReturnType(descriptor));
+      wrapResult(Type.getReturnType(descriptor));
     }
   }
 
@@ -91,13 +88,11 @@ final class CallRewriter extends MethodVisitor {
     code.visitMethodInsn(Opcodes.INVOKESTATIC, OUTSIDE, action.hook(), descriptor, false);
   }
 
-  /** Formats a call as in source code: {@code System.nanoTime()}, {@code new Date()}. */
   private static String nameOf(String owner, String name) {
     if (name.equals("wait")) {
       return "Object.wait()"; // regardless of the receiver's class
     }
-    String simple = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
-    return name.equals("<init>") ? "new " + simple + "()" : simple + "." + name + "()";
+    return CallStack.format(owner.replace('/', '.'), name);
   }
 
   private void callBridge(
@@ -113,7 +108,7 @@ final class CallRewriter extends MethodVisitor {
         bridge.isInterface());
   }
 
-  private void watch(Type result) {
+  private void wrapResult(Type result) {
     boolean isStream = result.getInternalName().startsWith("java/util/stream/");
     String known = isStream ? "Ljava/util/stream/BaseStream;" : result.getDescriptor();
     String descriptor = "(" + known + ")" + known;
@@ -138,10 +133,7 @@ final class CallRewriter extends MethodVisitor {
     super.visitInvokeDynamicInsn(name, descriptor, bootstrap, changed);
   }
 
-  /**
-   * Returns whether a method reference is serializable. Such a reference must keep its target,
-   * because it is deserialized by method name.
-   */
+  /** A serializable method reference must keep its target, which is deserialized by name. */
   private static boolean isSerializable(Handle bootstrap, Object... arguments) {
     return bootstrap.getName().equals("altMetafactory")
         && ((int) arguments[3] & LambdaMetafactory.FLAG_SERIALIZABLE) != 0;

@@ -26,17 +26,17 @@ final class CallStack {
           "org.jboss.logmanager.",
           "java.util.logging.");
 
-  private static final List<String> SHARED =
+  private static final List<String> JVM_WIDE_POOLS =
       List.of("java.util.concurrent.ForkJoin", "java.util.concurrent.CompletableFuture");
 
   private final List<StackFrame> frames;
 
   /** The number of innermost frames that belong to the JDK. */
-  private final int inJdk;
+  private final int jdkFrames;
 
   private CallStack(List<StackFrame> frames) {
     this.frames = frames;
-    this.inJdk = (int) frames.stream().takeWhile(CallStack::isOfJdk).count();
+    this.jdkFrames = (int) frames.stream().takeWhile(CallStack::isOfJdk).count();
   }
 
   static CallStack capture() {
@@ -64,11 +64,8 @@ final class CallStack {
   boolean isHarmless() {
     return caller().isEmpty()
         || frames.stream()
-            .anyMatch(frame -> frame.getMethodName().equals("<clinit>") || isLogging(frame));
-  }
-
-  private static boolean isLogging(StackFrame frame) {
-    return isLogging(frame.getClassName());
+            .anyMatch(frame ->
+                frame.getMethodName().equals("<clinit>") || isLogging(frame.getClassName()));
   }
 
   /** Returns whether a class belongs to a logging library, or to a shaded copy of one. */
@@ -79,7 +76,7 @@ final class CallStack {
 
   /** Returns the innermost frame outside the JDK. */
   Optional<StackFrame> caller() {
-    return frames.stream().skip(inJdk).findFirst();
+    return frames.stream().skip(jdkFrames).findFirst();
   }
 
   /**
@@ -87,24 +84,21 @@ final class CallStack {
    * whether they already have threads depends on what ran before.
    */
   boolean isJdkInternalThread() {
-    List<StackFrame> jdk = frames.subList(0, inJdk);
+    List<StackFrame> jdk = frames.subList(0, jdkFrames);
     return !jdk.isEmpty()
         && !isConstructorOfThread(jdk.getLast())
         && jdk.stream()
-            .noneMatch(frame -> SHARED.stream().anyMatch(frame.getClassName()::startsWith));
+            .noneMatch(frame -> JVM_WIDE_POOLS.stream().anyMatch(frame.getClassName()::startsWith));
   }
 
   private static boolean isConstructorOfThread(StackFrame frame) {
     return frame.getDeclaringClass() == Thread.class && frame.getMethodName().equals("<init>");
   }
 
-  /**
-   * Describes the call: {@code org.lib.Foo.bar (Foo.java:52) calls System.nanoTime()}.
-   *
-   * @param call the name of the called method, used if it is not on the stack
-   */
+  /** Describes a call: {@code org.lib.Foo.bar (Foo.java:52) calls System.nanoTime()}. */
   String describe(String call) {
-    String what = inJdk == 0 ? call : call(frames.get(inJdk - 1));
+    StackFrame entry = jdkFrames == 0 ? null : frames.get(jdkFrames - 1);
+    String what = entry == null ? call : format(entry.getClassName(), entry.getMethodName());
     String place =
         caller()
             .filter(frame -> frame.getFileName() != null)
@@ -118,11 +112,9 @@ final class CallStack {
     return caller().map(frame -> frame.getClassName() + "." + frame.getMethodName()).orElse("");
   }
 
-  private static String call(StackFrame frame) {
-    String name = frame.getClassName();
-    String type = name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
-    return frame.getMethodName().equals("<init>")
-        ? "new " + type + "()"
-        : type + "." + frame.getMethodName() + "()";
+  /** Formats a call as in source code: {@code System.nanoTime()}, {@code new Date()}. */
+  static String format(String className, String method) {
+    String type = className.substring(className.lastIndexOf('.') + 1).replace('$', '.');
+    return method.equals("<init>") ? "new " + type + "()" : type + "." + method + "()";
   }
 }

@@ -5,10 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Wraps a JDK clock and reports each read as nondeterminism. Merely holding a clock is
- * deterministic, so creating one is not reported.
- */
+/** Wraps a JDK clock and reports each read as nondeterminism; creating one is harmless. */
 final class InstrumentedClock extends Clock {
   private final Clock real;
 

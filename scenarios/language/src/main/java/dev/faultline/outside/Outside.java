@@ -13,10 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 import java.util.stream.BaseStream;
 
-/**
- * The hooks that classes call once {@link ClassInstrumenter} has instrumented them; not for other
- * use.
- */
+/** The hooks that {@link ClassInstrumenter} inserts calls to; not for other use. */
 public final class Outside {
   private Outside() {}
 
@@ -57,10 +54,7 @@ public final class Outside {
     }
   }
 
-  /**
-   * Returns whether an executor is one of the JDK's thread pools. Custom executors do not count,
-   * because they may run tasks inside handlers.
-   */
+  /** Matches only the JDK's thread pools; a custom executor may run tasks inside handlers. */
   private static boolean isPool(Object executor) {
     return executor instanceof ThreadPoolExecutor
         || executor instanceof ForkJoinPool

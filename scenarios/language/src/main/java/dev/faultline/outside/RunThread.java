@@ -34,7 +34,7 @@ public final class RunThread implements OwnThread {
 
   private @Nullable Witness witness;
   private @Nullable Thread owner;
-  private volatile @Nullable IllegalStateException trespass;
+  private volatile @Nullable IllegalStateException firstForeignAccess;
 
   public RunThread(Class<?> program) {
     this.program = program;
@@ -48,15 +48,15 @@ public final class RunThread implements OwnThread {
   @Override
   public <T> T during(Supplier<T> part) {
     owner = Thread.currentThread();
-    RunThread around = CURRENT.get();
+    RunThread outer = CURRENT.get();
     CURRENT.set(this);
     try {
       return part.get();
     } finally {
-      if (around == null) {
+      if (outer == null) {
         CURRENT.remove();
       } else {
-        CURRENT.set(around);
+        CURRENT.set(outer);
       }
     }
   }
@@ -94,13 +94,13 @@ public final class RunThread implements OwnThread {
    */
   private void onThreadCreated() {
     CallStack stack = CallStack.capture();
-    Optional<Class<?>> maker = stack.caller().map(StackFrame::getDeclaringClass);
+    Optional<Class<?>> creator = stack.caller().map(StackFrame::getDeclaringClass);
     boolean isSystem =
-        maker
+        creator
             .filter(type -> type.getProtectionDomain() == program.getProtectionDomain())
             .isPresent();
     boolean isRewritten =
-        maker.filter(type -> type.getClassLoader() instanceof WatchingLoader).isPresent();
+        creator.filter(type -> type.getClassLoader() instanceof WatchingLoader).isPresent();
     Witness handler = handler();
     if (handler == null ? isSystem : stack.isJdkInternalThread() || (isSystem && !isRewritten)) {
       report(NondeterminismSource.THREAD, stack, "new Thread()", handler);
@@ -147,14 +147,14 @@ public final class RunThread implements OwnThread {
     IllegalStateException refusal =
         new IllegalStateException(
             node + " acts on a thread of its own, '" + Thread.currentThread().getName() + "'");
-    if (trespass == null) {
-      trespass = refusal;
+    if (firstForeignAccess == null) {
+      firstForeignAccess = refusal;
     }
     return refusal;
   }
 
   @Override
   public Optional<IllegalStateException> trespass() {
-    return Optional.ofNullable(trespass);
+    return Optional.ofNullable(firstForeignAccess);
   }
 }

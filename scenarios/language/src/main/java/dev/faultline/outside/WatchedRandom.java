@@ -2,10 +2,7 @@ package dev.faultline.outside;
 
 import java.util.Random;
 
-/**
- * Replaces {@link Random} in instrumented code, and reports each use as nondeterminism unless it
- * was seeded explicitly.
- */
+/** Replaces {@link Random} in instrumented code, and reports each unseeded use. */
 public class WatchedRandom extends Random {
   private static final long serialVersionUID = 1;
 

@@ -22,23 +22,20 @@ public final class WatchingLoader extends URLClassLoader {
     registerAsParallelCapable();
   }
 
-  /**
-   * @param places the jars and folders to load from
-   * @param parent a loader that can see this class
-   */
-  public WatchingLoader(URL[] places, ClassLoader parent) {
-    super(places, parent);
+  /** Creates a loader for jars and folders; the parent must be able to see Faultline. */
+  public WatchingLoader(URL[] roots, ClassLoader parent) {
+    super(roots, parent);
   }
 
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     String file = name.replace('.', '/') + ".class";
-    URL place = findResource(file);
-    if (place == null) {
+    URL resource = findResource(file);
+    if (resource == null) {
       throw new ClassNotFoundException(name);
     }
     try {
-      return define(name, file, place.openConnection());
+      return define(name, file, resource.openConnection());
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }
@@ -59,7 +56,7 @@ public final class WatchingLoader extends URLClassLoader {
         connection instanceof JarURLConnection jar ? jar.getJarEntry().getCodeSigners() : null;
     int end = name.lastIndexOf('.');
     if (end > 0) {
-      enter(name.substring(0, end), manifest, origin);
+      defineOrCheckPackage(name.substring(0, end), manifest, origin);
     }
     return defineClass(name, code, 0, code.length, new CodeSource(origin, signers));
   }
@@ -71,7 +68,7 @@ public final class WatchingLoader extends URLClassLoader {
   }
 
   /** Defines the package of a class, and enforces package sealing. */
-  private void enter(String name, @Nullable Manifest manifest, URL origin) {
+  private void defineOrCheckPackage(String name, @Nullable Manifest manifest, URL origin) {
     Package known = getDefinedPackage(name);
     if (known == null) {
       try {

@@ -13,11 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Codec for an availability gate: the minimum success ratio of all operations or of one kind.
- *
- * @param kind the codec for the name of an operation kind
- */
+/** Codec for an availability gate: the minimum success ratio of all operations or of one kind. */
 record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
   private static final String AT_LEAST = "atLeast";
   private static final String OF = "of";
@@ -29,7 +25,7 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
 
   @Override
   public Validation read(Value value) {
-    Keys keys = Keys.of(value, SloGateScopeKeys.beside(List.of(AT_LEAST, OF)), this);
+    Keys keys = Keys.of(value, SloGateScopeKeys.appendedTo(List.of(AT_LEAST, OF)), this);
     return SloGateScopeKeys.read(
         keys, new AvailabilityThreshold(keys.require(AT_LEAST, Forms.SHARE), keys.read(OF, kind)));
   }
@@ -47,11 +43,9 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
-    properties.set(AT_LEAST, schemas.described("Such as 95%.", Forms.SHARE.schema(schemas)));
-    properties.set(
-        OF,
-        schemas.described(
-            "Only operations of this kind count, such as critical.", Forms.TEXT.schema(schemas)));
+    schemas.addProperty(properties, AT_LEAST, "Such as 95%.", Forms.SHARE);
+    schemas.addProperty(
+        properties, OF, "Only operations of this kind count, such as critical.", Forms.TEXT);
     return schemas.closedObject(SloGateScopeKeys.describe(properties, schemas), List.of(AT_LEAST));
   }
 }

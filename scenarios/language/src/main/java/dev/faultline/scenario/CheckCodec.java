@@ -7,7 +7,6 @@ import dev.faultline.scenario.form.OneOfForm;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.service.Service;
@@ -15,10 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Codec for a check: {@code linearizable}, all invariants of a protocol, a single invariant, or a
- * threshold.
- */
+/** Codec for a check: {@code linearizable}, a protocol's invariants, one of them, or a gate. */
 final class CheckCodec implements Form<Check> {
   private static final RenamedKeys RENAMED = RenamedKeys.of(Check.class);
 
@@ -37,11 +33,8 @@ final class CheckCodec implements Form<Check> {
 
   @Override
   public String what() {
-    return judged.hasModel() ? "linearizable, " + ofProtocol() : ofProtocol();
-  }
-
-  private String ofProtocol() {
-    return judged.protocol() + ", one of its invariants, or " + limits.what();
+    String others = judged.protocol() + ", one of its invariants, or " + limits.what();
+    return judged.hasModel() ? "linearizable, " + others : others;
   }
 
   @Override
@@ -57,17 +50,13 @@ final class CheckCodec implements Form<Check> {
           "liveness is checked automatically in the recovery phase; leave it out of checks");
     }
     if (!judged.names().contains(name)) {
-      throw value.error(
-          "expected " + what() + ", got '" + name + "'" + Spelling.hint(name, known()));
+      throw value.unknownWord(
+          what(), Stream.concat(judged.names().stream(), limits.keys().stream()).toList());
     }
     if (name.equals(judged.protocol())) {
       return new Check.Rules(name);
     }
     return name.equals(Judged.LINEARIZABLE) ? new Check.Linearizable() : new Check.Rule(name);
-  }
-
-  private List<String> known() {
-    return Stream.concat(judged.names().stream(), limits.keys().stream()).toList();
   }
 
   @Override
@@ -80,10 +69,7 @@ final class CheckCodec implements Form<Check> {
     };
   }
 
-  /**
-   * Returns the JSON Schema of a check. It accepts any invariant name, because the names are known
-   * only once a system is deployed.
-   */
+  /** Accepts any invariant name, because the names are known only once a system is deployed. */
   @Override
   public ObjectNode schema(Schemas schemas) {
     return schemas.anyOf(

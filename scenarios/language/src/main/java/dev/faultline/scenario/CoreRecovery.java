@@ -1,7 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.fault.Ask;
-import dev.faultline.fault.Effect;
+import dev.faultline.scenario.fault.Traits;
 import dev.faultline.simulation.Healing;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +16,7 @@ public final class CoreRecovery {
 
   /** Returns whether the faults change the membership, so that the quorum is not known. */
   public static boolean isUncertain(List<Fault> faults) {
-    return faults.stream()
-        .anyMatch(fault ->
-            fault.effect() instanceof Effect.Order order && !(order.ask() instanceof Ask.Transfer));
+    return faults.stream().anyMatch(fault -> Traits.of(fault.effect()).changesMembers());
   }
 
   /** Returns why {@code recovery: core} is invalid here; empty if it is valid or not requested. */

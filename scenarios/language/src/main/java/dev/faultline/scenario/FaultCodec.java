@@ -18,7 +18,6 @@ import dev.faultline.scenario.form.OneOfForm;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
-import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.values.DurationRange;
@@ -46,26 +45,21 @@ final class FaultCodec implements Form<Fault> {
   private static final List<String> RECURRING_KEYS = List.of("from", "until", "stability");
 
   private final Capabilities capabilities;
-  private final VirtualTimeCodec moment;
-  private final OneTimeTriggerCodec on;
-  private final RecurringTriggerCodec each;
+  private final VirtualTimeCodec time;
+  private final Form<Anchor> on;
+  private final Form<RecurringTrigger> each;
   private final OneOfForm<Effect> effects;
   private final List<String> known;
 
-  /**
-   * The optional kinds of fault that a system supports.
-   *
-   * @param protocol the protocol's name, for messages
-   * @param upgrade whether {@code system.upgrade} is set
-   */
-  record Capabilities(String protocol, boolean orders, boolean upgrade) {}
+  /** Whether a system accepts admin commands, and whether {@code system.upgrade} is set. */
+  record Capabilities(String protocol, boolean adminCommands, boolean upgrade) {}
 
-  FaultCodec(
-      Capabilities capabilities, VirtualTimeCodec moment, Vocabulary vocabulary, Forms forms) {
+  FaultCodec(Capabilities capabilities, VirtualTimeCodec time, Vocabulary vocabulary, Forms forms) {
     this.capabilities = capabilities;
-    this.moment = moment;
-    this.on = new OneTimeTriggerCodec(vocabulary.facts(), forms);
-    this.each = new RecurringTriggerCodec(vocabulary.facts(), forms);
+    this.time = time;
+    TriggerCodecs triggers = new TriggerCodecs(vocabulary.factName(), forms);
+    this.on = triggers.once();
+    this.each = triggers.recurring();
     this.effects = FaultKind.forms(vocabulary.messages(), forms);
     this.known =
         Stream.of(List.of("id"), STARTS, RECURRING_KEYS, List.of("for"), effects.keys())
@@ -78,20 +72,19 @@ final class FaultCodec implements Form<Fault> {
     return "a fault such as { at: 10s, for: 5s, crash: { target: leader } }";
   }
 
-  String kind(Fault fault) {
-    return effects.entry(fault.effect()).key();
-  }
-
   @Override
   public Fault read(Value value) {
     Keys keys = Keys.of(value, known, this);
     String id = keys.read("id", FaultIds.FORM).orElse("");
     Effect effect = effects.readOnly(keys);
-    rejectUnsupported(effect, keys);
+    Value written = keys.get(effect.kind()).orElseThrow();
+    rejectUnsupported(effect, written);
     String start = start(keys);
-    refuseReporter(start, effect, keys);
+    if (effect.isAimedAt(new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
+      throw written.error("the target reporter goes with " + Words.either(WITH_REPORTER) + " only");
+    }
     return switch (start) {
-      case "at" -> once(id, new Anchor.At(keys.require("at", moment)), keys, effect);
+      case "at" -> once(id, new Anchor.At(keys.require("at", time)), keys, effect);
       case "on" -> once(id, keys.require("on", on), keys, effect);
       case "each" -> repeated(id, each(keys), keys, effect);
       case "every" -> repeated(id, every(keys), keys, effect);
@@ -109,25 +102,12 @@ final class FaultCodec implements Form<Fault> {
     return given.getFirst();
   }
 
-  private void rejectUnsupported(Effect effect, Keys keys) {
-    if (effect instanceof Effect.Order && !capabilities.orders()) {
-      throw keys.get(effects.entry(effect).key())
-          .orElseThrow()
-          .error(capabilities.protocol() + " supports no admin commands");
+  private void rejectUnsupported(Effect effect, Value written) {
+    if (effect instanceof Effect.Order && !capabilities.adminCommands()) {
+      throw written.error(capabilities.protocol() + " supports no admin commands");
     }
     if (effect instanceof Effect.Upgrade && !capabilities.upgrade()) {
-      throw keys.get("upgrade")
-          .orElseThrow()
-          .error("system.upgrade does not say what servers are upgraded to");
-    }
-  }
-
-  /** Rejects the target {@code reporter} for a timed fault, which has no triggering node. */
-  private void refuseReporter(String start, Effect effect, Keys keys) {
-    if (effect.isAimedAt(new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
-      throw keys.get(effects.entry(effect).key())
-          .orElseThrow()
-          .error("the target reporter goes with " + Words.either(WITH_REPORTER) + " only");
+      throw written.error("system.upgrade does not say what servers are upgraded to");
     }
   }
 
@@ -159,13 +139,9 @@ final class FaultCodec implements Form<Fault> {
   }
 
   private Schedule each(Keys keys) {
-    RecurringTrigger recurringTrigger = keys.require("each", each);
+    RecurringTrigger recurring = keys.require("each", each);
     return new Each(
-        recurringTrigger.trigger(),
-        recurringTrigger.chance(),
-        stability(keys),
-        from(keys),
-        until(keys));
+        recurring.trigger(), recurring.chance(), stability(keys), from(keys), until(keys));
   }
 
   private static Duration stability(Keys keys) {
@@ -178,7 +154,7 @@ final class FaultCodec implements Form<Fault> {
   }
 
   private Duration from(Keys keys) {
-    return keys.read("from", moment).orElse(Duration.ZERO);
+    return keys.read("from", time).orElse(Duration.ZERO);
   }
 
   private Optional<Duration> until(Keys keys) {
@@ -191,15 +167,10 @@ final class FaultCodec implements Form<Fault> {
 
   private static void refuse(Keys keys, List<String> names, String goesWith) {
     for (String name : names) {
-      keys.get(name)
-          .ifPresent(value -> {
-            throw refused(value, goesWith);
-          });
+      if (keys.get(name).isPresent()) {
+        throw keys.get(name).orElseThrow().error("goes with " + goesWith + " only");
+      }
     }
-  }
-
-  private static InputException refused(Value value, String goesWith) {
-    return value.error("goes with " + goesWith + " only");
   }
 
   @Override
@@ -209,14 +180,12 @@ final class FaultCodec implements Form<Fault> {
     switch (value) {
       case Fault.Once(FaultAction action) -> {
         entries.add(start(action.anchor()));
-        action
-            .lasts()
-            .ifPresent(lasts -> entries.add(Tree.entry("for", Forms.DURATION.write(lasts))));
+        addIfPresent(entries, "for", action.lasts(), Forms.DURATION);
         entries.add(effects.entry(action.effect()));
       }
       case Fault.Repeated(FaultRule rule) -> {
         entries.addAll(start(rule.schedule()));
-        rule.lasts().ifPresent(lasts -> entries.add(Tree.entry("for", Forms.RANGE.write(lasts))));
+        addIfPresent(entries, "for", rule.lasts(), Forms.RANGE);
         entries.add(effects.entry(rule.effect()));
       }
     }
@@ -224,8 +193,8 @@ final class FaultCodec implements Form<Fault> {
   }
 
   private Entry start(Anchor anchor) {
-    return anchor instanceof Anchor.At(Duration time)
-        ? Tree.entry("at", moment.write(time))
+    return anchor instanceof Anchor.At(Duration at)
+        ? Tree.entry("at", time.write(at))
         : Tree.entry("on", on.write(anchor));
   }
 
@@ -238,14 +207,15 @@ final class FaultCodec implements Form<Fault> {
           case Every every -> Tree.entry("every", Forms.DURATION.write(every.period()));
           case AtRandom random -> Tree.entry("random", Forms.RATE.write(random.rate()));
         });
-    entries.add(Tree.entry("from", moment.write(schedule.from())));
-    schedule
-        .until()
-        .ifPresent(until -> entries.add(Tree.entry("until", Forms.DURATION.write(until))));
-    stability(schedule)
-        .ifPresent(
-            stability -> entries.add(Tree.entry("stability", Forms.DURATION.write(stability))));
+    entries.add(Tree.entry("from", time.write(schedule.from())));
+    addIfPresent(entries, "until", schedule.until(), Forms.DURATION);
+    addIfPresent(entries, "stability", stability(schedule), Forms.DURATION);
     return entries;
+  }
+
+  private static <T> void addIfPresent(
+      List<Entry> entries, String key, Optional<T> value, Form<T> form) {
+    value.ifPresent(present -> entries.add(Tree.entry(key, form.write(present))));
   }
 
   private static Optional<Duration> stability(Schedule schedule) {
@@ -259,54 +229,33 @@ final class FaultCodec implements Form<Fault> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
-    add(properties, "id", "Unique in the scenario.", FaultIds.FORM.schema(schemas), schemas);
-    add(properties, "at", "When it begins.", moment.schema(schemas), schemas);
-    add(properties, "on", "The trigger that injects it.", on.schema(schemas), schemas);
-    add(
+    schemas.addProperty(properties, "id", "Unique in the scenario.", FaultIds.FORM);
+    schemas.addProperty(properties, "at", "When it begins.", time);
+    schemas.addProperty(properties, "on", "The trigger that injects it.", on);
+    schemas.addProperty(
         properties,
         "each",
         "Injects it with some probability whenever this happens; one at a time.",
-        each.schema(schemas),
-        schemas);
-    add(
-        properties,
-        "every",
-        "Injects it periodically, at this interval.",
-        Forms.DURATION.schema(schemas),
-        schemas);
-    add(
-        properties,
-        "random",
-        "Injects it at random times, at this rate.",
-        Forms.RATE.schema(schemas),
-        schemas);
-    add(properties, "from", "The earliest time of injection.", moment.schema(schemas), schemas);
-    add(
-        properties,
-        "until",
-        "The latest time of injection.",
-        Forms.DURATION.schema(schemas),
-        schemas);
-    add(
+        each);
+    schemas.addProperty(
+        properties, "every", "Injects it periodically, at this interval.", Forms.DURATION);
+    schemas.addProperty(
+        properties, "random", "Injects it at random times, at this rate.", Forms.RATE);
+    schemas.addProperty(properties, "from", "The earliest time of injection.", time);
+    schemas.addProperty(properties, "until", "The latest time of injection.", Forms.DURATION);
+    schemas.addProperty(
         properties,
         "stability",
         "Least time between the end of one and the beginning of the next.",
-        Forms.DURATION.schema(schemas),
-        schemas);
-    add(
+        Forms.DURATION);
+    schemas.addProperty(
         properties,
         "for",
         "How long it lasts; without, until the end of the faults. A range is drawn each time.",
-        Forms.RANGE.schema(schemas),
-        schemas);
+        Forms.RANGE);
     properties.setAll(effects.properties(schemas));
     ObjectNode schema = schemas.closedObject(properties, List.of());
     return schema.setAll(
         schemas.allOf(List.of(schemas.exactlyOne(STARTS), schemas.exactlyOne(effects.keys()))));
-  }
-
-  private static void add(
-      ObjectNode properties, String key, String about, ObjectNode schema, Schemas schemas) {
-    properties.set(key, schemas.described(about, schema));
   }
 }

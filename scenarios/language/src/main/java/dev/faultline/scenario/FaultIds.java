@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,25 +44,24 @@ final class FaultIds {
    *
    * @param list the YAML list of the faults, for error positions
    */
-  static List<Fault> complete(List<Fault> faults, Function<Fault, String> kind, Value list) {
-    List<Fault> complete = named(faults, kind, new HashSet<>(given(faults, list).keySet()));
+  static List<Fault> complete(List<Fault> faults, Value list) {
+    List<Fault> complete = named(faults, new HashSet<>(explicitIds(faults, list).keySet()));
     rejectInjectionIds(complete, list);
     return complete;
   }
 
   /** Returns the faults with generated ids in place of their own. */
-  static List<Fault> usual(List<Fault> faults, Function<Fault, String> kind) {
-    return named(faults.stream().map(fault -> fault.named("")).toList(), kind, new HashSet<>());
+  static List<Fault> regenerated(List<Fault> faults) {
+    return named(faults.stream().map(fault -> fault.named("")).toList(), new HashSet<>());
   }
 
-  private static List<Fault> named(
-      List<Fault> faults, Function<Fault, String> kind, Set<String> taken) {
+  private static List<Fault> named(List<Fault> faults, Set<String> taken) {
     List<Fault> complete = new ArrayList<>();
-    Map<String, Integer> latest = new HashMap<>();
+    Map<String, Integer> lastSuffix = new HashMap<>();
     for (Fault fault : faults) {
       Fault named =
           fault.id().isEmpty()
-              ? fault.named(unusedId(kind.apply(fault) + baseName(fault), taken, latest))
+              ? fault.named(unusedId(fault.effect().kind() + baseName(fault), taken, lastSuffix))
               : fault;
       taken.add(named.id());
       complete.add(named);
@@ -71,18 +69,19 @@ final class FaultIds {
     return complete;
   }
 
-  private static Map<String, Integer> given(List<Fault> faults, Value list) {
-    Map<String, Integer> given = new HashMap<>();
+  private static Map<String, Integer> explicitIds(List<Fault> faults, Value list) {
+    Map<String, Integer> explicitIds = new HashMap<>();
     for (int i = 0; i < faults.size(); i++) {
       String id = faults.get(i).id();
-      Integer first = id.isEmpty() ? null : given.putIfAbsent(id, i);
+      Integer first = id.isEmpty() ? null : explicitIds.putIfAbsent(id, i);
       if (first != null) {
         throw idOf(list, i).error("the id '" + id + "' is taken by faults[" + first + "]");
       }
     }
-    return given;
+    return explicitIds;
   }
 
+  /** Rejects an id like {@code x.1}, which names an injection of the repeated fault {@code x}. */
   private static void rejectInjectionIds(List<Fault> faults, Value list) {
     Set<String> rules = new HashSet<>();
     faults.stream().filter(Fault.Repeated.class::isInstance).forEach(rule -> rules.add(rule.id()));
@@ -101,17 +100,14 @@ final class FaultIds {
     return fault.get("id").orElse(fault);
   }
 
-  /**
-   * Returns an unused id.
-   *
-   * @param latest the last suffix used for each base name, where the search continues
-   */
-  private static String unusedId(String baseName, Set<String> taken, Map<String, Integer> latest) {
-    int number = latest.getOrDefault(baseName, 0) + 1;
+  /** Returns an unused id, continuing from the last suffix that was tried for the base name. */
+  private static String unusedId(
+      String baseName, Set<String> taken, Map<String, Integer> lastSuffix) {
+    int number = lastSuffix.getOrDefault(baseName, 0) + 1;
     while (taken.contains(numbered(baseName, number))) {
       number++;
     }
-    latest.put(baseName, number);
+    lastSuffix.put(baseName, number);
     return numbered(baseName, number);
   }
 

@@ -17,16 +17,12 @@ record FaultsCodec(FaultCodec fault) implements Form<List<Fault>> {
 
   @Override
   public List<Fault> read(Value value) {
-    return FaultIds.complete(list().read(value), fault::kind, value);
+    return FaultIds.complete(list().read(value), value);
   }
 
   @Override
   public Tree write(List<Fault> value) {
     return list().write(value);
-  }
-
-  List<Fault> withUsualIds(List<Fault> faults) {
-    return FaultIds.usual(faults, fault::kind);
   }
 
   @Override

@@ -1,7 +1,10 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.EnumForm;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.UnionCodec;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.service.Service;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Rate;
@@ -21,7 +24,7 @@ final class FuzzCodec {
     return forms
         .record(FuzzSection.class)
         .with("nodes", integers(1, SystemCodec.MAX_NODES))
-        .with("duration", possible(Duration.class, Forms.LENGTH))
+        .with("duration", ValueRangeCodec.of(Duration.class, Forms.LENGTH))
         .with("config", config)
         .with("serviceTime", durations())
         .with("latency", durations())
@@ -34,34 +37,41 @@ final class FuzzCodec {
         .with("sync", durations())
         .with("damage", shares())
         .with("holes", booleans())
-        .with("drift", possible(Drift.class, drift))
+        .with("drift", ValueRangeCodec.of(Drift.class, drift))
         .with("offset", durations())
         .with("clients", integers(1, WorkloadCodec.MAX_CLIENTS))
-        .with("rate", possible(Rate.class, Forms.RATE))
+        .with("rate", ValueRangeCodec.of(Rate.class, Forms.RATE))
         .with("keys", integers(1, WorkloadCodec.MAX_KEYS))
-        .with("mix", possible(SortedMap.class, new OperationMixCodec(services)))
-        .with("timeout", possible(Duration.class, Forms.LENGTH))
-        .with("faults", new FaultKindsCodec())
+        .with("mix", ValueRangeCodec.of(SortedMap.class, new OperationMixCodec(services)))
+        .with("timeout", ValueRangeCodec.of(Duration.class, Forms.LENGTH))
+        .with("faults", faultKinds())
         .orElse("keep", List.of());
   }
 
-  private static <T> Form<Possible<T>> possible(Class<?> type, Form<T> item) {
-    return ValueRangeCodec.of(type, item);
+  /** Returns the codec for {@code any}, or a list such as {@code [crash, pause]}. */
+  private static Form<List<String>> faultKinds() {
+    List<String> all = List.copyOf(Glossary.faults().keySet());
+    return new UnionCodec<>(
+        "any, or a list of kinds of fault such as [crash, partition]",
+        EnumForm.of(List.of("any")).as(any -> all, kinds -> "any"),
+        Forms.listOrNone(EnumForm.of(all), "any, or a list of kinds of fault"),
+        value -> value.tree() instanceof Tree.Scalar,
+        all::equals);
   }
 
   private static Form<Possible<Integer>> integers(int least, int most) {
-    return possible(Integer.class, Forms.count(least, most));
+    return ValueRangeCodec.of(Integer.class, Forms.count(least, most));
   }
 
   private static Form<Possible<Duration>> durations() {
-    return possible(Duration.class, Forms.DURATION);
+    return ValueRangeCodec.of(Duration.class, Forms.DURATION);
   }
 
   private static Form<Possible<Share>> shares() {
-    return possible(Share.class, Forms.SHARE);
+    return ValueRangeCodec.of(Share.class, Forms.SHARE);
   }
 
   private static Form<Possible<Boolean>> booleans() {
-    return possible(Boolean.class, Forms.BOOLEAN);
+    return ValueRangeCodec.of(Boolean.class, Forms.BOOLEAN);
   }
 }

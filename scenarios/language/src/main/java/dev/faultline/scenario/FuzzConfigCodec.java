@@ -59,10 +59,7 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
     return ValueRangeCodec.of(known.valueClass(name), known.form(name));
   }
 
-  /**
-   * Returns a JSON Schema that accepts any mapping, because the protocol is not known at this point
-   * of the schema.
-   */
+  /** Accepts any mapping, because the protocol is not known at this point of the schema. */
   @Override
   public ObjectNode schema(Schemas schemas) {
     return schemas.object().put("type", "object");

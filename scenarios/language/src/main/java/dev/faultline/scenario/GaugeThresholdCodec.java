@@ -23,17 +23,17 @@ final class GaugeThresholdCodec implements Form<LevelThreshold> {
 
   @Override
   public LevelThreshold read(Value value) {
-    if (!(value.tree() instanceof Mapping levels)) {
+    if (!(value.tree() instanceof Mapping gauges)) {
       throw value.expected(what());
     }
-    if (levels.entries().size() != 1) {
-      throw value.error("expected " + what() + ", got " + levels.entries().size() + " gauges");
+    if (gauges.entries().size() != 1) {
+      throw value.error("expected " + what() + ", got " + gauges.entries().size() + " gauges");
     }
-    String level = levels.entries().getFirst().key();
-    return limits(level).read(value.get(level).orElseThrow());
+    String gauge = gauges.entries().getFirst().key();
+    return limits(gauge).read(value.get(gauge).orElseThrow());
   }
 
-  private static OneOfForm<LevelThreshold> limits(String level) {
+  private static OneOfForm<LevelThreshold> limits(String gauge) {
     return OneOfForm.<LevelThreshold>of(
             "a limit such as { most: \"< 100\" } or { lasts: \"< 1s\" }")
         .or(
@@ -41,14 +41,14 @@ final class GaugeThresholdCodec implements Form<LevelThreshold> {
             "The longest time above zero without a break, such as \"< 1s\".",
             limit -> limit.measure() == Measure.LASTS,
             ThresholdCodecs.DURATION.as(
-                limit -> new LevelThreshold(level, Measure.LASTS, limit),
+                limit -> new LevelThreshold(gauge, Measure.LASTS, limit),
                 LevelThreshold::threshold))
         .or(
             Measure.MOST.key(),
             "The greatest value, such as \"< 100\".",
             limit -> limit.measure() == Measure.MOST,
             ThresholdCodecs.NUMBER.as(
-                limit -> new LevelThreshold(level, Measure.MOST, limit),
+                limit -> new LevelThreshold(gauge, Measure.MOST, limit),
                 LevelThreshold::threshold));
   }
 
@@ -59,8 +59,9 @@ final class GaugeThresholdCodec implements Form<LevelThreshold> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    ObjectNode schema = schemas.object().put("type", "object");
-    schema.set("additionalProperties", limits("").schema(schemas));
-    return schema.put("minProperties", 1).put("maxProperties", 1);
+    return schemas
+        .mapOf(limits("").schema(schemas))
+        .put("minProperties", 1)
+        .put("maxProperties", 1);
   }
 }

@@ -41,7 +41,7 @@ public final class Glossary {
   public static SequencedMap<String, String> checks() {
     SequencedMap<String, String> checks = new LinkedHashMap<>();
     checks.put(Judged.LINEARIZABLE, "One copy of the service explains what all clients saw.");
-    checks.putAll(ThresholdCheckRegistry.forms().abouts());
+    checks.putAll(ThresholdCheckRegistry.forms(List.of()).abouts());
     return checks;
   }
 

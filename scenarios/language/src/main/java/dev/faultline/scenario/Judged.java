@@ -32,11 +32,7 @@ public record Judged(
   private static final List<String> ENGINE_CHECKS =
       List.of(Violation.DETERMINISM, "exception", "liveness");
 
-  /**
-   * Returns the checks that are available for a system.
-   *
-   * @param service the service that the clients use; empty without clients
-   */
+  /** Returns the checks that are available for a system and its clients' service, if any. */
   public static Judged of(String protocol, Deployment<?> deployment, Optional<Service> service) {
     List<Invariant> invariants = deployment.invariants();
     return new Judged(

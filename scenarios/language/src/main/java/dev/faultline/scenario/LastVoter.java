@@ -30,18 +30,18 @@ public final class LastVoter {
    * @param members the initial members
    */
   public static Optional<Fault> removal(List<NodeId> members, List<Fault> faults) {
-    List<FixedCommand> orders = new ArrayList<>();
+    List<FixedCommand> commands = new ArrayList<>();
     for (Fault fault : faults) {
-      Optional<FixedCommand> order = fixedCommand(fault);
-      if (order.isEmpty() && addsVoters(fault.effect())) {
+      Optional<FixedCommand> command = fixedCommand(fault);
+      if (command.isEmpty() && addsVoters(fault.effect())) {
         return Optional.empty();
       }
-      order.ifPresent(orders::add);
+      command.ifPresent(commands::add);
     }
-    orders.sort(Comparator.comparing(FixedCommand::time));
+    commands.sort(Comparator.comparing(FixedCommand::time));
     Set<NodeId> voters = new TreeSet<>(members);
-    return orders.stream()
-        .filter(order -> removesLastVoter(order, voters))
+    return commands.stream()
+        .filter(command -> removesLastVoter(command, voters))
         .findFirst()
         .map(FixedCommand::fault);
   }
@@ -68,10 +68,10 @@ public final class LastVoter {
   }
 
   /** Applies the command to the voters, and returns whether none is left. */
-  private static boolean removesLastVoter(FixedCommand order, Set<NodeId> voters) {
+  private static boolean removesLastVoter(FixedCommand command, Set<NodeId> voters) {
     List<NodeId> servers =
-        order.target() instanceof Target.Named(List<NodeId> named) ? named : List.copyOf(voters);
-    order.ask().carryOut(servers, voters);
+        command.target() instanceof Target.Named(List<NodeId> named) ? named : List.copyOf(voters);
+    command.ask().carryOut(servers, voters);
     return voters.isEmpty();
   }
 }

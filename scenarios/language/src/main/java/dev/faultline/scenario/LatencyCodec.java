@@ -26,7 +26,7 @@ final class LatencyCodec implements Form<Validation> {
 
   @Override
   public Validation read(Value value) {
-    Keys keys = Keys.of(value, SloGateScopeKeys.beside(QUANTILES), this);
+    Keys keys = Keys.of(value, SloGateScopeKeys.appendedTo(QUANTILES), this);
     List<Quantile> given =
         Arrays.stream(Quantile.values()).filter(each -> keys.get(each.key()).isPresent()).toList();
     if (given.size() != 1) {
@@ -55,13 +55,10 @@ final class LatencyCodec implements Form<Validation> {
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
     for (String key : QUANTILES) {
-      properties.set(
-          key, schemas.described("Such as \"< 800ms\".", ThresholdCodecs.DURATION.schema(schemas)));
+      schemas.addProperty(properties, key, "Such as \"< 800ms\".", ThresholdCodecs.DURATION);
     }
     ObjectNode schema =
         schemas.closedObject(SloGateScopeKeys.describe(properties, schemas), List.of());
-    var one = schema.putArray("oneOf");
-    QUANTILES.forEach(key -> one.addObject().putArray("required").add(key));
-    return schema;
+    return schema.setAll(schemas.exactlyOne(QUANTILES));
   }
 }

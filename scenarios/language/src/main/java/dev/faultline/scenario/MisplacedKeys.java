@@ -80,7 +80,7 @@ final class MisplacedKeys {
 
   private Optional<String> advice(String section, String key, List<String> known) {
     String hint = Spelling.hint(key, known);
-    List<String> homes =
+    List<String> locations =
         sections.entrySet().stream()
             .filter(other ->
                 mayBeConfused(other.getKey(), section)
@@ -90,8 +90,8 @@ final class MisplacedKeys {
                     ? "the top level"
                     : other.getKey() + current(other.getKey(), key))
             .toList();
-    if (!homes.isEmpty()) {
-      return Optional.of(" here, it belongs at " + Words.either(homes) + hint);
+    if (!locations.isEmpty()) {
+      return Optional.of(" here, it belongs at " + Words.either(locations) + hint);
     }
     if (!hint.isEmpty() || !section.startsWith(CONFIG)) {
       return Optional.empty();

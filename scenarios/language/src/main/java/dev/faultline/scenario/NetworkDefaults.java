@@ -31,11 +31,7 @@ final class NetworkDefaults {
         .max(Duration::compareTo);
   }
 
-  /**
-   * Returns the protocol's default configuration for this round-trip time.
-   *
-   * @throws ScenarioException when the protocol has no valid defaults for it
-   */
+  /** Returns the defaults for a round-trip time, or throws {@link ScenarioException}. */
   static <C extends Record> C defaults(Protocol<C> protocol, Optional<Duration> roundTrip) {
     try {
       return roundTrip.isPresent() ? protocol.defaults(roundTrip.get()) : protocol.defaults();

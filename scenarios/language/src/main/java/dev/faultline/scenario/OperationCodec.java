@@ -76,13 +76,9 @@ final class OperationCodec implements Form<PlannedOperation> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
-    properties.set(
-        "at",
-        schemas.described(
-            "Its scheduled time; it starts later if its client is busy.", when.schema(schemas)));
-    properties.set(
-        "client",
-        schemas.described("The client that performs it.", forms.client().schema(schemas)));
+    schemas.addProperty(
+        properties, "at", "Its scheduled time; it starts later if its client is busy.", when);
+    schemas.addProperty(properties, "client", "The client that performs it.", forms.client());
     properties.setAll(kinds.properties(schemas));
     ObjectNode schema = schemas.closedObject(properties, List.of("at", "client"));
     return schema.setAll(schemas.exactlyOne(kinds.keys()));

@@ -64,7 +64,7 @@ record OperationMixCodec(List<Service> services) implements Form<SortedMap<Strin
     ObjectNode properties = schemas.object();
     for (Service service : services) {
       for (Service.Kind kind : service.kinds()) {
-        properties.set(kind.name(), schemas.described(kind.about(), Forms.SHARE.schema(schemas)));
+        schemas.addProperty(properties, kind.name(), kind.about(), Forms.SHARE);
       }
     }
     return schemas.closedObject(properties, List.of()).put("minProperties", 1);

@@ -47,10 +47,8 @@ final class OutcomesCodec implements Form<OutcomeThreshold> {
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
     for (String key : OutcomeThreshold.keys()) {
-      properties.set(
-          key,
-          schemas.described(
-              "Such as \"<= 0\" or \"< 1%\".", ThresholdCodecs.NUMBER_OR_SHARE.schema(schemas)));
+      schemas.addProperty(
+          properties, key, "Such as \"<= 0\" or \"< 1%\".", ThresholdCodecs.NUMBER_OR_SHARE);
     }
     return schemas.closedObject(properties, List.of()).put("minProperties", 1);
   }

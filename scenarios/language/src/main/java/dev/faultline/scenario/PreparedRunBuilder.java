@@ -68,10 +68,7 @@ final class PreparedRunBuilder {
     return protocol.deploy(config(protocol, system.config()), system.nodes(), system.flaw());
   }
 
-  /**
-   * Validates and deploys the upgraded version, if any. Throws an {@link IllegalArgumentException}
-   * if it is invalid, or incompatible with the previous version.
-   */
+  /** Like {@link #checkedVersion} for the upgrade, if any; also checks its compatibility. */
   static <C extends Record> Optional<Deployment<?>> checkedUpgrade(
       Protocol<C> protocol, SystemSection system) {
     Optional<Deployment<?>> after =
@@ -96,14 +93,14 @@ final class PreparedRunBuilder {
   private static List<Invariant> invariants(Scenario scenario, List<Invariant> applicable) {
     List<Check> checks = scenario.checks();
     boolean all = checks.stream().anyMatch(Check.Rules.class::isInstance);
-    boolean rests = scenario.recovery() != Healing.NONE && scenario.workload().isPresent();
+    boolean quiesces = scenario.recovery() != Healing.NONE && scenario.workload().isPresent();
     return applicable.stream()
         .filter(invariant ->
             isNamed(invariant, checks)
                 || (all
                     && scenario.semantics().isAtLeast(invariant.since())
                     && !scenario.expect().isForestalledBy(invariant)
-                    && (rests || !invariant.judgesRest())))
+                    && (quiesces || !invariant.judgesRest())))
         .map(invariant ->
             invariant.mayBeIdle() && isNamed(invariant, checks)
                 ? new SameRule(invariant, false)
@@ -129,6 +126,14 @@ final class PreparedRunBuilder {
   }
 
   private static RunSettings settings(Scenario scenario, Optional<Deployment<?>> upgrade) {
+    List<FaultAction> actions = new ArrayList<>();
+    List<FaultRule> rules = new ArrayList<>();
+    for (Fault fault : scenario.faults()) {
+      switch (fault) {
+        case Fault.Once once -> actions.add(once.action());
+        case Fault.Repeated repeated -> rules.add(repeated.rule());
+      }
+    }
     return new RunSettings(
         scenario.seed(),
         scenario.chance().orElse(Chance.PLAIN),
@@ -140,8 +145,8 @@ final class PreparedRunBuilder {
         scenario.disk(),
         scenario.clocks(),
         scenario.system().serviceTime(),
-        actions(scenario.faults()),
-        scenario.recorded().isPresent() ? List.of() : rules(scenario.faults()),
+        actions,
+        scenario.recorded().isPresent() ? List.of() : rules,
         scenario.workload(),
         scenario.operations(),
         scenario.replaysOperations(),
@@ -150,19 +155,6 @@ final class PreparedRunBuilder {
         scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
         scenario.retention(),
         scenario.semantics());
-  }
-
-  private static List<FaultAction> actions(List<Fault> faults) {
-    return faults.stream()
-        .flatMap(fault -> fault instanceof Fault.Once once ? Stream.of(once.action()) : Stream.of())
-        .toList();
-  }
-
-  private static List<FaultRule> rules(List<Fault> faults) {
-    return faults.stream()
-        .flatMap(
-            fault -> fault instanceof Fault.Repeated rule ? Stream.of(rule.rule()) : Stream.of())
-        .toList();
   }
 
   private static List<Validation> validations(Scenario scenario, Protocols protocols) {

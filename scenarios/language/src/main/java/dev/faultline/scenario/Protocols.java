@@ -35,13 +35,13 @@ public final class Protocols {
 
   /** Returns the built-in services and those that the protocols' class loaders provide. */
   private static SequencedMap<String, Service> services(Collection<Protocol<?>> protocols) {
-    Stream<Service> theirs =
+    Stream<Service> provided =
         protocols.stream()
             .map(protocol -> protocol.getClass().getClassLoader())
             .filter(loader -> loader != Services.class.getClassLoader())
             .distinct()
             .flatMap(loader -> Services.visibleTo(loader).stream());
-    return byName(Stream.concat(Services.all().stream(), theirs).toList());
+    return byName(Stream.concat(Services.all().stream(), provided).toList());
   }
 
   /** Indexes services by name; several class loaders may provide the same one. */
@@ -50,13 +50,7 @@ public final class Protocols {
     for (Service service : services) {
       Service other = byName.putIfAbsent(service.name(), service);
       if (other != null && other.getClass() != service.getClass()) {
-        throw new ScenarioException(
-            "two services of the class path have the name '"
-                + service.name()
-                + "': "
-                + other.getClass().getName()
-                + " and "
-                + service.getClass().getName());
+        throw duplicateName("services", service.name(), other, service);
       }
     }
     return Collections.unmodifiableSequencedMap(byName);
@@ -73,34 +67,35 @@ public final class Protocols {
       String name = name(protocol);
       Protocol<?> other = byName.put(name, protocol);
       if (other != null) {
-        throw new ScenarioException(
-            "two protocols of the class path have the name '"
-                + name
-                + "': "
-                + other.getClass().getName()
-                + " and "
-                + protocol.getClass().getName());
+        throw duplicateName("protocols", name, other, protocol);
       }
     }
     return new Protocols(byName);
   }
 
+  private static ScenarioException duplicateName(
+      String kind, String name, Object one, Object other) {
+    String classes = one.getClass().getName() + " and " + other.getClass().getName();
+    return new ScenarioException(
+        "two " + kind + " of the class path have the name '" + name + "': " + classes);
+  }
+
   /** Returns a protocol's name, or throws if {@code name()} fails or returns null. */
   private static String name(Protocol<?> protocol) {
-    String trouble = "returned null";
+    String problem = "returned null";
     try {
       @Nullable String name = protocol.name();
       if (name != null) {
         return name;
       }
     } catch (RuntimeException | LinkageError thrown) {
-      trouble = "threw " + thrown;
+      problem = "threw " + thrown;
     }
     throw new ScenarioException(
         "a protocol of the class path cannot be used: "
             + protocol.getClass().getName()
             + ".name() "
-            + trouble);
+            + problem);
   }
 
   /** Returns the built-in protocols. */
@@ -115,8 +110,7 @@ public final class Protocols {
    */
   public static Protocols visibleTo(ClassLoader loader) {
     try {
-      List<Protocol<?>> found = List.copyOf(services(loader));
-      return of(found);
+      return of(load(loader));
     } catch (ServiceConfigurationError error) {
       throw new ScenarioException(
           "a protocol of the class path cannot be used: " + error.getMessage());
@@ -125,7 +119,7 @@ public final class Protocols {
 
   // The raw type is unavoidable, because a class literal has no type arguments.
   @SuppressWarnings("rawtypes")
-  private static List<Protocol<?>> services(ClassLoader loader) {
+  private static List<Protocol<?>> load(ClassLoader loader) {
     return ServiceLoader.load(Protocol.class, loader).stream()
         .map(ServiceLoader.Provider<Protocol>::get)
         .<Protocol<?>>map(protocol -> extended(protocol, loader))
@@ -137,7 +131,7 @@ public final class Protocols {
   private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) {
     try {
       return protocol instanceof Extensible<?> extensible
-          ? withParts(extensible, loader)
+          ? withPlugIns(extensible, loader)
           : protocol;
     } catch (RuntimeException | ServiceConfigurationError thrown) {
       boolean explains =
@@ -150,7 +144,7 @@ public final class Protocols {
     }
   }
 
-  private static <E> Protocol<?> withParts(Extensible<E> protocol, ClassLoader loader) {
+  private static <E> Protocol<?> withPlugIns(Extensible<E> protocol, ClassLoader loader) {
     return protocol.extendedBy(
         ServiceLoader.load(protocol.extensionPoint(), loader).stream()
             .map(ServiceLoader.Provider::get)
@@ -175,8 +169,8 @@ public final class Protocols {
   }
 
   /**
-   * Returns the protocol with this name, wrapped in a {@link GuardedProtocol} that turns its
-   * exceptions into violations.
+   * Returns the protocol with this name, wrapped in a {@link GuardedProtocol} that reports
+   * violations of the protocol contract.
    *
    * @throws ScenarioException when there is none
    */

@@ -99,7 +99,7 @@ public record Scenario(
         name,
         about,
         recorded,
-        unstated(recorded.isPresent() || found.isPresent()),
+        defaultSemantics(recorded.isPresent() || found.isPresent()),
         seed,
         chance,
         duration,
@@ -169,7 +169,7 @@ public record Scenario(
    * Returns the semantics version of a scenario that states none. A recording or stored failure
    * without one is from the first release, so it gets version 1.
    */
-  static Semantics unstated(boolean stored) {
+  static Semantics defaultSemantics(boolean stored) {
     return stored ? Semantics.V1 : Semantics.CURRENT;
   }
 

@@ -24,8 +24,8 @@ final class ScenarioAbbreviator {
   private static final Set<String> SECTIONS =
       Set.of("system", "network", "disk", "clocks", "workload", "bounds");
 
-  /** The keys that are written even when they have the default value. */
-  private static final Set<String> KEPT = Set.of("name", "duration", "protocol", "checks");
+  private static final Set<String> ALWAYS_WRITTEN =
+      Set.of("name", "duration", "protocol", "checks");
 
   private final Scenario scenario;
   private final Protocols protocols;
@@ -36,7 +36,7 @@ final class ScenarioAbbreviator {
   }
 
   /** Like {@link #defaults}, but with the protocol's defaults scaled to this scenario's network. */
-  Scenario usual() {
+  Scenario scaledDefaults() {
     SystemSection usual = defaults().system();
     Protocol<?> protocol = protocols.guarded(usual.protocol());
     Record config = NetworkDefaults.defaults(protocol, NetworkDefaults.of(scenario));
@@ -50,7 +50,7 @@ final class ScenarioAbbreviator {
     entries.add(Tree.entry("system", Tree.mapping("protocol", protocol)));
     scenario
         .workload()
-        .ifPresent(workload -> entries.add(Tree.entry("workload", served(workload))));
+        .ifPresent(workload -> entries.add(Tree.entry("workload", serviceAndClients(workload))));
     // Defaults depend on the semantics version, which is omitted only when it is the current one.
     entries.add(Tree.entry("semantics", Tree.number(scenario.semantics().number())));
     Value defaults = new Value(Tree.mapping(entries), "");
@@ -59,7 +59,7 @@ final class ScenarioAbbreviator {
         .edited(draft -> draft.semantics = Semantics.CURRENT);
   }
 
-  private static Tree served(WorkloadSettings workload) {
+  private static Tree serviceAndClients(WorkloadSettings workload) {
     return Tree.mapping(
         List.of(
             Tree.entry("service", Tree.text(workload.service())),
@@ -70,7 +70,7 @@ final class ScenarioAbbreviator {
    * Returns the abbreviated tree.
    *
    * @param full the complete scenario
-   * @param defaults the tree of {@link #usual}
+   * @param defaults the tree of {@link #scaledDefaults}
    * @param generatedIds whether all faults have their generated ids
    */
   Mapping of(Mapping full, Mapping defaults, boolean generatedIds) {
@@ -101,24 +101,24 @@ final class ScenarioAbbreviator {
     if (scenario.isStored() && entry.key().equals("semantics")) {
       return Optional.of(entry);
     }
-    if (KEPT.contains(entry.key()) || usual.isEmpty()) {
+    if (ALWAYS_WRITTEN.contains(entry.key()) || usual.isEmpty()) {
       return Optional.of(entry);
     }
     if (entry.key().equals("config") && entry.value() instanceof Mapping config) {
-      Mapping rest = settings(config, scenario.system().config(), usual().system().config());
-      return rest.entries().isEmpty()
-          ? Optional.empty()
-          : Optional.of(Tree.entry(entry.key(), rest));
+      return unlessEmpty(
+          entry.key(),
+          settings(config, scenario.system().config(), scaledDefaults().system().config()));
     }
     if (SECTIONS.contains(entry.key())
         && entry.value() instanceof Mapping section
         && usual.get() instanceof Mapping plain) {
-      Mapping rest = section(entry.key(), section, plain);
-      return rest.entries().isEmpty()
-          ? Optional.empty()
-          : Optional.of(Tree.entry(entry.key(), rest));
+      return unlessEmpty(entry.key(), section(entry.key(), section, plain));
     }
     return entry.value().equals(usual.get()) ? Optional.empty() : Optional.of(entry);
+  }
+
+  private static Optional<Entry> unlessEmpty(String key, Mapping value) {
+    return value.entries().isEmpty() ? Optional.empty() : Optional.of(Tree.entry(key, value));
   }
 
   /** Returns the settings that differ from their defaults, including those in nested sections. */
@@ -149,18 +149,15 @@ final class ScenarioAbbreviator {
   private Mapping section(String name, Mapping section, Mapping plain) {
     List<Entry> entries = new ArrayList<>();
     for (Entry entry : section.entries()) {
-      boolean kept = name.equals("workload") && isNamed(entry.key());
+      boolean kept = name.equals("workload") && isAlwaysWritten(entry.key());
       Optional<Tree> usual = kept ? Optional.empty() : plain.find(entry.key()).map(Entry::value);
       shortened(entry, usual).ifPresent(entries::add);
     }
     return Tree.mapping(entries);
   }
 
-  /**
-   * Returns whether a workload key is always written, because {@link #defaults} copies its value
-   * from the scenario.
-   */
-  private boolean isNamed(String key) {
+  /** These workload keys are never omitted, because {@link #defaults} copies their values. */
+  private boolean isAlwaysWritten(String key) {
     return key.equals("clients") || (key.equals("service") && !isDefaultService());
   }
 

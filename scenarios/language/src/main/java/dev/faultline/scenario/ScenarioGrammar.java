@@ -26,7 +26,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The grammar of scenarios: builds the codec of each section. */
-final class ScenarioGrammar {
+record ScenarioGrammar(
+    Forms forms,
+    GeographyForms geography,
+    SystemCodec system,
+    WorkloadCodec workload,
+    List<Service> services,
+    Judged judged,
+    Vocabulary vocabulary,
+    FaultCodec.Capabilities capabilities,
+    VirtualTimeCodec time,
+    Form<FuzzSection> fuzz) {
   static final Form<String> NAME =
       Forms.pattern(
           "a name of up to 100 letters, digits, '-', '_' and '.', a letter or a digit first",
@@ -42,45 +52,13 @@ final class ScenarioGrammar {
   private static final Form<Drift> MAX_DRIFT =
       Forms.DRIFT.as(ScenarioGrammar::notNegative, drift -> drift);
 
+  static final Form<String> CHECK_NAME =
+      Forms.pattern("the name of a check", "^[a-z][A-Za-z0-9./-]*$");
   static final Form<Semantics> SEMANTICS =
       Forms.whole(1, Semantics.CURRENT.number())
           .as(Semantics::of, version -> (long) version.number());
 
   static final Duration DEFAULT_DURATION = Duration.ofSeconds(60);
-
-  private final Forms forms;
-  private final GeographyForms geography;
-  private final SystemCodec system;
-  private final WorkloadCodec workload;
-  private final List<Service> services;
-  private final Judged judged;
-  private final Vocabulary vocabulary;
-  private final FaultCodec.Capabilities capabilities;
-  private final VirtualTimeCodec moment;
-  private final Form<FuzzSection> fuzz;
-
-  private ScenarioGrammar(
-      Forms forms,
-      GeographyForms geography,
-      SystemCodec system,
-      WorkloadCodec workload,
-      List<Service> services,
-      Judged judged,
-      Vocabulary vocabulary,
-      FaultCodec.Capabilities capabilities,
-      VirtualTimeCodec moment,
-      Form<FuzzSection> fuzz) {
-    this.forms = forms;
-    this.geography = geography;
-    this.system = system;
-    this.workload = workload;
-    this.services = services;
-    this.judged = judged;
-    this.vocabulary = vocabulary;
-    this.capabilities = capabilities;
-    this.moment = moment;
-    this.fuzz = fuzz;
-  }
 
   /**
    * Returns the grammar for one system.
@@ -142,10 +120,6 @@ final class ScenarioGrammar {
         FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, forms));
   }
 
-  Judged judged() {
-    return judged;
-  }
-
   Form<List<Check>> checks() {
     return Forms.list(new CheckCodec(judged, services), "a list of at least one check");
   }
@@ -179,10 +153,10 @@ final class ScenarioGrammar {
         .with("workload", workload)
         .with("operations", operations())
         .orElse("operations", List.of())
-        .with("faults", faults())
+        .with("faults", new FaultsCodec(new FaultCodec(capabilities, time, vocabulary, forms)))
         .orElse("faults", List.of())
         .with("checks", checks())
-        .with("expect", new ExpectCodec(violationNames))
+        .with("expect", ExpectCodec.of(violationNames))
         .orElse("expect", new Expectation.Pass())
         .with("recovery", new RecoveryCodec())
         .orElse("recovery", Healing.ALL)
@@ -206,7 +180,7 @@ final class ScenarioGrammar {
   }
 
   private Form<List<PlannedOperation>> operations() {
-    return Forms.listOrNone(new OperationCodec(services, moment, forms), "a list of operations");
+    return Forms.listOrNone(new OperationCodec(services, time, forms), "a list of operations");
   }
 
   private Form<NetworkSection> network() {
@@ -243,14 +217,10 @@ final class ScenarioGrammar {
         .as(BoundsSection::bounds, BoundsSection::of);
   }
 
-  FaultsCodec faults() {
-    return new FaultsCodec(new FaultCodec(capabilities, moment, vocabulary, forms));
-  }
-
   private Form<Found> found() {
     return forms
         .record(Found.class)
-        .with("check", Forms.pattern("the name of a check", "^[a-z][A-Za-z0-9./-]*$"))
+        .with("check", CHECK_NAME)
         .with("witness", Forms.list(Forms.TEXT, "a list of facts in words"));
   }
 

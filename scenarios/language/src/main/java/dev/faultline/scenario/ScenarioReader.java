@@ -32,16 +32,9 @@ import java.util.stream.Stream;
  *
  * @param folder the base directory of data files
  */
-final class ScenarioReader {
-  private static final Pattern CLIENT = Pattern.compile("c([1-9][0-9]{0,3})");
-
-  private final Protocols protocols;
-  private final Path folder;
-
-  ScenarioReader(Protocols protocols, Path folder) {
-    this.protocols = protocols;
-    this.folder = folder;
-  }
+record ScenarioReader(Protocols protocols, Path folder) {
+  private static final Pattern CLIENT =
+      Pattern.compile("c([1-9][0-9]{0,3}|" + WorkloadCodec.MAX_CLIENTS + ")");
 
   /** Reads a scenario, which is called {@code name} unless it states a name. */
   Scenario read(Value root, String name) {
@@ -55,10 +48,10 @@ final class ScenarioReader {
     SystemSection system = keys.require("system", new SystemCodec(protocols, forms));
     Semantics semantics =
         keys.read("semantics", ScenarioGrammar.SEMANTICS)
-            .orElse(Scenario.unstated(isStored(keys, name)));
+            .orElse(Scenario.defaultSemantics(isStored(keys, name)));
     Optional<WorkloadSettings> workload = workload(keys, system, forms, semantics);
     workload.ifPresent(load -> refuseTooManyClients(load.clients(), system, keys));
-    ScenarioGrammar language =
+    ScenarioGrammar grammar =
         ScenarioGrammar.of(
             protocols,
             folder,
@@ -67,10 +60,10 @@ final class ScenarioReader {
             semantics,
             end(keys),
             roster -> domains(keys, roster, forms));
-    List<Check> checks = keys.read("checks", language.checks()).orElseGet(language.judged()::usual);
+    List<Check> checks = keys.read("checks", grammar.checks()).orElseGet(grammar.judged()::usual);
     RecordForm<Scenario> scenario =
-        language
-            .scenario(EnumForm.of(language.judged().violationNames(checks)))
+        grammar
+            .scenario(EnumForm.of(grammar.judged().violationNames(checks)))
             .orElse("name", name)
             .orElse("semantics", semantics)
             .orElse("checks", checks);
@@ -80,15 +73,21 @@ final class ScenarioReader {
         .ifPresent(why -> {
           throw keys.get("recovery").orElse(root).error(why);
         });
-    rejectRemovingLastVoter(read, keys, language.faults());
-    rejectLateStarts(read, keys);
+    // A stored run may have been shortened, and also records admin commands that were refused.
+    if (!read.isStored()) {
+      rejectRemovingLastVoter(read, keys);
+      rejectLateStarts(read, keys);
+    }
     SloGateValidator.refuse(
         read,
-        keys.get("checks").map(list -> list.items(language.checks())).orElse(List.of()),
+        keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of()),
         protocols.service(read));
-    Scenario scaledToNetwork = scaledToNetwork(read, keys, forms);
-    rejectIncompatibleSetting(scaledToNetwork, root);
-    return scaledToNetwork;
+    if (read.isStored()) {
+      return read; // It already ran with these settings on this network.
+    }
+    Scenario scaled = scaledToNetwork(read, keys, forms);
+    rejectIncompatibleSetting(scaled, root);
+    return scaled;
   }
 
   /**
@@ -115,9 +114,6 @@ final class ScenarioReader {
 
   /** Rejects a protocol setting that conflicts with the rest of the scenario. */
   private void rejectIncompatibleSetting(Scenario scenario, Value root) {
-    if (scenario.isStored()) {
-      return;
-    }
     PreparedRunBuilder.refusal(scenario, protocols)
         .ifPresent(misfit -> {
           throw root.refusal(
@@ -165,9 +161,6 @@ final class ScenarioReader {
 
   /** Rejects a warm-up or a first arrival that does not fit before the end of the run. */
   private static void rejectLateStarts(Scenario scenario, Keys keys) {
-    if (scenario.isStored()) {
-      return;
-    }
     VirtualTimeCodec moment = new VirtualTimeCodec(Optional.of(scenario.duration()));
     keys.get("measure").flatMap(measure -> measure.get("from")).ifPresent(moment::read);
     if (scenario
@@ -188,17 +181,14 @@ final class ScenarioReader {
     }
   }
 
-  private static void rejectRemovingLastVoter(Scenario scenario, Keys keys, FaultsCodec form) {
-    if (scenario.isStored()) {
-      return;
-    }
+  private static void rejectRemovingLastVoter(Scenario scenario, Keys keys) {
     LastVoter.removal(scenario.system().nodes(), scenario.faults())
-        .ifPresent(order -> {
+        .ifPresent(command -> {
           throw keys.get("faults")
               .orElseThrow()
-              .items(form)
-              .get(scenario.faults().indexOf(order))
-              .get(form.fault().kind(order))
+              .items(Forms.TEXT)
+              .get(scenario.faults().indexOf(command))
+              .get(command.effect().kind())
               .orElseThrow()
               .error("this admin command would remove the last voter");
         });

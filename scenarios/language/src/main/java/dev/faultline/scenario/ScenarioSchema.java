@@ -1,6 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.Schemas;
 import java.util.List;
 import tools.jackson.databind.SerializationFeature;
@@ -16,7 +15,7 @@ public final class ScenarioSchema {
     Schemas schemas = new Schemas();
     ObjectNode scenario =
         ScenarioGrammar.any(protocols)
-            .scenario(Forms.pattern("the name of a check", "^[a-z][A-Za-z0-9./-]*$"))
+            .scenario(ScenarioGrammar.CHECK_NAME)
             .leftOut("name")
             .leftOut("checks")
             .schema(schemas);

@@ -33,7 +33,8 @@ public final class ScenarioWriter {
   public String printBriefly(Scenario scenario) {
     ScenarioAbbreviator abbreviation = new ScenarioAbbreviator(scenario, protocols);
     boolean usualIds = withUsualIds(scenario).faults().equals(scenario.faults());
-    return TreePrinter.print(abbreviation.of(tree(scenario), tree(abbreviation.usual()), usualIds));
+    return TreePrinter.print(
+        abbreviation.of(tree(scenario), tree(abbreviation.scaledDefaults()), usualIds));
   }
 
   /** Returns whether {@link #printBriefly} needs at most half the size limit of a scenario file. */
@@ -43,8 +44,7 @@ public final class ScenarioWriter {
 
   /** Returns a copy whose faults have generated ids. */
   public Scenario withUsualIds(Scenario scenario) {
-    List<Fault> named = language(scenario).faults().withUsualIds(scenario.faults());
-    return scenario.edited(draft -> draft.faults = named);
+    return scenario.edited(draft -> draft.faults = FaultIds.regenerated(scenario.faults()));
   }
 
   /** Returns a scenario with the same protocol and service, and defaults for everything else. */
@@ -86,20 +86,17 @@ public final class ScenarioWriter {
   }
 
   private Tree.Mapping tree(Scenario scenario) {
-    ScenarioGrammar language = language(scenario);
+    ScenarioGrammar grammar =
+        ScenarioGrammar.of(
+            protocols,
+            Path.of(""),
+            scenario.system(),
+            scenario.workload(),
+            scenario.semantics(),
+            Optional.empty(),
+            roster -> scenario.network().geography().domains());
     EnumForm<String> violationNames =
-        EnumForm.of(language.judged().violationNames(scenario.checks()));
-    return (Tree.Mapping) language.scenario(violationNames).write(scenario);
-  }
-
-  private ScenarioGrammar language(Scenario scenario) {
-    return ScenarioGrammar.of(
-        protocols,
-        Path.of(""),
-        scenario.system(),
-        scenario.workload(),
-        scenario.semantics(),
-        Optional.empty(),
-        roster -> scenario.network().geography().domains());
+        EnumForm.of(grammar.judged().violationNames(scenario.checks()));
+    return (Tree.Mapping) grammar.scenario(violationNames).write(scenario);
   }
 }

@@ -67,10 +67,8 @@ record ServerTiersCodec(List<Tier> tiers) implements Form<List<NodeId>> {
     }
     ObjectNode each = schemas.object();
     for (Tier tier : tiers) {
-      each.set(
-          tier.name(),
-          schemas.described(
-              "How many, " + tier.letter() + "1 onwards.", count(tier).schema(schemas)));
+      schemas.addProperty(
+          each, tier.name(), "How many, " + tier.letter() + "1 onwards.", count(tier));
     }
     return schemas.anyOf(List.of(first, schemas.closedObject(each, List.of())));
   }

@@ -24,7 +24,7 @@ final class SloGateScopeKeys {
   private SloGateScopeKeys() {}
 
   /** Returns a gate's own keys followed by the scope keys. */
-  static List<String> beside(List<String> keys) {
+  static List<String> appendedTo(List<String> keys) {
     return Stream.concat(keys.stream(), Stream.of(WINDOW, DURING)).toList();
   }
 
@@ -59,14 +59,10 @@ final class SloGateScopeKeys {
 
   /** Adds the keys to the schema of a gate's properties. */
   static ObjectNode describe(ObjectNode properties, Schemas schemas) {
-    properties.set(
-        WINDOW,
-        schemas.described(
-            "The limit holds in every window of this length.", Forms.DURATION.schema(schemas)));
-    properties.set(
-        DURING,
-        schemas.described(
-            "The limit holds during each fault, until service is back.", PARTS.schema(schemas)));
+    schemas.addProperty(
+        properties, WINDOW, "The limit holds in every window of this length.", Forms.DURATION);
+    schemas.addProperty(
+        properties, DURING, "The limit holds during each fault, until service is back.", PARTS);
     return properties;
   }
 }

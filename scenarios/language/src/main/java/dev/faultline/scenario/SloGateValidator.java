@@ -23,12 +23,7 @@ final class SloGateValidator {
 
   private SloGateValidator() {}
 
-  /**
-   * Rejects the first gate that cannot be evaluated.
-   *
-   * @param written the YAML of each check, in the scenario's order
-   * @param service the service that the workload uses
-   */
+  /** Rejects the first gate that cannot be evaluated; {@code written} is each check's YAML. */
   static void refuse(Scenario scenario, List<Value> written, Optional<Service> service) {
     for (int i = 0; i < written.size(); i++) {
       if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)) {

@@ -9,7 +9,6 @@ import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.simulation.Deployment;
@@ -51,8 +50,13 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
   @Override
   public SystemSection read(Value value) {
     Keys keys = Keys.of(value, KNOWN, this);
-    Protocol<?> protocol = keys.require("protocol", new NameCodec(protocols));
-    return read(protocol, keys);
+    String what = "a protocol on the class path (" + String.join(", ", protocols.names()) + ")";
+    Value written = keys.get("protocol").orElseThrow(() -> keys.missing("protocol", what));
+    String name = Forms.TEXT.read(written);
+    if (protocols.find(name).isEmpty()) {
+      throw written.unknownWord(what, protocols.names());
+    }
+    return read(protocols.guarded(name), keys);
   }
 
   private <C extends Record> SystemSection read(Protocol<C> protocol, Keys keys) {
@@ -155,11 +159,11 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
         schemas.described(
             "How many servers are members from the start; of each tier, where there are several.",
             schemas.object()));
-    properties.set(
+    schemas.addProperty(
+        properties,
         "spares",
-        schemas.described(
-            "How many standby servers an admin command can add as members.",
-            Forms.count(0, MAX_SPARES).schema(schemas)));
+        "How many standby servers an admin command can add as members.",
+        Forms.count(0, MAX_SPARES));
     properties.set(
         "config",
         schemas.described("The settings of the protocol.", schemas.object().put("type", "object")));
@@ -173,11 +177,11 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
         schemas.described(
             "A published bug that is switched on, to see it caught.",
             schemas.object().put("type", "string")));
-    properties.set(
+    schemas.addProperty(
+        properties,
         "serviceTime",
-        schemas.described(
-            "How long a server takes to serve one message; no time when left out.",
-            forms.distribution().schema(schemas)));
+        "How long a server takes to serve one message; no time when left out.",
+        forms.distribution());
     ObjectNode schema = schemas.closedObject(properties, List.of("protocol"));
     return schema.setAll(
         schemas.allOf(
@@ -200,39 +204,5 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     condition.set("if", schemas.object().set("properties", given));
     condition.set("then", schemas.object().set("properties", then));
     return condition;
-  }
-
-  /** Codec for the name of a protocol. */
-  private record NameCodec(Protocols protocols) implements Form<Protocol<?>> {
-    @Override
-    public String what() {
-      return "a protocol on the class path (" + String.join(", ", protocols.names()) + ")";
-    }
-
-    @Override
-    public Protocol<?> read(Value value) {
-      String name = Forms.TEXT.read(value);
-      return protocols
-          .find(name)
-          .<Protocol<?>>map(known -> protocols.guarded(name))
-          .orElseThrow(() ->
-              value.error(
-                  "expected "
-                      + what()
-                      + ", got '"
-                      + name
-                      + "'"
-                      + Spelling.hint(name, protocols.names())));
-    }
-
-    @Override
-    public Tree write(Protocol<?> value) {
-      return Tree.text(value.name());
-    }
-
-    @Override
-    public ObjectNode schema(Schemas schemas) {
-      return schemas.words(protocols.names());
-    }
   }
 }

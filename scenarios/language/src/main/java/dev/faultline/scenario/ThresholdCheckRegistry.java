@@ -22,10 +22,6 @@ import java.util.List;
 final class ThresholdCheckRegistry {
   private ThresholdCheckRegistry() {}
 
-  static OneOfForm<Validation> forms() {
-    return forms(List.of());
-  }
-
   /** Returns the codec that accepts only these operation kinds; any kind if the list is empty. */
   static OneOfForm<Validation> forms(List<String> kinds) {
     return OneOfForm.<Validation>of("a limit such as { latency: { p99: \"< 800ms\" } }")

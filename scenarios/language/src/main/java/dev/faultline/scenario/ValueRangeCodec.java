@@ -11,19 +11,11 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a range: one value, {@code { oneOf: [1, 64] }} or {@code { between: [3, 7] }}. */
-final class ValueRangeCodec<T> implements Form<Possible<T>> {
-  private final Form<T> item;
-  private final boolean ranged;
-  private final OneOfForm<Possible<T>> several;
-
-  private ValueRangeCodec(Form<T> item, boolean ranged) {
-    this.item = item;
-    this.ranged = ranged;
-    this.several = ranged ? between(item, oneOf(item)) : oneOf(item);
-  }
-
+record ValueRangeCodec<T>(Form<T> item, boolean numeric, OneOfForm<Possible<T>> several)
+    implements Form<Possible<T>> {
   static <T> ValueRangeCodec<T> of(Class<?> type, Form<T> item) {
-    return new ValueRangeCodec<>(item, Scale.of(type).isPresent());
+    boolean numeric = Scale.of(type).isPresent();
+    return new ValueRangeCodec<>(item, numeric, numeric ? between(item, oneOf(item)) : oneOf(item));
   }
 
   private static <T> OneOfForm<Possible<T>> oneOf(Form<T> item) {
@@ -58,7 +50,7 @@ final class ValueRangeCodec<T> implements Form<Possible<T>> {
 
   @Override
   public String what() {
-    String others = ranged ? ", { between: […] } or { oneOf: […] }" : " or { oneOf: […] }";
+    String others = numeric ? ", { between: […] } or { oneOf: […] }" : " or { oneOf: […] }";
     return item.what() + others;
   }
 
@@ -67,7 +59,7 @@ final class ValueRangeCodec<T> implements Form<Possible<T>> {
     if (isRange(value.tree())) {
       return several.read(value);
     }
-    if (ranged && value.tree() instanceof Mapping) {
+    if (numeric && value.tree() instanceof Mapping) {
       throw value.expected(what());
     }
     return Possible.only(item.read(value));
@@ -87,6 +79,6 @@ final class ValueRangeCodec<T> implements Form<Possible<T>> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.anyOf(List.of(item.schema(schemas), several.schema(schemas)));
+    return schemas.anyOf(item, several);
   }
 }

@@ -10,11 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Codec for a point in virtual time.
- *
- * @param end the exclusive upper bound; empty for none
- */
+/** Codec for a point in virtual time, which must be before {@code end} if that is present. */
 record VirtualTimeCodec(Optional<Duration> end) implements Form<Duration> {
   @Override
   public String what() {

@@ -2,6 +2,11 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.network.Envelope;
+import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.UnionCodec;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
 import java.lang.reflect.ParameterizedType;
@@ -30,6 +35,9 @@ public record Vocabulary(List<String> facts, List<String> messages) {
         }
       };
 
+  /** The fact that the kit's {@code DurableServer} reports, which is in no protocol's hierarchy. */
+  private static final String FOUND_DAMAGE = "FoundDamage";
+
   static final Vocabulary ANY = new Vocabulary(List.of(), List.of());
 
   public Vocabulary {
@@ -40,6 +48,23 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   public static Vocabulary of(Deployment<?> deployment) {
     return new Vocabulary(
         facts(deployment.invariants()), messages(GuardedDeployment.typeOf(deployment)));
+  }
+
+  /**
+   * Returns the codec for the fact that a trigger names. It also accepts {@value #FOUND_DAMAGE},
+   * but does not suggest it, because reflection cannot tell whether a system uses the kit.
+   */
+  Form<String> factName() {
+    if (facts.isEmpty()) {
+      return Forms.TEXT;
+    }
+    Form<String> declared = EnumForm.of(facts);
+    return new UnionCodec<>(
+        declared.what(),
+        EnumForm.of(List.of(FOUND_DAMAGE)),
+        declared,
+        value -> value.tree() instanceof Tree.Scalar name && name.text().equals(FOUND_DAMAGE),
+        FOUND_DAMAGE::equals);
   }
 
   private static List<String> facts(List<Invariant> invariants) {

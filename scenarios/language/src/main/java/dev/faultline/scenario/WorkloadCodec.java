@@ -21,24 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param services the services that the protocol offers, the default one first
  * @param multiplexes whether a client can have many operations in flight on one session
  */
-final class WorkloadCodec implements Form<WorkloadSettings> {
+record WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, Semantics semantics)
+    implements Form<WorkloadSettings> {
   static final int MAX_CLIENTS = 10_000;
   static final int MAX_KEYS = 1_000_000;
   private static final int MAX_OPEN = 1_000_000;
 
   private static final WorkloadSection.Keys KEYS = new WorkloadSection.Keys(16, Popularity.UNIFORM);
-
-  private final List<Service> services;
-  private final boolean multiplexes;
-  private final Forms forms;
-  private final Semantics semantics;
-
-  WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, Semantics semantics) {
-    this.semantics = semantics;
-    this.multiplexes = multiplexes;
-    this.services = services;
-    this.forms = forms;
-  }
 
   /** Returns the default workload: a closed loop with this number of clients. */
   WorkloadSettings usual(int clients) {

@@ -49,6 +49,13 @@ class RoundTripTest {
   }
 
   @Test
+  void operationsImplyAWorkloadUpToTheLastPossibleClient() throws IOException {
+    String text =
+        "system: { protocol: toy }\noperations: [{ at: 1s, client: c10000, get: { key: k1 } }]\n";
+    assertThat(load("many.yaml", text).workload().orElseThrow().clients()).isEqualTo(10_000);
+  }
+
+  @Test
   void defaultsAndUsualIdsAreLeftOut() throws IOException {
     String text =
         """

@@ -13,21 +13,13 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 
-/**
- * The fault budgets of a system: one for the whole system, and one for each server group.
- *
- * @param groups by name
- */
+/** The fault budgets of a system: one for the whole system, and one for each server group. */
 public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
   public Budgets {
     groups = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(groups));
   }
 
-  /**
-   * A server group and its fault budget.
-   *
-   * @param mayLead whether one of its servers can be the leader
-   */
+  /** A server group, its fault budget, and whether one of its servers can be the leader. */
   public record Group(List<NodeId> servers, FaultBudget budget, boolean mayLead) {
     public Group {
       servers = List.copyOf(servers);
@@ -69,20 +61,12 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     return timing(overlap -> overlap.with(effect));
   }
 
-  /**
-   * Returns whether the system's timing assumptions hold under this fault, however severe or long
-   * it is.
-   */
+  /** Returns whether the timing assumptions hold under this fault at any severity and length. */
   public boolean bears(Effect effect) {
     return Traits.of(effect).isBorne(effect, timing(effect));
   }
 
-  /**
-   * Returns the timing assumptions for the links from one set of nodes to another.
-   *
-   * @param from empty for all
-   * @param to empty for all
-   */
+  /** Returns the timing assumptions for some links; an empty side means all nodes. */
   TimingAssumption timing(List<NodeId> from, List<NodeId> to) {
     return timing(overlap -> overlap.with(from, to));
   }
@@ -97,18 +81,11 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     return all;
   }
 
-  /**
-   * Returns the fault effect with a target that names a server group replaced by that group's
-   * servers.
-   */
+  /** Replaces a target that names a server group with that group's servers. */
   Effect resolveTarget(Effect effect) {
     return effect.aim().orElse(null) instanceof Target.Group(String group)
             && groups.containsKey(group)
         ? effect.aimedAt(new Target.Named(serversOf(group)))
         : effect;
-  }
-
-  List<BudgetScope> scopes(List<NodeId> members, List<NodeId> spares) {
-    return BudgetScope.of(this, members, spares);
   }
 }

@@ -33,7 +33,7 @@ public final class FaultOutlook {
   private final FaultStartText startText;
   private final MembershipPredictor membership;
   private final Drift drift;
-  private final List<TimingAssumptionCheck.BrokenAssumption> breaches;
+  private final List<TimingAssumptionCheck.BrokenAssumption> brokenAssumptions;
   private final List<String> warnings = new ArrayList<>();
 
   private FaultOutlook(
@@ -48,7 +48,7 @@ public final class FaultOutlook {
     this.windows = FaultWindow.of(settings, budgets);
     this.startText = new FaultStartText(settings, budgets);
     this.membership = new MembershipPredictor(servers, windows);
-    this.breaches = TimingAssumptionCheck.breaches(settings, budgets, windows);
+    this.brokenAssumptions = TimingAssumptionCheck.brokenAssumptions(settings, budgets, windows);
   }
 
   /**
@@ -88,7 +88,7 @@ public final class FaultOutlook {
           .ifPresent(
               window -> warn("damage what disks hold" + at(window) + " does not tolerate that"));
     }
-    breaches.forEach(breach -> warnings.add(breach.of(protocol)));
+    brokenAssumptions.forEach(broken -> warnings.add(broken.warning(protocol)));
   }
 
   private void checkClocks(Drift most) {
@@ -136,15 +136,15 @@ public final class FaultOutlook {
   // Warns if too many servers can be down, paused or partitioned at the same time.
 
   private void checkStoppedServers() {
-    SequencedMap<String, Stop> worst = new LinkedHashMap<>();
+    SequencedMap<String, StoppedCount> worst = new LinkedHashMap<>();
     ActiveFaults active = new ActiveFaults();
     for (FaultWindow begun : windows) {
       active.begin(begun);
-      for (Stop stop : stops(begun, active)) {
+      for (StoppedCount stop : stops(begun, active)) {
         worst.merge(stop.of(), stop, (one, next) -> next.excess() > one.excess() ? next : one);
       }
     }
-    for (Stop stop : worst.values()) {
+    for (StoppedCount stop : worst.values()) {
       if (stop.excess() > 0) {
         String nodes = stop.stopped() + " of " + stop.members() + " " + stop.of();
         warn("stop " + nodes + at(stop.begun()) + " tolerates " + stop.tolerated());
@@ -153,30 +153,33 @@ public final class FaultOutlook {
   }
 
   /** The number of members that can be stopped when a fault begins, and the number tolerated. */
-  private record Stop(String of, FaultWindow begun, int stopped, int members, int tolerated) {
+  private record StoppedCount(
+      String of, FaultWindow begun, int stopped, int members, int tolerated) {
     int excess() {
       return stopped - tolerated;
     }
   }
 
   /** Counts the stopped servers in the whole system and in each of its groups. */
-  private List<Stop> stops(FaultWindow begun, ActiveFaults active) {
+  private List<StoppedCount> stops(FaultWindow begun, ActiveFaults active) {
     List<NodeId> members = membership.at(begun.from());
     Budgets tolerated = members.equals(servers) ? budgets : budgetsOf.apply(members);
     ServerConnectivityTracker connectivity = new ServerConnectivityTracker(members);
     active.counts().keySet().forEach(injection -> stopNamed(injection.effect(), connectivity));
-    List<NodeId> out = connectivity.out();
-    return tolerated.scopes(members, List.of()).stream()
+    List<NodeId> unavailable = connectivity.unavailable();
+    return BudgetScope.of(tolerated, members, List.of()).stream()
         .map(scope -> {
-          int stopped = Math.min(scope.size(), scope.among(out).size() + drawn(active, scope));
-          return new Stop(scope.name(), begun, stopped, scope.size(), scope.budget().stopped());
+          int stopped =
+              Math.min(scope.size(), scope.among(unavailable).size() + drawn(active, scope));
+          return new StoppedCount(
+              scope.name(), begun, stopped, scope.size(), scope.budget().stopped());
         })
         .toList();
   }
 
   /** Stops or disconnects the servers that an effect targets by name. */
   private static void stopNamed(Effect effect, ServerConnectivityTracker connectivity) {
-    if (effect instanceof Effect.Partition(Cut cut) && !isDrawn(effect)) {
+    if (effect instanceof Effect.Partition(Cut cut) && !hasRandomTarget(effect)) {
       connectivity.cut(cut);
     } else if (Traits.of(effect).stops(effect)
         && effect.aim().orElseThrow() instanceof Target.Named(var nodes)) {
@@ -189,7 +192,7 @@ public final class FaultOutlook {
     int drawn = 0;
     for (Map.Entry<ActiveFaults.Injection, Integer> same : active.counts().entrySet()) {
       Effect effect = same.getKey().effect();
-      drawn += isDrawn(effect) ? same.getValue() * drawn(effect, scope) : 0;
+      drawn += hasRandomTarget(effect) ? same.getValue() * drawn(effect, scope) : 0;
     }
     return drawn;
   }
@@ -207,12 +210,12 @@ public final class FaultOutlook {
     return Traits.of(effect).stops(effect) ? scope.drawn(target) : 0;
   }
 
-  private static boolean isDrawn(Effect effect) {
+  private static boolean hasRandomTarget(Effect effect) {
     return effect.aim().filter(target -> !(target instanceof Target.Named)).isPresent();
   }
 
   private void checkWipes() {
-    for (BudgetScope scope : budgets.scopes(servers, spares)) {
+    for (BudgetScope scope : BudgetScope.of(budgets, servers, spares)) {
       int wiped = MaxAffectedServers.wiped(windows, scope);
       if (wiped > scope.budget().wiped()) {
         String disks =

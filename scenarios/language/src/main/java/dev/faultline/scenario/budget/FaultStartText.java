@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Describes when a fault begins, for warnings: by its trigger if it has one, otherwise by its time.
+ * Describes when a fault begins, for warnings. A triggered fault is described by its trigger,
+ * because its {@link FaultWindow} starts at the earliest possible time, not the actual one.
  */
 final class FaultStartText {
   private static final List<String> ORDINALS =
@@ -47,8 +48,9 @@ final class FaultStartText {
 
   /** Returns a message suffix: {@code " at 3 s"}, {@code ", 50 ms after the third Locked"}. */
   String of(FaultWindow window) {
-    String trigger = triggers.get(new Start(window.from(), window.effect()));
-    return trigger == null ? " at " + window.beginning() : trigger;
+    return triggers.getOrDefault(
+        new Start(window.from(), window.effect()),
+        " at " + Durations.words(Duration.ofNanos(window.from())));
   }
 
   private void add(Anchor anchor, Effect effect, Budgets budgets) {

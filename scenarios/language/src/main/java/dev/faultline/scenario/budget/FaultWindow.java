@@ -8,7 +8,6 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.DurationRange;
-import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,10 +43,11 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     }
     windows.replaceAll(window ->
         window.withResolvedTarget(budgets).spanningAllBatches(settings.servers(), end, false));
-    List<FaultWindow> orders = windows.stream().filter(FaultWindow::isAdminCommand).toList();
+    List<FaultWindow> commands =
+        windows.stream().filter(window -> window.effect instanceof Effect.Order).toList();
     return windows.stream()
         .filter(window -> window.from < end)
-        .map(window -> window.untilAdminCommand(orders, end))
+        .map(window -> window.untilAdminCommand(commands, end))
         .sorted(Comparator.comparingLong(FaultWindow::from))
         .toList();
   }
@@ -61,22 +61,25 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     if (!(effect instanceof Effect.RollingRestart rolling)) {
       return this;
     }
-    List<List<NodeId>> batches = batches(rolling, servers);
+    long lastOffset =
+        rolling.turns(targets(rolling, servers), Optional.empty()).getLast().start().toNanos();
+    long lastStart = isAtTime ? Math.min(to, from + lastOffset) : to;
     long down = rolling.down().toNanos();
-    double turns = (double) (batches.size() - 1) * (double) rolling.every().toNanos();
-    long lastTurn = isAtTime ? (long) Math.min((double) to, (double) from + turns) : to;
-    long until = Math.min(end, lastTurn + down);
-    return new FaultWindow(from, until, down, anyBatch(rolling, servers), repeats);
+    return new FaultWindow(
+        from, Math.min(end, lastStart + down), down, anyBatch(rolling, servers), repeats);
   }
 
   /** Returns an effect that stops any one batch of a rolling restart. */
   static Effect anyBatch(Effect.RollingRestart rolling, List<NodeId> servers) {
-    return rolling.each().aimedAt(new Target.RandomSets(1, batches(rolling, servers)));
+    return rolling
+        .each()
+        .aimedAt(new Target.RandomSets(1, rolling.batches(targets(rolling, servers))));
   }
 
-  private static List<List<NodeId>> batches(Effect.RollingRestart rolling, List<NodeId> servers) {
-    Target target = rolling.aim().orElseThrow();
-    return rolling.batches(target instanceof Target.Named(List<NodeId> nodes) ? nodes : servers);
+  private static List<NodeId> targets(Effect.RollingRestart rolling, List<NodeId> servers) {
+    return rolling.aim().orElseThrow() instanceof Target.Named(List<NodeId> nodes)
+        ? nodes
+        : servers;
   }
 
   /**
@@ -146,17 +149,8 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return lasts.map(Duration::toNanos).orElse(end);
   }
 
-  /** Formats the start time for messages: {@code 3 s}. */
-  String beginning() {
-    return Durations.words(Duration.ofNanos(from));
-  }
-
   boolean isWipe() {
     return effect instanceof Effect.Crash crash && crash.wipe();
-  }
-
-  private boolean isAdminCommand() {
-    return effect instanceof Effect.Order;
   }
 
   boolean isRemoval() {
@@ -167,35 +161,33 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
    * Extends the window of a disk wipe until an admin command adds, replaces or removes the wiped
    * server, or else to the end of the run.
    */
-  private FaultWindow untilAdminCommand(List<FaultWindow> orders, long end) {
+  private FaultWindow untilAdminCommand(List<FaultWindow> commands, long end) {
     if (!isWipe()) {
       return this;
     }
-    long ordered =
-        orders.stream()
-            .filter(other -> other.from >= from && other.names(effect.aim().orElseThrow()))
+    long repaired =
+        commands.stream()
+            .filter(other -> other.from >= from && other.repairs(effect.aim().orElseThrow()))
             .mapToLong(FaultWindow::from)
             .min()
             .orElse(end);
-    return new FaultWindow(from, Math.max(to, ordered), lasts, effect, repeats);
+    return new FaultWindow(from, Math.max(to, repaired), lasts, effect, repeats);
   }
 
-  /**
-   * Returns whether this fault is an admin command that adds, replaces or removes these servers.
-   */
-  private boolean names(Target lost) {
+  /** Returns whether this is an admin command that adds, replaces or removes these servers. */
+  private boolean repairs(Target lost) {
     return effect instanceof Effect.Order order
-        && order.target() instanceof Target.Named ordered
+        && order.target() instanceof Target.Named targets
         && lost instanceof Target.Named wiped
-        && coversWipe(order.ask(), ordered.nodes(), wiped.nodes());
+        && coversWipe(order.ask(), targets.nodes(), wiped.nodes());
   }
 
-  private static boolean coversWipe(Ask ask, List<NodeId> ordered, List<NodeId> wiped) {
+  private static boolean coversWipe(Ask ask, List<NodeId> targets, List<NodeId> wiped) {
     return switch (ask) {
-      case Ask.Add add -> ordered.containsAll(wiped);
-      case Ask.Replace replace -> ordered.containsAll(wiped);
-      case Ask.Remove remove -> ordered.containsAll(wiped);
-      case Ask.Members members -> ordered.stream().noneMatch(wiped::contains);
+      case Ask.Add add -> targets.containsAll(wiped);
+      case Ask.Replace replace -> targets.containsAll(wiped);
+      case Ask.Remove remove -> targets.containsAll(wiped);
+      case Ask.Members members -> targets.stream().noneMatch(wiped::contains);
       case Ask.Transfer transfer -> false;
     };
   }

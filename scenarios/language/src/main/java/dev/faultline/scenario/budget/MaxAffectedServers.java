@@ -45,10 +45,6 @@ final class MaxAffectedServers {
     return affected.total();
   }
 
-  void add(FaultWindow window) {
-    add(window.effect(), window.repeats());
-  }
-
   /** Adds the servers that a fault with a target can affect, once or by repeated injection. */
   void add(Effect effect, boolean repeats) {
     add(effect.aim().orElseThrow(), repeats, 1);

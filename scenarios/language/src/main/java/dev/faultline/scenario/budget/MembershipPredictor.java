@@ -14,20 +14,21 @@ import java.util.TreeSet;
  */
 final class MembershipPredictor {
   private final List<NodeId> initial;
-  private final List<FaultWindow> orders;
+  private final List<FaultWindow> commands;
 
   MembershipPredictor(List<NodeId> initial, List<FaultWindow> windows) {
     this.initial = initial;
-    this.orders =
+    this.commands =
         windows.stream().filter(window -> window.effect() instanceof Effect.Order).toList();
   }
 
   /** Returns the sorted voters at a time in nanoseconds. */
   List<NodeId> at(long time) {
     Set<NodeId> members = new TreeSet<>(initial);
-    for (FaultWindow order : orders) {
-      if (order.from() <= time
-          && order.effect() instanceof Effect.Order(Ask ask, Target.Named(List<NodeId> servers))) {
+    for (FaultWindow command : commands) {
+      if (command.from() <= time
+          && command.effect()
+              instanceof Effect.Order(Ask ask, Target.Named(List<NodeId> servers))) {
         ask.carryOut(servers, members);
       }
     }

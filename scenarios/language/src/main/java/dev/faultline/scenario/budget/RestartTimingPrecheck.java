@@ -1,11 +1,11 @@
 package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
+import dev.faultline.scenario.fault.Traits;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
@@ -44,7 +44,7 @@ public final class RestartTimingPrecheck {
 
   /**
    * Warns if the grace period of a {@code stop} is longer than the node's downtime. The default
-   * grace period is exempt, because it usually is.
+   * grace period is exempt, because it outlasts most faults and the user did not choose it.
    */
   private static Optional<String> shortenedGrace(Effect effect, String key, Duration down) {
     return effect instanceof Effect.Stop stop
@@ -82,8 +82,7 @@ public final class RestartTimingPrecheck {
         Stream.concat(
                 run.actions().stream().map(FaultAction::effect),
                 run.rules().stream().map(FaultRule::effect))
-            .anyMatch(effect ->
-                effect instanceof Effect.Order order && !(order.ask() instanceof Ask.Transfer));
+            .anyMatch(effect -> Traits.of(effect).changesMembers());
     return switch (rolling.aim().orElseThrow()) {
       case Target.Named named -> named.nodes();
       case Target.All all when !membersChange -> run.nodes();

@@ -39,7 +39,7 @@ final class ServerConnectivityTracker {
   }
 
   /** Returns the servers that are down, or disconnected from the best-connected server. */
-  List<NodeId> out() {
+  List<NodeId> unavailable() {
     BitSet best = new BitSet();
     if (peers.isEmpty()) {
       best.set(0, servers.size());
@@ -47,9 +47,9 @@ final class ServerConnectivityTracker {
     }
     for (int i = 0; i < peers.size(); i++) {
       if (!down.get(i)) {
-        BitSet heard = (BitSet) peers.get(i).clone();
-        heard.andNot(down);
-        best = heard.cardinality() > best.cardinality() ? heard : best;
+        BitSet reachable = (BitSet) peers.get(i).clone();
+        reachable.andNot(down);
+        best = reachable.cardinality() > best.cardinality() ? reachable : best;
       }
     }
     best.flip(0, servers.size());
@@ -106,10 +106,7 @@ final class ServerConnectivityTracker {
     }
   }
 
-  /**
-   * Returns the indexes of the servers among these nodes. It ignores clients, which do not affect
-   * connectivity between servers.
-   */
+  /** Returns the indexes of the servers among these nodes; clients are ignored. */
   private BitSet indexes(Collection<NodeId> nodes) {
     BitSet indexes = new BitSet();
     nodes.stream().mapToInt(servers::indexOf).filter(i -> i >= 0).forEach(indexes::set);

@@ -24,12 +24,7 @@ record TargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups
     };
   }
 
-  /**
-   * Returns whether links from one set of nodes to another can involve the servers.
-   *
-   * @param from empty for all
-   * @param to empty for all
-   */
+  /** Returns whether some links can involve the servers; an empty side means all nodes. */
   boolean with(List<NodeId> from, List<NodeId> to) {
     return from.isEmpty() || to.isEmpty() || hasAny(from) || hasAny(to);
   }

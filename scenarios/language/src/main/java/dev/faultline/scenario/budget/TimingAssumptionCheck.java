@@ -9,10 +9,10 @@ import dev.faultline.scenario.fault.Traits;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.TimingAssumption;
 import dev.faultline.values.Durations;
-import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +24,7 @@ final class TimingAssumptionCheck {
   private final Budgets budgets;
   private final List<FaultWindow> windows;
   private final FaultStartText startText;
-  private final Norm norm;
+  private final Norm baseline;
   private final Duration farthest;
 
   private TimingAssumptionCheck(RunSettings settings, Budgets budgets, List<FaultWindow> windows) {
@@ -33,7 +33,7 @@ final class TimingAssumptionCheck {
     this.windows = windows;
     this.startText = new FaultStartText(settings, budgets);
     this.farthest = settings.network().geography().farthest();
-    this.norm =
+    this.baseline =
         new Norm(
             settings.network().link().latency().longest(),
             settings.disk().sync().longest(),
@@ -41,7 +41,7 @@ final class TimingAssumptionCheck {
   }
 
   /** Returns the assumptions that can be violated; {@code windows} are sorted by start time. */
-  static List<BrokenAssumption> breaches(
+  static List<BrokenAssumption> brokenAssumptions(
       RunSettings settings, Budgets budgets, List<FaultWindow> windows) {
     if (budgets.timing().equals(TimingAssumption.NONE)) {
       return List.of();
@@ -52,29 +52,23 @@ final class TimingAssumptionCheck {
         .toList();
   }
 
-  /**
-   * A timing assumption that can be violated, with a cause such as {@code the faults can cut links
-   * at 3 s}.
-   */
-  record BrokenAssumption(String what, String reliedOn) {
-    String of(String protocol) {
-      return what + "; " + protocol + " relies on " + reliedOn;
+  /** A timing assumption that can be violated, and the cause for the warning. */
+  record BrokenAssumption(String cause, String reliedOn) {
+    String warning(String protocol) {
+      return cause + "; " + protocol + " relies on " + reliedOn;
     }
   }
 
-  private interface AssumptionTest {
-    Optional<BrokenAssumption> by(FaultWindow window, TimingAssumption reliedOn);
-  }
-
-  private Optional<BrokenAssumption> first(AssumptionTest test) {
+  private Optional<BrokenAssumption> first(
+      BiFunction<FaultWindow, TimingAssumption, Optional<BrokenAssumption>> test) {
     return windows.stream()
         .flatMap(window ->
             test
-                .by(window, budgets.timing(window.effect()))
-                .map(breach ->
+                .apply(window, budgets.timing(window.effect()))
+                .map(broken ->
                     new BrokenAssumption(
-                        "the faults can " + breach.what() + startText.of(window),
-                        breach.reliedOn()))
+                        "the faults can " + broken.cause() + startText.of(window),
+                        broken.reliedOn()))
                 .stream())
         .findFirst();
   }
@@ -110,7 +104,7 @@ final class TimingAssumptionCheck {
                     ? Optional.empty() // Already reported by partition().
                     : late(
                         Traits.of(window.effect())
-                            .travel(window.effect(), Duration.ofNanos(window.lasts()), norm),
+                            .travel(window.effect(), Duration.ofNanos(window.lasts()), baseline),
                         reliedOn,
                         "lose messages",
                         "make messages take ")));
@@ -135,7 +129,8 @@ final class TimingAssumptionCheck {
     if (link.bandwidth().or(settings.network().geography()::regionBandwidth).isPresent()) {
       return late(Norm.NEVER, reliedOn, "messages can wait for bandwidth", "");
     }
-    boolean loses = loses(link.loss(), link.corrupt()) || link.burst().isPresent();
+    // A corrupted message is detected and dropped, so it counts as lost.
+    boolean loses = !link.loss().isNone() || !link.corrupt().isNone() || link.burst().isPresent();
     Duration travel = loses ? Norm.NEVER : link.latency().longest();
     return late(travel, reliedOn, "the network loses messages", "messages can take ");
   }
@@ -152,20 +147,16 @@ final class TimingAssumptionCheck {
                 "messages that arrive within " + Durations.words(most)));
   }
 
-  private static boolean loses(Share loss, Share corrupt) {
-    return !(loss.isNone() && corrupt.isNone());
-  }
-
   // Checks for nodes that pause for too long.
 
   private Optional<BrokenAssumption> pause() {
     return pauseViolation(
-            norm.step(), budgets.timing(), "a server can take ", " over a message or a sync")
+            baseline.step(), budgets.timing(), "a server can take ", " over a message or a sync")
         .or(() ->
             first((window, reliedOn) ->
                 pauseViolation(
                     Traits.of(window.effect())
-                        .standstill(window.effect(), Duration.ofNanos(window.lasts()), norm),
+                        .standstill(window.effect(), Duration.ofNanos(window.lasts()), baseline),
                     reliedOn,
                     window.effect() instanceof Effect.Pause
                         ? "pause nodes for "

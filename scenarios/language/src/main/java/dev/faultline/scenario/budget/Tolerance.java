@@ -34,26 +34,26 @@ public final class Tolerance {
     this.settings = settings;
     this.budgets = budgets;
     this.budget = budgets.whole();
-    this.scopes = budgets.scopes(settings.nodes(), settings.spares());
+    this.scopes = BudgetScope.of(budgets, settings.nodes(), settings.spares());
     this.windows = FaultWindow.of(settings, budgets);
   }
 
   /** Returns whether the scenario is within the budget, so that a violation would be a bug. */
   public static boolean permits(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
-    return new Tolerance(run.settings(), Budgets.of(run.deployment())).isKept();
+    return new Tolerance(run.settings(), Budgets.of(run.deployment())).isWithinBudget();
   }
 
-  private boolean isKept() {
-    return scopes.stream().allMatch(this::isKept)
+  private boolean isWithinBudget() {
+    return scopes.stream().allMatch(this::isWithinBudget)
         && budget.clocks().allows(settings.clock().drift())
         && none(this::driftsTooMuch)
         && (budget.diskDamage() || syncedDataIsDurable())
         && (settings.network().checksums() || nothingIsCorrupted())
-        && TimingAssumptionCheck.breaches(settings, budgets, windows).isEmpty();
+        && TimingAssumptionCheck.brokenAssumptions(settings, budgets, windows).isEmpty();
   }
 
-  private boolean isKept(BudgetScope scope) {
+  private boolean isWithinBudget(BudgetScope scope) {
     return wiped(scope) <= scope.budget().wiped()
         && permanentlyDown(scope) <= scope.budget().stopped();
   }
@@ -68,7 +68,7 @@ public final class Tolerance {
     boolean wipes = windows.stream().anyMatch(FaultWindow::isWipe);
     for (FaultWindow window : windows) {
       if (window.isWipe() || (wipes && window.isRemoval())) {
-        affected.add(window);
+        affected.add(window.effect(), window.repeats());
       }
     }
     return affected.total();
@@ -83,7 +83,7 @@ public final class Tolerance {
     }
     for (FaultWindow window : windows) {
       if (window.isWipe() && window.to() >= settings.duration().toNanos()) {
-        affected.add(window);
+        affected.add(window.effect(), window.repeats());
       }
     }
     return affected.total();

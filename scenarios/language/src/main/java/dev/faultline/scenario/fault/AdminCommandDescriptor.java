@@ -13,16 +13,12 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/**
- * Describes an admin command, such as a membership change or a leadership transfer.
- *
- * @param changesMembers whether the command changes the voting members
- */
+/** Describes an admin command, such as a membership change or a leadership transfer. */
 record AdminCommandDescriptor(
     String about,
     boolean changesMembers,
-    Function<FaultForms, Form<Order>> written,
-    BiFunction<Pool, Luck, Order> drawn)
+    Function<FaultForms, Form<Order>> codecFactory,
+    BiFunction<Pool, Luck, Order> generator)
     implements Traits<Order> {
   static final AdminCommandDescriptor ADD =
       new AdminCommandDescriptor(
@@ -33,15 +29,15 @@ record AdminCommandDescriptor(
                   .targeted(AdminCommandKeys.Added.class)
                   .orElse("learner", false)
                   .as(AdminCommandKeys.Added::effect, AdminCommandKeys.Added::of),
-          (pool, luck) ->
-              new Order(new Ask.Add(luck.at("learner").chance(0.1)), new Target.Spare()));
+          (pool, random) ->
+              new Order(new Ask.Add(random.at("learner").chance(0.1)), new Target.Spare()));
 
   static final AdminCommandDescriptor REMOVE =
       new AdminCommandDescriptor(
           "Admin command: removes members.",
           true,
           only(new Ask.Remove()),
-          (pool, luck) -> new Order(new Ask.Remove(), pool.one(luck)));
+          (pool, random) -> new Order(new Ask.Remove(), pool.one(random)));
 
   static final AdminCommandDescriptor REPLACE =
       new AdminCommandDescriptor(
@@ -52,52 +48,53 @@ record AdminCommandDescriptor(
                   .targeted(AdminCommandKeys.Replaced.class)
                   .with("by", forms.all().server())
                   .as(AdminCommandKeys.Replaced::effect, AdminCommandKeys.Replaced::of),
-          (pool, luck) -> new Order(new Ask.Replace(Optional.empty()), pool.one(luck)));
+          (pool, random) -> new Order(new Ask.Replace(Optional.empty()), pool.one(random)));
 
   static final AdminCommandDescriptor MEMBERS =
       new AdminCommandDescriptor(
           "Admin command: makes exactly these servers the voters.",
           true,
           only(new Ask.Members()),
-          (pool, luck) -> new Order(new Ask.Members(), randomMembers(pool.scene(), luck)));
+          (pool, random) -> new Order(new Ask.Members(), randomMembers(pool.scene(), random)));
 
   static final AdminCommandDescriptor TRANSFER =
       new AdminCommandDescriptor(
           "Admin command: transfers leadership to a member.",
           false,
           only(new Ask.Transfer()),
-          (pool, luck) -> new Order(new Ask.Transfer(), any(pool.scene().servers(), luck)));
+          (pool, random) -> new Order(new Ask.Transfer(), any(pool.scene().servers(), random)));
 
   /** Returns the codec factory for a command whose only key is {@code target}. */
   private static Function<FaultForms, Form<Order>> only(Ask ask) {
-    return forms -> forms.hit(forms.servers(), whom -> new Order(ask, whom), Order::target);
+    return forms ->
+        forms.targetOnly(forms.servers(), target -> new Order(ask, target), Order::target);
   }
 
   /** Draws a new membership of the initial size from the members and spares. */
-  private static Target randomMembers(Scene scene, Luck luck) {
+  private static Target randomMembers(Scene scene, Luck random) {
     return new Target.Named(
         scene.servers().stream()
-            .sorted(Comparator.comparingDouble(server -> luck.at(server.name()).unit()))
+            .sorted(Comparator.comparingDouble(server -> random.at(server.name()).unit()))
             .limit(scene.members().size())
             .sorted()
             .toList());
   }
 
-  private static Target any(List<NodeId> servers, Luck luck) {
-    boolean named = luck.at("named").chance(0.5);
+  private static Target any(List<NodeId> servers, Luck random) {
+    boolean named = random.at("named").chance(0.5);
     return named
-        ? new Target.Named(List.of(luck.at("server").pick(servers)))
+        ? new Target.Named(List.of(random.at("server").pick(servers)))
         : new Target.RandomNodes(1);
   }
 
   @Override
   public Form<Order> form(FaultForms forms) {
-    return written.apply(forms);
+    return codecFactory.apply(forms);
   }
 
   @Override
-  public Order draw(Pool pool, Luck luck) {
-    return drawn.apply(pool, luck);
+  public Order draw(Pool pool, Luck random) {
+    return generator.apply(pool, random);
   }
 
   @Override

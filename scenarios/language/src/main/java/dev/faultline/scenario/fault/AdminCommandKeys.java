@@ -14,11 +14,8 @@ final class AdminCommandKeys {
   record Added(
       @About("The servers to add.") Target target,
       @About("Do they stay learners, without a vote?") boolean learner) {
-    static Added of(Effect effect) {
-      if (effect instanceof Effect.Order(Ask.Add(boolean learner), Target target)) {
-        return new Added(target, learner);
-      }
-      throw new IllegalArgumentException("no order to add: " + effect);
+    static Added of(Effect.Order command) {
+      return new Added(command.target(), ((Ask.Add) command.ask()).learner());
     }
 
     Effect.Order effect() {
@@ -29,11 +26,8 @@ final class AdminCommandKeys {
   record Replaced(
       @About("The member to replace.") Target target,
       @About("Its replacement; a random spare when left out.") Optional<NodeId> by) {
-    static Replaced of(Effect effect) {
-      if (effect instanceof Effect.Order(Ask.Replace(Optional<NodeId> by), Target target)) {
-        return new Replaced(target, by);
-      }
-      throw new IllegalArgumentException("no order to replace: " + effect);
+    static Replaced of(Effect.Order command) {
+      return new Replaced(command.target(), ((Ask.Replace) command.ask()).by());
     }
 
     Effect.Order effect() {

@@ -29,14 +29,14 @@ record ClockFaultDescriptor() implements Traits<Effect> {
   }
 
   @Override
-  public Effect draw(Pool pool, Luck luck) {
-    Target target = pool.target(luck);
-    boolean back = luck.at("back").chance(0.5);
-    if (luck.at("jump").chance(0.5)) {
-      Duration by = pool.time(0.01, 1000, luck.at("by"));
+  public Effect draw(Pool pool, Luck random) {
+    Target target = pool.target(random);
+    boolean back = random.at("back").chance(0.5);
+    if (random.at("jump").chance(0.5)) {
+      Duration by = pool.time(0.01, 1000, random.at("by"));
       return new ClockJump(target, back ? by.negated() : by);
     }
-    long drift = (long) pool.size(1e6, 8e8, luck.at("drift"));
+    long drift = (long) pool.size(1e6, 8e8, random.at("drift"));
     Drift wanted = new Drift(back ? -drift : drift);
     return new ClockDrift(target, pool.scene().budget().clocks().nearest(wanted));
   }
@@ -47,7 +47,7 @@ record ClockFaultDescriptor() implements Traits<Effect> {
   }
 
   @Override
-  public boolean isBorne(Effect effect, TimingAssumption reliedOn) {
-    return !(effect instanceof ClockJump && reliedOn.steadyClocks());
+  public boolean isBorne(Effect effect, TimingAssumption assumed) {
+    return !(effect instanceof ClockJump && assumed.steadyClocks());
   }
 }

@@ -3,12 +3,10 @@ package dev.faultline.scenario.fault;
 import dev.faultline.fault.Effect;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.TimingAssumption;
 import java.time.Duration;
 
 /** Describes the {@code clog} fault, which holds messages back. */
-record ClogDescriptor() implements Traits<Effect.Clog> {
+record ClogDescriptor() implements DelayingFaultDescriptor<Effect.Clog> {
   @Override
   public String about() {
     return "Holds messages back and releases them in order at the end.";
@@ -22,8 +20,8 @@ record ClogDescriptor() implements Traits<Effect.Clog> {
   }
 
   @Override
-  public Effect.Clog draw(Pool pool, Luck luck) {
-    return new Effect.Clog(pool.some(luck.at("from")), pool.some(luck.at("to")));
+  public Effect.Clog draw(Pool pool, Luck random) {
+    return new Effect.Clog(pool.some(random.at("from")), pool.some(random.at("to")));
   }
 
   @Override
@@ -32,17 +30,7 @@ record ClogDescriptor() implements Traits<Effect.Clog> {
   }
 
   @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    return system.budget().timing().delay().isEmpty();
-  }
-
-  @Override
-  public boolean isBorne(Effect.Clog effect, TimingAssumption reliedOn) {
-    return reliedOn.delay().isEmpty();
-  }
-
-  @Override
-  public Duration travel(Effect.Clog effect, Duration lasts, Norm norm) {
-    return norm.latency().plus(lasts);
+  public Duration travel(Effect.Clog effect, Duration lasts, Norm baseline) {
+    return baseline.latency().plus(lasts);
   }
 }

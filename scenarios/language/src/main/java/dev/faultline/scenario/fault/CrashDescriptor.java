@@ -5,11 +5,7 @@ import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.simulation.Deployment;
 
-/**
- * Describes the {@code crash} and {@code wipe} faults.
- *
- * @param wipe whether the disks are lost too
- */
+/** Describes the {@code crash} fault, and {@code wipe}, a crash that also loses the disks. */
 record CrashDescriptor(boolean wipe) implements Traits<Crash> {
   @Override
   public String about() {
@@ -20,13 +16,13 @@ record CrashDescriptor(boolean wipe) implements Traits<Crash> {
 
   @Override
   public Form<Crash> form(FaultForms forms) {
-    return forms.hit(
-        wipe ? forms.servers() : forms.nodes(), hit -> new Crash(hit, wipe), Crash::target);
+    return forms.targetOnly(
+        wipe ? forms.servers() : forms.nodes(), target -> new Crash(target, wipe), Crash::target);
   }
 
   @Override
-  public Crash draw(Pool pool, Luck luck) {
-    return new Crash(wipe ? pool.target(luck) : pool.anybody(luck), wipe);
+  public Crash draw(Pool pool, Luck random) {
+    return new Crash(wipe ? pool.target(random) : pool.anybody(random), wipe);
   }
 
   @Override

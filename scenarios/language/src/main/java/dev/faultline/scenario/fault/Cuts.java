@@ -15,65 +15,65 @@ public final class Cuts {
 
   private Cuts() {}
 
-  static Cut any(Pool pool, Luck luck) {
-    if (!pool.scene().sites().isEmpty() && luck.at("around").chance(AROUND_SITES)) {
-      return aroundSite(pool.scene(), luck);
+  static Cut any(Pool pool, Luck random) {
+    if (!pool.scene().sites().isEmpty() && random.at("around").chance(AROUND_SITES)) {
+      return aroundSite(pool.scene(), random);
     }
-    if (!pool.scene().clients().isEmpty() && luck.at("clients").chance(AROUND_CLIENTS)) {
-      return aroundClients(pool.scene(), luck);
+    if (!pool.scene().clients().isEmpty() && random.at("clients").chance(AROUND_CLIENTS)) {
+      return aroundClients(pool.scene(), random);
     }
     if (pool.scene().servers().size() == 1) {
-      return groups(pool.scene(), luck);
+      return groups(pool.scene(), random);
     }
-    return switch (luck.at("shape").whole(0, 9)) {
-      case 0, 1, 2 -> new Cut.Isolate(pool.one(luck));
-      case 3 -> new Cut.Isolate(pool.target(luck));
-      case 4 -> new Cut.Split(pool.target(luck));
-      case 5 -> new Cut.Bridge(pool.one(luck));
+    return switch (random.at("shape").whole(0, 9)) {
+      case 0, 1, 2 -> new Cut.Isolate(pool.one(random));
+      case 3 -> new Cut.Isolate(pool.target(random));
+      case 4 -> new Cut.Split(pool.target(random));
+      case 5 -> new Cut.Bridge(pool.one(random));
       case 6 -> new Cut.Ring();
-      case 7 -> new Cut.OneWay(pool.some(luck.at("from")), pool.some(luck.at("to")));
-      default -> groups(pool.scene(), luck);
+      case 7 -> new Cut.OneWay(pool.some(random.at("from")), pool.some(random.at("to")));
+      default -> groups(pool.scene(), random);
     };
   }
 
   /** Draws a partial partition, or the isolation of a single server. */
-  public static Cut partial(Pool pool, Luck luck) {
+  public static Cut partial(Pool pool, Luck random) {
     if (pool.scene().servers().size() == 1) {
-      return groups(pool.scene(), luck);
+      return groups(pool.scene(), random);
     }
-    return switch (luck.at("shape").whole(0, 9)) {
-      case 0 -> new Cut.Isolate(pool.one(luck));
-      case 1, 2 -> new Cut.Bridge(pool.one(luck));
+    return switch (random.at("shape").whole(0, 9)) {
+      case 0 -> new Cut.Isolate(pool.one(random));
+      case 1, 2 -> new Cut.Bridge(pool.one(random));
       case 3 -> new Cut.Ring();
-      case 4 -> new Cut.OneWay(pool.some(luck.at("from")), pool.some(luck.at("to")));
-      default -> links(pool.scene().servers(), luck);
+      case 4 -> new Cut.OneWay(pool.some(random.at("from")), pool.some(random.at("to")));
+      default -> links(pool.scene().servers(), random);
     };
   }
 
   /** Cuts off a region, a zone or a rack, together with its clients. */
-  private static Cut aroundSite(Scene scene, Luck luck) {
-    List<NodeId> inside = luck.at("site").pick(scene.sites()).nodes();
+  private static Cut aroundSite(Scene scene, Luck random) {
+    List<NodeId> inside = random.at("site").pick(scene.sites()).nodes();
     List<NodeId> outside = new ArrayList<>(scene.servers());
     outside.addAll(scene.clients());
     outside.removeAll(new HashSet<>(inside));
-    return outside.isEmpty() ? groups(scene, luck) : new Cut.Groups(List.of(inside, outside));
+    return outside.isEmpty() ? groups(scene, random) : new Cut.Groups(List.of(inside, outside));
   }
 
   /** Cuts half of the clients off from all servers, so that their sessions and leases expire. */
-  private static Cut aroundClients(Scene scene, Luck luck) {
+  private static Cut aroundClients(Scene scene, Luck random) {
     List<NodeId> clients = scene.clients();
     int half = Math.ceilDiv(clients.size(), 2);
-    int first = luck.at("first").whole(0, clients.size() - half);
+    int first = random.at("first").whole(0, clients.size() - half);
     return new Cut.Groups(List.of(clients.subList(first, first + half), scene.servers()));
   }
 
   /** Cuts each link between servers with equal probability, and at least one link. */
-  private static Cut links(List<NodeId> servers, Luck luck) {
-    double chance = luck.at("chance").pick(List.of(0.3, 0.5, 0.7));
+  private static Cut links(List<NodeId> servers, Luck random) {
+    double chance = random.at("chance").pick(List.of(0.3, 0.5, 0.7));
     List<Cut.Link> links = new ArrayList<>();
     for (int i = 0; i < servers.size(); i++) {
       for (NodeId other : servers.subList(i + 1, servers.size())) {
-        if (luck.at(servers.get(i).name()).at(other.name()).chance(chance)) {
+        if (random.at(servers.get(i).name()).at(other.name()).chance(chance)) {
           links.add(new Cut.Link(servers.get(i), other));
         }
       }
@@ -84,12 +84,12 @@ public final class Cuts {
   }
 
   /** Splits servers and clients into two sides; some nodes stay connected to both. */
-  private static Cut groups(Scene scene, Luck luck) {
+  private static Cut groups(Scene scene, Luck random) {
     List<List<NodeId>> sides = List.of(new ArrayList<>(), new ArrayList<>());
     List<NodeId> all = new ArrayList<>(scene.servers());
     all.addAll(scene.clients());
     for (NodeId node : all) {
-      int side = luck.at(node.name()).pick(List.of(0, 0, 1, 1, 2));
+      int side = random.at(node.name()).pick(List.of(0, 0, 1, 1, 2));
       if (side < sides.size()) {
         sides.get(side).add(node);
       }

@@ -30,13 +30,13 @@ record DiskFaultDescriptor() implements Traits<Effect> {
   }
 
   @Override
-  public Effect draw(Pool pool, Luck luck) {
-    Target target = pool.target(luck);
-    if (pool.scene().budget().diskDamage() && luck.at("corrupt").chance(0.5)) {
-      return new CorruptDisk(target, pool.share(luck.at("share")));
+  public Effect draw(Pool pool, Luck random) {
+    Target target = pool.target(random);
+    if (pool.scene().budget().diskDamage() && random.at("corrupt").chance(0.5)) {
+      return new CorruptDisk(target, pool.share(random.at("share")));
     }
-    return switch (luck.at("disk").whole(1, 3)) {
-      case 1 -> new SlowDisk(target, pool.factor(luck.at("factor")));
+    return switch (random.at("disk").whole(1, 3)) {
+      case 1 -> new SlowDisk(target, pool.factor(random.at("factor")));
       case 2 -> new FailSyncs(target);
       default -> new FullDisk(target);
     };
@@ -54,12 +54,14 @@ record DiskFaultDescriptor() implements Traits<Effect> {
   }
 
   @Override
-  public boolean isBorne(Effect effect, TimingAssumption reliedOn) {
-    return !(effect instanceof SlowDisk) || reliedOn.pause().isEmpty();
+  public boolean isBorne(Effect effect, TimingAssumption assumed) {
+    return !(effect instanceof SlowDisk) || assumed.pause().isEmpty();
   }
 
   @Override
-  public Duration standstill(Effect effect, Duration lasts, Norm norm) {
-    return effect instanceof SlowDisk slow ? Norm.times(norm.sync(), slow.factor()) : Duration.ZERO;
+  public Duration standstill(Effect effect, Duration lasts, Norm baseline) {
+    return effect instanceof SlowDisk slow
+        ? Norm.times(baseline.sync(), slow.factor())
+        : Duration.ZERO;
   }
 }

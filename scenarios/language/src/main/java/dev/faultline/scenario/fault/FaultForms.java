@@ -26,10 +26,13 @@ record FaultForms(Forms all, Form<Target> nodes, Form<Target> servers, Form<Stri
   }
 
   /** Returns the codec for an effect whose only key is {@code target}. */
-  <E> Form<E> hit(Form<Target> target, Function<Target, E> effect, Function<E, Target> whom) {
+  <E> Form<E> targetOnly(
+      Form<Target> target, Function<Target, E> effect, Function<E, Target> targetOf) {
     return all.record(EffectKeys.TargetOnly.class)
         .with("target", target)
-        .as(hit -> effect.apply(hit.target()), made -> new EffectKeys.TargetOnly(whom.apply(made)));
+        .as(
+            keys -> effect.apply(keys.target()),
+            written -> new EffectKeys.TargetOnly(targetOf.apply(written)));
   }
 
   /** Returns the codec for a record whose {@code target} is servers. */

@@ -13,12 +13,12 @@ record KillDescriptor() implements Traits<Kill> {
 
   @Override
   public Form<Kill> form(FaultForms forms) {
-    return forms.hit(forms.nodes(), Kill::new, Kill::target);
+    return forms.targetOnly(forms.nodes(), Kill::new, Kill::target);
   }
 
   @Override
-  public Kill draw(Pool pool, Luck luck) {
-    return new Kill(pool.anybody(luck));
+  public Kill draw(Pool pool, Luck random) {
+    return new Kill(pool.anybody(random));
   }
 
   @Override

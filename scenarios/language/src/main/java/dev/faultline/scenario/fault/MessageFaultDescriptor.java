@@ -4,8 +4,6 @@ import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.Effect.MessageFault;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.TimingAssumption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,16 +11,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Describes the faults that drop, delay, duplicate or corrupt individual messages.
- *
- * @param fate draws what happens to the messages
- */
+/** Describes the faults that drop, delay, duplicate or corrupt individual messages. */
 record MessageFaultDescriptor(
     String about,
-    Function<FaultForms, Form<MessageFault>> written,
+    Function<FaultForms, Form<MessageFault>> codecFactory,
     BiFunction<Pool, Luck, Fate> fate)
-    implements Traits<MessageFault> {
+    implements DelayingFaultDescriptor<MessageFault> {
   static final MessageFaultDescriptor DROP =
       new MessageFaultDescriptor(
           "Loses single messages.",
@@ -30,7 +24,7 @@ record MessageFaultDescriptor(
               forms
                   .messages(MessageKeys.Selected.class)
                   .as(MessageKeys.Selected::dropped, MessageKeys.Selected::of),
-          (pool, luck) -> new Fate.Drop());
+          (pool, random) -> new Fate.Drop());
 
   static final MessageFaultDescriptor DELAY =
       new MessageFaultDescriptor(
@@ -39,7 +33,7 @@ record MessageFaultDescriptor(
               forms
                   .messages(MessageKeys.Delayed.class)
                   .as(MessageKeys.Delayed::fault, MessageKeys.Delayed::of),
-          (pool, luck) -> new Fate.Delay(pool.time(1e-3, 10, luck.at("by"))));
+          (pool, random) -> new Fate.Delay(pool.time(1e-3, 10, random.at("by"))));
 
   static final MessageFaultDescriptor DUPLICATE =
       new MessageFaultDescriptor(
@@ -49,7 +43,7 @@ record MessageFaultDescriptor(
                   .messages(MessageKeys.Duplicated.class)
                   .orElse("after", Duration.ZERO)
                   .as(MessageKeys.Duplicated::fault, MessageKeys.Duplicated::of),
-          (pool, luck) -> new Fate.Duplicate(pool.time(1e-3, 10, luck.at("after"))));
+          (pool, random) -> new Fate.Duplicate(pool.time(1e-3, 10, random.at("after"))));
 
   static final MessageFaultDescriptor CORRUPT =
       new MessageFaultDescriptor(
@@ -58,23 +52,23 @@ record MessageFaultDescriptor(
               forms
                   .messages(MessageKeys.Selected.class)
                   .as(MessageKeys.Selected::corrupted, MessageKeys.Selected::of),
-          (pool, luck) -> new Fate.Corrupt());
+          (pool, random) -> new Fate.Corrupt());
 
   @Override
   public Form<MessageFault> form(FaultForms forms) {
-    return written.apply(forms);
+    return codecFactory.apply(forms);
   }
 
   @Override
-  public MessageFault draw(Pool pool, Luck luck) {
+  public MessageFault draw(Pool pool, Luck random) {
     List<String> messages = pool.scene().messages();
-    boolean anyMessage = messages.isEmpty() || luck.at("anyMessage").chance(0.2);
+    boolean anyMessage = messages.isEmpty() || random.at("anyMessage").chance(0.2);
     return new MessageFault(
-        fate.apply(pool, luck),
-        pool.someOrAny(luck.at("from")),
-        pool.someOrAny(luck.at("to")),
-        anyMessage ? Optional.empty() : Optional.of(luck.at("message").pick(messages)),
-        (int) luck.at("count").magnitude(1, 300));
+        fate.apply(pool, random),
+        pool.someOrAny(random.at("from")),
+        pool.someOrAny(random.at("to")),
+        anyMessage ? Optional.empty() : Optional.of(random.at("message").pick(messages)),
+        (int) random.at("count").magnitude(1, 300));
   }
 
   @Override
@@ -91,22 +85,12 @@ record MessageFaultDescriptor(
   }
 
   @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    return system.budget().timing().delay().isEmpty();
-  }
-
-  @Override
-  public boolean isBorne(MessageFault fault, TimingAssumption reliedOn) {
-    return reliedOn.delay().isEmpty();
-  }
-
-  @Override
-  public Duration travel(MessageFault fault, Duration lasts, Norm norm) {
+  public Duration travel(MessageFault fault, Duration lasts, Norm baseline) {
     return switch (fault.fate()) {
       case Fate.Drop drop -> Norm.NEVER;
       case Fate.Corrupt corrupt -> Norm.NEVER;
-      case Fate.Delay(Duration by) -> norm.latency().plus(by);
-      case Fate.Duplicate(Duration after) -> norm.latency().plus(after);
+      case Fate.Delay(Duration by) -> baseline.latency().plus(by);
+      case Fate.Duplicate(Duration after) -> baseline.latency().plus(after);
     };
   }
 }

@@ -4,8 +4,6 @@ import dev.faultline.fault.Effect.Noise;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.TimingAssumption;
 import dev.faultline.values.RecordShape;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Describes the {@code network} fault, which degrades links. */
-record NetworkFaultDescriptor() implements Traits<Noise> {
+record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
   @Override
   public String about() {
     return "Makes links worse: what is given replaces the links' own settings.";
@@ -28,20 +26,20 @@ record NetworkFaultDescriptor() implements Traits<Noise> {
   }
 
   @Override
-  public Noise draw(Pool pool, Luck luck) {
-    Luck tail = luck.at("tail");
-    boolean slower = luck.at("slower").chance(0.5);
-    boolean bursts = luck.at("bursts").chance(0.3);
-    boolean doubling = luck.at("doubling").chance(0.3);
-    boolean losing = luck.at("losing").chance(0.5) || !(slower || bursts || doubling);
+  public Noise draw(Pool pool, Luck random) {
+    Luck tail = random.at("tail");
+    boolean slower = random.at("slower").chance(0.5);
+    boolean bursts = random.at("bursts").chance(0.3);
+    boolean doubling = random.at("doubling").chance(0.3);
+    boolean losing = random.at("losing").chance(0.5) || !(slower || bursts || doubling);
     return new Noise(
-        pool.someOrAny(luck.at("from")),
-        pool.someOrAny(luck.at("to")),
-        given(slower, () -> pool.around(pool.time(0.01, 2, luck.at("latency")), tail)),
-        given(losing, () -> pool.share(luck.at("loss"))),
-        given(doubling, () -> pool.share(luck.at("duplicate"))),
+        pool.someOrAny(random.at("from")),
+        pool.someOrAny(random.at("to")),
+        given(slower, () -> pool.around(pool.time(0.01, 2, random.at("latency")), tail)),
+        given(losing, () -> pool.share(random.at("loss"))),
+        given(doubling, () -> pool.share(random.at("duplicate"))),
         Optional.empty(),
-        given(bursts, () -> pool.bursts(luck.at("burst"))));
+        given(bursts, () -> pool.bursts(random.at("burst"))));
   }
 
   private static <T> Optional<T> given(boolean present, Supplier<T> value) {
@@ -50,38 +48,29 @@ record NetworkFaultDescriptor() implements Traits<Noise> {
 
   @Override
   public long strangeness(Noise noise) {
-    return 30 * ways(noise).count();
+    return 30 * degradations(noise).count();
   }
 
   /** Removes one kind of degradation, such as loss, in each weaker version. */
   @Override
   public Stream<Noise> milder(Noise noise) {
     RecordShape shape = RecordShape.of(Noise.class);
-    return ways(noise)
-        .mapToObj(way -> shape.with(noise, way, Optional.empty()))
+    return degradations(noise)
+        .mapToObj(degradation -> shape.with(noise, degradation, Optional.empty()))
         .flatMap(Optional::stream)
         .map(Noise.class::cast);
   }
 
   /** Returns the indexes of the components that are set, such as loss or latency. */
-  private static IntStream ways(Noise noise) {
+  private static IntStream degradations(Noise noise) {
     RecordShape shape = RecordShape.of(Noise.class);
     return IntStream.range(0, shape.size())
-        .filter(i -> shape.read(noise, i) instanceof Optional<?> way && way.isPresent());
+        .filter(i ->
+            shape.read(noise, i) instanceof Optional<?> degradation && degradation.isPresent());
   }
 
   @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    return system.budget().timing().delay().isEmpty();
-  }
-
-  @Override
-  public boolean isBorne(Noise noise, TimingAssumption reliedOn) {
-    return reliedOn.delay().isEmpty();
-  }
-
-  @Override
-  public Duration travel(Noise noise, Duration lasts, Norm norm) {
+  public Duration travel(Noise noise, Duration lasts, Norm baseline) {
     boolean loses =
         Stream.of(noise.loss(), noise.corrupt())
             .anyMatch(share -> share.filter(given -> !given.isNone()).isPresent());

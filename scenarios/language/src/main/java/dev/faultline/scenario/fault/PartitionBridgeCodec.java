@@ -40,6 +40,6 @@ record PartitionBridgeCodec(TargetCodec target) implements Form<Target> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.anyOf(List.of(RANDOM.schema(schemas), target.schema(schemas)));
+    return schemas.anyOf(RANDOM, target);
   }
 }

@@ -88,7 +88,7 @@ final class PartitionCodec implements Form<Cut> {
    */
   private Cut shape(Value value) {
     Cut cut = shapes.read(value);
-    if (!(cut instanceof Isolate(Target whom))) {
+    if (!(cut instanceof Isolate(Target isolated))) {
       return cut;
     }
     Value written = value.get("isolate").orElseThrow();
@@ -96,14 +96,14 @@ final class PartitionCodec implements Form<Cut> {
       return cut;
     }
     boolean several =
-        whom instanceof Target.RandomSets drawn
+        isolated instanceof Target.RandomSets drawn
             ? drawn.count() > 1
             : written.tree() instanceof Sequence && written.items(target).size() > 1;
     if (several) {
       throw written.error(
           "expected one place; split cuts off several together, and sides such as [eu, us, asia] each");
     }
-    return new Split(whom);
+    return new Split(isolated);
   }
 
   private Groups groups(Value value) {

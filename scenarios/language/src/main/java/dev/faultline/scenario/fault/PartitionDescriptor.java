@@ -21,8 +21,8 @@ record PartitionDescriptor() implements Traits<Effect.Partition> {
   }
 
   @Override
-  public Effect.Partition draw(Pool pool, Luck luck) {
-    return new Effect.Partition(Cuts.any(pool, luck));
+  public Effect.Partition draw(Pool pool, Luck random) {
+    return new Effect.Partition(Cuts.any(pool, random));
   }
 
   @Override
@@ -32,8 +32,8 @@ record PartitionDescriptor() implements Traits<Effect.Partition> {
 
   @Override
   public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    TimingAssumption reliedOn = system.budget().timing();
-    return !reliedOn.connected() && reliedOn.delay().isEmpty();
+    TimingAssumption assumed = system.budget().timing();
+    return !assumed.connected() && assumed.delay().isEmpty();
   }
 
   @Override
@@ -42,12 +42,12 @@ record PartitionDescriptor() implements Traits<Effect.Partition> {
   }
 
   @Override
-  public boolean isBorne(Effect.Partition effect, TimingAssumption reliedOn) {
-    return !reliedOn.connected() && reliedOn.delay().isEmpty();
+  public boolean isBorne(Effect.Partition effect, TimingAssumption assumed) {
+    return !assumed.connected() && assumed.delay().isEmpty();
   }
 
   @Override
-  public Duration travel(Effect.Partition effect, Duration lasts, Norm norm) {
+  public Duration travel(Effect.Partition effect, Duration lasts, Norm baseline) {
     return Norm.NEVER;
   }
 }

@@ -15,12 +15,12 @@ record PauseDescriptor() implements Traits<Pause> {
 
   @Override
   public Form<Pause> form(FaultForms forms) {
-    return forms.hit(forms.nodes(), Pause::new, Pause::target);
+    return forms.targetOnly(forms.nodes(), Pause::new, Pause::target);
   }
 
   @Override
-  public Pause draw(Pool pool, Luck luck) {
-    return new Pause(pool.anybody(luck));
+  public Pause draw(Pool pool, Luck random) {
+    return new Pause(pool.anybody(random));
   }
 
   @Override
@@ -34,12 +34,12 @@ record PauseDescriptor() implements Traits<Pause> {
   }
 
   @Override
-  public boolean isBorne(Pause effect, TimingAssumption reliedOn) {
-    return reliedOn.pause().isEmpty();
+  public boolean isBorne(Pause effect, TimingAssumption assumed) {
+    return assumed.pause().isEmpty();
   }
 
   @Override
-  public Duration standstill(Pause effect, Duration lasts, Norm norm) {
+  public Duration standstill(Pause effect, Duration lasts, Norm baseline) {
     return lasts;
   }
 }

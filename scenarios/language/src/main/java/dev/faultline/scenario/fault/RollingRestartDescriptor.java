@@ -74,11 +74,11 @@ record RollingRestartDescriptor() implements Traits<RollingRestart> {
   }
 
   @Override
-  public RollingRestart draw(Pool pool, Luck luck) {
-    Duration down = pool.time(0.01, 1, luck.at("down"));
-    Duration every = down.multipliedBy(luck.at("every").whole(1, 3));
+  public RollingRestart draw(Pool pool, Luck random) {
+    Duration down = pool.time(0.01, 1, random.at("down"));
+    Duration every = down.multipliedBy(random.at("every").whole(1, 3));
     return new RestartKeys(
-            new Target.All(), down, every, 1, luck.at("by").pick(STOP_MODES), Optional.empty())
+            new Target.All(), down, every, 1, random.at("by").pick(STOP_MODES), Optional.empty())
         .effect();
   }
 

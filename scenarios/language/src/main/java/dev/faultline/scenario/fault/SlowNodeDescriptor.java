@@ -27,8 +27,9 @@ record SlowNodeDescriptor() implements Traits<Slow> {
   }
 
   @Override
-  public Slow draw(Pool pool, Luck luck) {
-    return new Slow(pool.target(luck), pool.factor(luck.at("factor")), pool.time(1e-4, 0.3, luck));
+  public Slow draw(Pool pool, Luck random) {
+    return new Slow(
+        pool.target(random), pool.factor(random.at("factor")), pool.time(1e-4, 0.3, random));
   }
 
   @Override
@@ -47,12 +48,12 @@ record SlowNodeDescriptor() implements Traits<Slow> {
   }
 
   @Override
-  public boolean isBorne(Slow effect, TimingAssumption reliedOn) {
-    return reliedOn.pause().isEmpty();
+  public boolean isBorne(Slow effect, TimingAssumption assumed) {
+    return assumed.pause().isEmpty();
   }
 
   @Override
-  public Duration standstill(Slow effect, Duration lasts, Norm norm) {
-    return Norm.times(norm.step(), effect.factor()).plus(effect.by());
+  public Duration standstill(Slow effect, Duration lasts, Norm baseline) {
+    return Norm.times(baseline.step(), effect.factor()).plus(effect.by());
   }
 }

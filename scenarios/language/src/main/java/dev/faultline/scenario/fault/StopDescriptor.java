@@ -27,8 +27,8 @@ record StopDescriptor() implements Traits<Stop> {
   }
 
   @Override
-  public Stop draw(Pool pool, Luck luck) {
-    return new Stop(pool.anybody(luck), pool.time(0.01, 3, luck.at("grace")));
+  public Stop draw(Pool pool, Luck random) {
+    return new Stop(pool.anybody(random), pool.time(0.01, 3, random.at("grace")));
   }
 
   @Override

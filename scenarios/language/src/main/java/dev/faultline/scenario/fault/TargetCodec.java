@@ -20,7 +20,6 @@ import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
@@ -86,7 +85,7 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
       case Scalar scalar -> word(value, scalar.text());
       case Sequence sequence -> new Named(NodeLists.distinct(value, this, forms.nodeRange()));
       case Mapping mapping when sets().fits(value) -> sets().read(value);
-      case Mapping mapping -> drawn(most(value)).read(value).target();
+      case Mapping mapping -> drawn(candidateCount(value)).read(value).target();
     };
   }
 
@@ -116,8 +115,7 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
         Stream.concat(
                 roles().words().keySet().stream(), roster.groupsAndClients().keySet().stream())
             .toList();
-    throw value.error(
-        "expected " + what() + ", got " + value.tree().description() + Spelling.hint(word, words));
+    throw value.unknownWord(what(), words);
   }
 
   /** Returns whether a target names whole regions, zones or racks. */
@@ -142,7 +140,7 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
   }
 
   /** Returns the number of nodes that the target can be drawn from. */
-  private int most(Value value) {
+  private int candidateCount(Value value) {
     Roster roster = forms.roster();
     return drawn(1)
         .keys(value)
@@ -199,7 +197,7 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
     return new EnumForm<>(words);
   }
 
-  private RecordForm<Drawn> drawn(int most) {
-    return forms.record(Drawn.class).with("random", Forms.count(1, most)).with("of", forms.group());
+  private RecordForm<Drawn> drawn(int max) {
+    return forms.record(Drawn.class).with("random", Forms.count(1, max)).with("of", forms.group());
   }
 }

@@ -24,7 +24,7 @@ public interface Traits<E extends Effect> {
   Form<E> form(FaultForms forms);
 
   /** Draws a random effect of this kind. */
-  E draw(Pool pool, Luck luck);
+  E draw(Pool pool, Luck random);
 
   /** Returns how hard the fault is to understand, which shrinking minimizes; 0 for a crash. */
   long strangeness(E effect);
@@ -70,21 +70,18 @@ public interface Traits<E extends Effect> {
     return false;
   }
 
-  /**
-   * Returns whether the system's timing assumptions hold under this fault, however severe or long
-   * it is.
-   */
-  default boolean isBorne(E effect, TimingAssumption reliedOn) {
+  /** Returns whether the timing assumptions hold under this fault at any severity and length. */
+  default boolean isBorne(E effect, TimingAssumption assumed) {
     return true;
   }
 
   /** Returns the maximum latency of an affected message; zero if messages are not affected. */
-  default Duration travel(E effect, Duration lasts, Norm norm) {
+  default Duration travel(E effect, Duration lasts, Norm baseline) {
     return Duration.ZERO;
   }
 
   /** Returns the longest time for which the effect can pause a node. */
-  default Duration standstill(E effect, Duration lasts, Norm norm) {
+  default Duration standstill(E effect, Duration lasts, Norm baseline) {
     return Duration.ZERO;
   }
 }

@@ -14,12 +14,12 @@ record UpgradeDescriptor() implements Traits<Upgrade> {
 
   @Override
   public Form<Upgrade> form(FaultForms forms) {
-    return forms.hit(forms.servers(), Upgrade::new, Upgrade::target);
+    return forms.targetOnly(forms.servers(), Upgrade::new, Upgrade::target);
   }
 
   @Override
-  public Upgrade draw(Pool pool, Luck luck) {
-    return new Upgrade(pool.one(luck));
+  public Upgrade draw(Pool pool, Luck random) {
+    return new Upgrade(pool.one(random));
   }
 
   @Override

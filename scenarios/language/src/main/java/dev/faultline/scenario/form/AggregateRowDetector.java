@@ -22,9 +22,6 @@ final class AggregateRowDetector {
   private final List<Integer> countColumns;
   private String firstMetric = "";
 
-  /**
-   * @param headings empty if the file has no header row
-   */
   AggregateRowDetector(List<String> headings) {
     this.headings = headings;
     this.metricColumn = columns(headings, METRIC).stream().findFirst().orElse(-1);

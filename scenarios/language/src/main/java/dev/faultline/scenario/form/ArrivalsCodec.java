@@ -10,21 +10,13 @@ import java.util.SequencedMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for arrivals. Times from a file are written as a list, so output is self-contained. */
-final class ArrivalsCodec implements Form<Arrivals> {
+record ArrivalsCodec(Path folder, Form<Arrivals> variants) implements Form<Arrivals> {
   private static final Form<Double> RATE_OR_NONE =
       Forms.text(
           "a rate such as 200/s or 0/s",
           Forms.A_RATE,
           text -> text.matches("0(\\.0*)? */ *(s|m|min|h)") ? 0 : Rate.parse(text).perSecond(),
           rate -> rate == 0 ? "0/s" : new Rate(rate).toString());
-
-  private final Path folder;
-  private final Form<Arrivals> variants;
-
-  private ArrivalsCodec(Path folder, Form<Arrivals> variants) {
-    this.folder = folder;
-    this.variants = variants;
-  }
 
   static Form<Arrivals> of(Path folder, Forms forms) {
     SequencedMap<String, Arrivals> words = new LinkedHashMap<>();
@@ -66,10 +58,7 @@ final class ArrivalsCodec implements Form<Arrivals> {
     return variants.what();
   }
 
-  /**
-   * Reads the arrivals from a file or from one of the other variants. Only {@code file} can have
-   * sibling keys, such as {@code column}.
-   */
+  /** Unlike the other variants, {@code file} can have sibling keys, such as {@code column}. */
   @Override
   public Arrivals read(Value value) {
     if (value.get("file").isEmpty()) {

@@ -1,6 +1,5 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.Capacity;
 import java.util.List;
@@ -25,12 +24,7 @@ record CapacityCodec(int least, int most) implements Form<Capacity> {
       return new Capacity(number().read(value));
     }
     if (!word.text().equals(UNLIMITED)) {
-      throw value.error(
-          "expected "
-              + what()
-              + ", got "
-              + word.description()
-              + Spelling.hint(word.text(), List.of(UNLIMITED)));
+      throw value.unknownWord(what(), List.of(UNLIMITED));
     }
     return Capacity.UNLIMITED;
   }

@@ -21,21 +21,17 @@ record ColumnSelection(
     Optional<String> tool,
     List<Integer> alternatives) {
 
-  /**
-   * Selects the column, its unit and the rows.
-   *
-   * @throws IllegalArgumentException when no column fits
-   */
-  static ColumnSelection of(Table table, FileOptions options, TimeColumnKind quantity) {
+  /** Selects the column, unit and rows, or throws {@link IllegalArgumentException}. */
+  static ColumnSelection of(Table table, FileOptions options, TimeColumnKind kind) {
     TableColumns columns = TableColumns.of(table);
-    Optional<LoadToolExport> export = LoadToolExport.of(columns, quantity);
+    Optional<LoadToolExport> export = LoadToolExport.of(columns, kind);
     List<Integer> candidates =
         options
             .column()
             .map(columns::named)
             .or(() -> export.map(known -> columns.find(known.column()).orElseThrow()))
             .map(List::of)
-            .orElseGet(() -> byHeading(columns, quantity));
+            .orElseGet(() -> byHeading(columns, kind));
     int column = candidates.getFirst();
     OptionalInt date = dateColumn(table, columns, column);
     Optional<DataFileTimeUnit> unit =
@@ -58,8 +54,8 @@ record ColumnSelection(
   }
 
   /**
-   * Returns the time unit that a column heading names. The heading {@code msec} of an access log
-   * names none, because nginx's {@code $msec} is in seconds.
+   * Returns the unit that a heading names. In an access log, nginx's {@code msec} is no unit: it
+   * holds seconds.
    */
   private static Optional<DataFileTimeUnit> unitOf(String heading, Table table) {
     return table instanceof AccessLog && heading.equals("msec")
@@ -67,13 +63,13 @@ record ColumnSelection(
         : DataFileTimeUnit.ofHeading(heading);
   }
 
-  private static List<Integer> byHeading(TableColumns columns, TimeColumnKind quantity) {
+  private static List<Integer> byHeading(TableColumns columns, TimeColumnKind kind) {
     List<Integer> candidates =
-        columns.count() == 1 ? List.of(0) : quantity.candidates(columns.headings());
+        columns.count() == 1 ? List.of(0) : kind.candidates(columns.headings());
     if (candidates.isEmpty()) {
       throw new IllegalArgumentException(
           "expected one column, or a heading with "
-              + quantity.examples()
+              + kind.examples()
               + " in it; put column beside file, with "
               + columns.all());
     }

@@ -17,10 +17,7 @@ import java.util.regex.Pattern;
  */
 record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row heading, List<Row> sample)
     implements Table {
-  /**
-   * The cell separators to try, in order. The comma is last, because it also occurs in numbers and
-   * text.
-   */
+  /** The separators to try, in order; the comma is last because numbers and text contain it. */
   private static final String SEPARATORS = "\t;|,";
 
   private static final int SAMPLE_ROWS = 200;
@@ -34,12 +31,12 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   /** Tries each separator on the start of a text, and takes the one that fits most rows. */
   static CsvTable of(TableText text, String start) throws IOException {
     CsvTable best = split(text, CsvDialect.of(',', start), start);
-    long bestFit = 0;
+    long bestScore = 0;
     for (int i = 0; i < SEPARATORS.length(); i++) {
       CsvTable table = split(text, CsvDialect.of(SEPARATORS.charAt(i), start), start);
-      if (table.fit() > bestFit) {
+      if (table.score() > bestScore) {
         best = table;
-        bestFit = table.fit();
+        bestScore = table.score();
       }
     }
     return best;
@@ -49,7 +46,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
    * Scores the separator by the number of sample rows that have the expected width. A header row
    * with several columns outweighs all sample rows.
    */
-  private long fit() {
+  private long score() {
     int width = sample.isEmpty() || heading.width() > 1 ? heading.width() : widthOfData();
     long even = sample.stream().filter(row -> width > 1 && row.width() == width).count();
     return heading.cells().size() > 1 ? SAMPLE_ROWS + even : even;
@@ -90,7 +87,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   private static Optional<Row> heading(List<Row> rows) {
     Row best = NO_HEADING;
     boolean belowValues = false;
-    for (Row row : rows.stream().filter(row -> !isRemark(row)).limit(MAX_TITLES).toList()) {
+    for (Row row : rows.stream().filter(row -> !isComment(row)).limit(MAX_TITLES).toList()) {
       int width = row.cells().size();
       if (Row.isValue(row.cell(0))) {
         break;
@@ -126,15 +123,13 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
    * Returns whether a row is a comment, or Excel's separator directive such as {@code sep=;}. A
    * first cell of just {@code #} is a column name, not a comment.
    */
-  private static boolean isRemark(Row row) {
+  private static boolean isComment(Row row) {
     return (row.beginsWithHash() && !row.cell(0).equals("#")) || row.cell(0).startsWith("sep=");
   }
 
-  /**
-   * Returns the header row from the last comment above the data, where NumPy and gnuplot put it.
-   */
+  /** Returns the last comment above the data, where NumPy and gnuplot put the header row. */
   private static Optional<Row> commentedHeading(List<Row> rows) {
-    int data = (int) rows.stream().takeWhile(row -> isRemark(row) && !row.hasValue()).count();
+    int data = (int) rows.stream().takeWhile(row -> isComment(row) && !row.hasValue()).count();
     if (data == 0 || data == rows.size()) {
       return Optional.empty();
     }

@@ -92,11 +92,7 @@ enum DataFileTimeUnit {
         .toList();
   }
 
-  /**
-   * Converts an amount of this unit to whole nanoseconds.
-   *
-   * @throws IllegalArgumentException when that does not fit into 64 bits
-   */
+  /** Converts to whole nanoseconds, or throws {@link IllegalArgumentException} on overflow. */
   long toNanos(BigDecimal amount) {
     try {
       return amount.multiply(BigDecimal.valueOf(nanos)).toBigInteger().longValueExact();

@@ -31,9 +31,13 @@ public final class DataFiles {
     return List.copyOf(remarks);
   }
 
-  void report(String path, DataFileDiagnostic remark) {
-    String kind = remark.warning() ? "warning: " : "note: ";
-    remarks.add(kind + path + ": " + remark.text().replaceAll("\\R", " "));
+  void report(String path, String note, List<String> warnings) {
+    add("note: " + path, note);
+    warnings.forEach(warning -> add("warning: " + path, warning));
+  }
+
+  private void add(String prefix, String text) {
+    remarks.add(prefix + ": " + text.replaceAll("\\R", " "));
   }
 
   /** Returns the cache, keyed by the file, its size and time, and the read options. */

@@ -12,20 +12,13 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.values.DurationRange;
 import java.nio.file.Path;
-import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Codec for a distribution of durations: {@code 5ms}, {@code 1ms..10ms}, or a mapping that names
  * its kind, {@code { lognormal: { median: 1ms, p99: 8ms } }}.
  */
-final class DistributionCodec implements Form<Distribution> {
-  private final OneOfForm<Distribution> kinds;
-
-  private DistributionCodec(OneOfForm<Distribution> kinds) {
-    this.kinds = kinds;
-  }
-
+record DistributionCodec(OneOfForm<Distribution> kinds) implements Form<Distribution> {
   static DistributionCodec of(Path folder, Forms forms) {
     return new DistributionCodec(
         OneOfForm.<Distribution>of(
@@ -89,8 +82,6 @@ final class DistributionCodec implements Form<Distribution> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.named(
-        "Distribution",
-        () -> schemas.anyOf(List.of(Forms.RANGE.schema(schemas), kinds.schema(schemas))));
+    return schemas.named("Distribution", () -> schemas.anyOf(Forms.RANGE, kinds));
   }
 }

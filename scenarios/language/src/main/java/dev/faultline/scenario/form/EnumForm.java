@@ -1,6 +1,5 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import java.util.Collections;
@@ -42,12 +41,7 @@ public record EnumForm<T>(SequencedMap<String, T> words) implements Form<T> {
     String word = value.scalar(this, Kind.TEXT, Kind.NUMBER, Kind.BOOLEAN);
     T meaning = words.get(word);
     if (meaning == null) {
-      throw value.error(
-          "expected "
-              + what()
-              + ", got "
-              + value.tree().description()
-              + Spelling.hint(word, words.keySet()));
+      throw value.unknownWord(what(), words.keySet());
     }
     return meaning;
   }

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
     implements Form<List<Domain>> {
   private static final int MAX_REGIONS = 100;
-  private static final int MOST = 1000;
+  private static final int MAX_DOMAINS = 1000;
 
   @Override
   public String what() {
@@ -32,7 +32,7 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
   @Override
   public List<Domain> read(Value value) {
     List<Value> names = value.tree() instanceof Tree.Mapping ? value.keys(this) : value.items(this);
-    int most = extent == Extent.REGION ? MAX_REGIONS : MOST;
+    int most = extent == Extent.REGION ? MAX_REGIONS : MAX_DOMAINS;
     if (names.size() > most) {
       throw value.error(
           "expected at most " + most + " " + extent.plural() + ", got " + names.size());

@@ -1,7 +1,6 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree.Mapping;
-import dev.faultline.scenario.tree.Tree.Sequence;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -25,6 +24,7 @@ record FileOptions(Path folder, Value value) {
   /** The keys for a file of which all columns are read. */
   static final List<String> OF_MATRIX = List.of("file", "unit", "decimal");
 
+  private static final Form<List<String>> VALUES = Forms.oneOrMany(Forms.TEXT, "a list of values");
   private static final Form<DataFileTimeUnit> UNIT = EnumForm.of(DataFileTimeUnit.class);
   private static final Form<NumberParser.Mark> DECIMAL = EnumForm.of(NumberParser.Mark.class);
 
@@ -56,26 +56,22 @@ record FileOptions(Path folder, Value value) {
   /** Returns the columns that {@code where} filters on, each with its accepted values. */
   Map<Value, List<String>> where() {
     Map<Value, List<String>> conditions = new LinkedHashMap<>();
-    value
-        .get("where")
-        .ifPresent(where -> {
-          if (!(where.tree() instanceof Mapping)) {
-            throw where.expected("columns with values, such as { status: 200 }");
-          }
-          for (Value key : where.keys(Forms.TEXT)) {
-            Value wanted = where.get(Forms.TEXT.read(key)).orElseThrow();
-            conditions.put(
-                key,
-                wanted.tree() instanceof Sequence
-                    ? Forms.list(Forms.TEXT, "a list of values").read(wanted)
-                    : List.of(Forms.TEXT.read(wanted)));
-          }
-        });
+    Value where = value.get("where").orElse(null);
+    if (where == null) {
+      return conditions;
+    }
+    if (!(where.tree() instanceof Mapping)) {
+      throw where.expected("columns with values, such as { status: 200 }");
+    }
+    for (Value key : where.keys(Forms.TEXT)) {
+      Value wanted = where.get(Forms.TEXT.read(key)).orElseThrow();
+      conditions.put(key, VALUES.read(wanted));
+    }
     return conditions;
   }
 
-  /** Returns all options without their source positions, as a cache key. */
-  List<?> choices() {
+  /** Returns all options without their source positions. */
+  List<?> cacheKey() {
     Map<String, List<String>> where = new LinkedHashMap<>();
     where().forEach((key, wanted) -> where.put(Forms.TEXT.read(key), wanted));
     return List.of(column().map(Forms.TEXT::read), unit(), decimal(), where);
@@ -104,26 +100,22 @@ record FileOptions(Path folder, Value value) {
     }
   }
 
-  void report(List<DataFileDiagnostic> remarks) {
-    value.files().ifPresent(files -> remarks.forEach(each -> files.report(value.path(), each)));
+  /** Reports how the file was read, and how it may have been misread. */
+  void report(String note, List<String> warnings) {
+    value.files().ifPresent(files -> files.report(value.path(), note, warnings));
   }
 
   /** Returns the schema of a mapping with these option keys. */
   static ObjectNode schema(List<String> keys, Schemas schemas) {
-    ObjectNode text = Forms.TEXT.schema(schemas);
-    ObjectNode values = schemas.anyOf(List.of(text, Forms.list(Forms.TEXT, "").schema(schemas)));
-    ObjectNode where = schemas.object().put("type", "object").set("additionalProperties", values);
+    ObjectNode where = schemas.mapOf(VALUES.schema(schemas));
     ObjectNode properties = schemas.object();
-    properties.set(
-        "file", schemas.described("A table or a log, relative to the scenario.", text.deepCopy()));
-    properties.set(
-        "column",
-        schemas.described("The heading of the column, or its number from 1.", text.deepCopy()));
-    properties.set("unit", schemas.described("The unit of plain numbers.", UNIT.schema(schemas)));
-    properties.set(
-        "decimal",
-        schemas.described(
-            "The decimal mark; the other one separates thousands.", DECIMAL.schema(schemas)));
+    schemas.addProperty(
+        properties, "file", "A table or a log, relative to the scenario.", Forms.TEXT);
+    schemas.addProperty(
+        properties, "column", "The heading of the column, or its number from 1.", Forms.TEXT);
+    schemas.addProperty(properties, "unit", "The unit of plain numbers.", UNIT);
+    schemas.addProperty(
+        properties, "decimal", "The decimal mark; the other one separates thousands.", DECIMAL);
     properties.set(
         "where",
         schemas.described("Only rows with these values in these columns; * is any text.", where));

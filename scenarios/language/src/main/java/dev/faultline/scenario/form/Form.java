@@ -13,11 +13,7 @@ public interface Form<T> {
   /** Describes the expected value, for error messages: {@code "a share such as 0.1%"}. */
   String what();
 
-  /**
-   * Reads a value.
-   *
-   * @throws InputException when the value is invalid
-   */
+  /** Reads a value, or throws {@link InputException} if it is invalid. */
   T read(Value value);
 
   Tree write(T value);

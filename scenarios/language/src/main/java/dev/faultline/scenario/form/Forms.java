@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.AsText;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Drift;
@@ -101,12 +102,7 @@ public final class Forms {
   private final Form<Distribution> distribution;
   private final Roster roster;
 
-  /**
-   * Creates the codecs for one scenario.
-   *
-   * @param folder the base directory of data files
-   * @param roster the nodes that the scenario can name
-   */
+  /** Creates the codecs for one scenario, whose data files are relative to {@code folder}. */
   public Forms(Path folder, Roster roster) {
     this.folder = folder;
     this.distribution = DistributionCodec.of(folder, this);
@@ -135,7 +131,7 @@ public final class Forms {
 
   /** Returns the codec for a server, a range like {@code n1..n3}, a group, or a list of these. */
   public Form<List<NodeId>> servers() {
-    return new NodesCodec(oneServer(), roster.groups());
+    return nodeList(serverRange());
   }
 
   /** Returns the codec for an entry of a server list: a name, a range or a group. */
@@ -153,7 +149,14 @@ public final class Forms {
 
   /** Returns the codec for a node, a range such as {@code c1..c30}, a group, or a list of these. */
   public Form<List<NodeId>> nodes() {
-    return new NodesCodec(oneNode(), roster.groupsAndClients());
+    return nodeList(nodeRange());
+  }
+
+  private static Form<List<NodeId>> nodeList(Form<List<NodeId>> range) {
+    return oneOrMany(range, range.what() + ", or a list of some")
+        .as(
+            ranges -> ranges.stream().flatMap(List::stream).toList(),
+            nodes -> nodes.stream().map(List::of).toList());
   }
 
   /** Returns the codec for an entry of a node list: a name, a range or a group. */
@@ -186,6 +189,16 @@ public final class Forms {
     return new ListCodec<>(item, what, 1);
   }
 
+  /** Returns the codec for one value or a non-empty list of values. */
+  static <T> Form<List<T>> oneOrMany(Form<T> item, String what) {
+    return new UnionCodec<>(
+        what,
+        item.as(List::of, List::getFirst),
+        list(item, what),
+        value -> !(value.tree() instanceof Tree.Sequence),
+        values -> values.size() == 1);
+  }
+
   public static <T> Form<List<T>> listOrNone(Form<T> item, String what) {
     return new ListCodec<>(item, what, 0);
   }
@@ -216,11 +229,7 @@ public final class Forms {
     return new RecordForm<>((Class<R>) defaults.getClass(), this).defaults(defaults);
   }
 
-  /**
-   * Returns the codec for a type.
-   *
-   * @throws IllegalStateException when the type is not supported
-   */
+  /** Returns the codec for a type, or throws {@link IllegalStateException} if it has none. */
   Form<?> of(Type type) {
     return switch (type) {
       case ParameterizedType list when list.getRawType() == List.class ->

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** A YAML mapping that has been checked for unknown keys. */
 public final class Keys {
   /** An unknown-key error lists more valid keys than this only if it has no spelling hint. */
-  private static final int FEW = 8;
+  private static final int MAX_LISTED = 8;
 
   private final Value mapping;
 
@@ -41,7 +41,8 @@ public final class Keys {
 
   private static String advice(String key, Collection<String> known) {
     String hint = Spelling.hint(key, known);
-    String all = hint.isEmpty() || known.size() <= FEW ? ", expected " + Words.either(known) : "";
+    String all =
+        hint.isEmpty() || known.size() <= MAX_LISTED ? ", expected " + Words.either(known) : "";
     return all + hint;
   }
 

@@ -14,8 +14,8 @@ record LoadToolExport(
   static final String METRIC = "metric_name";
 
   /** Recognizes the exports of k6, JMeter and hey by their columns. */
-  static Optional<LoadToolExport> of(TableColumns columns, TimeColumnKind quantity) {
-    boolean arrivals = quantity == TimeColumnKind.ARRIVALS;
+  static Optional<LoadToolExport> of(TableColumns columns, TimeColumnKind kind) {
+    boolean arrivals = kind == TimeColumnKind.ARRIVALS;
     if (has(columns, METRIC, "timestamp", "metric_value")) {
       return Optional.of(
           arrivals

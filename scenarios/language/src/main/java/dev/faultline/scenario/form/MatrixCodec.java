@@ -1,7 +1,6 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.network.Geography.RoundTrip;
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,12 +70,7 @@ record MatrixCodec(Path folder, List<String> regions) implements Form<List<Round
   private String region(Value key) {
     String name = Forms.TEXT.read(key);
     if (!regions.contains(name)) {
-      throw key.error(
-          "expected a region ("
-              + Words.either(regions)
-              + "), got "
-              + key.tree().description()
-              + Spelling.hint(name, regions));
+      throw key.unknownWord("a region (" + Words.either(regions) + ")", regions);
     }
     return name;
   }
@@ -114,10 +108,6 @@ record MatrixCodec(Path folder, List<String> regions) implements Form<List<Round
         List.of(
             schemas.types(List.of("string")),
             FileOptions.schema(FileOptions.OF_MATRIX, schemas),
-            byRegion(byRegion(Forms.DURATION.schema(schemas), schemas), schemas)));
-  }
-
-  private static ObjectNode byRegion(ObjectNode each, Schemas schemas) {
-    return schemas.object().put("type", "object").set("additionalProperties", each);
+            schemas.mapOf(schemas.mapOf(Forms.DURATION.schema(schemas)))));
   }
 }

@@ -33,13 +33,13 @@ final class MatrixFile {
   private final FileOptions options;
   private final TableText text;
   private final Table table;
-  private final int margin;
+  private final int emptyColumns;
   private final List<String> headings;
-  private final NumberParser amounts;
+  private final NumberParser numbers;
   private final Optional<DataFileTimeUnit> statedUnit;
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final Map<String, Integer> columns = new LinkedHashMap<>();
-  private final List<DataFileDiagnostic> warnings = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private boolean plainNumbers;
   private boolean warnedOfReverse;
 
@@ -47,13 +47,13 @@ final class MatrixFile {
     this.options = options;
     this.text = new TableText(source, MEBIBYTES);
     this.table = Table.of(text);
-    this.margin = margin(table);
-    this.headings = table.headings().stream().skip(margin).toList();
+    this.emptyColumns = emptyColumns(table);
+    this.headings = table.headings().stream().skip(emptyColumns).toList();
     if (headings.size() < 2) {
       throw new IllegalArgumentException(
           "expected a first line that names the regions, such as from,eu,us");
     }
-    this.amounts = new NumberParser(options.decimal(), table.separator());
+    this.numbers = new NumberParser(options.decimal(), table.separator());
     this.statedUnit = statedUnit(options, headings.getFirst(), table.titles());
     for (int i = 1; i < headings.size(); i++) {
       if (!headings.get(i).isEmpty() && columns.put(key(headings.get(i)), i) != null) {
@@ -86,8 +86,8 @@ final class MatrixFile {
     }
   }
 
-  /** Returns the number of empty columns to the left of the table. */
-  private static int margin(Table table) {
+  /** Counts the empty columns to the left of the table. */
+  private static int emptyColumns(Table table) {
     return table.sample().stream()
         .filter(row -> !row.beginsWithHash())
         .mapToInt(row -> (int) row.cells().stream().takeWhile(String::isEmpty).count())
@@ -115,8 +115,8 @@ final class MatrixFile {
     Row row =
         new Row(
             written.line(),
-            written.cells().stream().skip(margin).toList(),
-            written.width() - margin);
+            written.cells().stream().skip(emptyColumns).toList(),
+            written.width() - emptyColumns);
     if (row.cells().size() < 2 && !columns.containsKey(key(row.cell(0)))) {
       return true;
     }
@@ -132,7 +132,7 @@ final class MatrixFile {
     if (rows.put(key(row.cell(0)), row) != null) {
       throw new IllegalArgumentException("there are two rows for '" + row.cell(0) + "'");
     }
-    row.cells().stream().skip(1).forEach(amounts::scan);
+    row.cells().stream().skip(1).forEach(numbers::scan);
     return true;
   }
 
@@ -162,9 +162,7 @@ final class MatrixFile {
     }
     for (String region : regions) {
       if (!here.contains(key(region))) {
-        warnings.add(
-            DataFileDiagnostic.warning(
-                "there is no " + side + " for " + region + ", so the other direction is used"));
+        warnings.add("there is no " + side + " for " + region + ", so the other direction is used");
       }
     }
   }
@@ -187,14 +185,13 @@ final class MatrixFile {
     if (!warnedOfReverse) {
       warnedOfReverse = true;
       warnings.add(
-          DataFileDiagnostic.warning(
-              "line "
-                  + row(from).line()
-                  + " has "
-                  + cell(from, to)
-                  + " "
-                  + pair
-                  + "; where a round trip was not measured, that of the other direction is used"));
+          "line "
+              + row(from).line()
+              + " has "
+              + cell(from, to)
+              + " "
+              + pair
+              + "; where a round trip was not measured, that of the other direction is used");
     }
   }
 
@@ -202,7 +199,7 @@ final class MatrixFile {
     if (!rows.containsKey(key(region)) && !columns.containsKey(key(region))) {
       List<String> known =
           Stream.concat(headings.stream().skip(1), rows.values().stream().map(row -> row.cell(0)))
-              .map(MatrixFile::spelled)
+              .map(MatrixFile::scenarioName)
               .distinct()
               .toList();
       String hint = Spelling.hint(region, known);
@@ -234,7 +231,7 @@ final class MatrixFile {
     }
     Optional<Duration> time;
     try {
-      time = amounts.read(cell).map(this::duration).filter(read -> read.compareTo(LONGEST) <= 0);
+      time = numbers.read(cell).map(this::duration).filter(read -> read.compareTo(LONGEST) <= 0);
     } catch (IllegalArgumentException e) {
       throw row(from).error(String.valueOf(e.getMessage()));
     }
@@ -257,43 +254,40 @@ final class MatrixFile {
   }
 
   private void report(List<RoundTrip> cells) {
-    List<DataFileDiagnostic> remarks = new ArrayList<>();
-    remarks.add(
-        DataFileDiagnostic.note(
-            cells.size()
-                + (cells.size() == 1 ? " round trip from " : " round trips from ")
-                + options.name()
-                + (plainNumbers
-                    ? ": in " + statedUnit.orElse(DataFileTimeUnit.MS)
-                    : ": with units of their own")
-                + (plainNumbers && statedUnit.isEmpty() ? " (the default)" : "")
-                + (amounts.hasDecimalCommas() ? ", decimal commas" : "")
-                + (text.isWindows1252() ? ", Windows-1252" : "")));
+    String note =
+        cells.size()
+            + (cells.size() == 1 ? " round trip from " : " round trips from ")
+            + options.name()
+            + (plainNumbers
+                ? ": in " + statedUnit.orElse(DataFileTimeUnit.MS)
+                : ": with units of their own")
+            + (plainNumbers && statedUnit.isEmpty() ? " (the default)" : "")
+            + (numbers.hasDecimalCommas() ? ", decimal commas" : "")
+            + (text.isWindows1252() ? ", Windows-1252" : "");
+    List<String> remarks = new ArrayList<>();
     List<String> brackets = DataFileTimeUnit.brackets(headings.getFirst());
     if (plainNumbers && statedUnit.isEmpty() && !brackets.isEmpty()) {
       remarks.add(
-          DataFileDiagnostic.warning(
-              "'"
-                  + brackets.getLast()
-                  + "' in the corner is no known unit, so numbers are read as ms; to choose, write { file: "
-                  + options.name()
-                  + ", unit: ms }"));
+          "'"
+              + brackets.getLast()
+              + "' in the corner is no known unit, so numbers are read as ms; to choose, write { file: "
+              + options.name()
+              + ", unit: ms }");
     }
     if (!plainNumbers && options.unit().isPresent()) {
-      remarks.add(
-          DataFileDiagnostic.warning("unit has no effect, because the table has no plain numbers"));
+      remarks.add("unit has no effect, because the table has no plain numbers");
     }
-    amounts.ambiguity().map(DataFileDiagnostic::warning).ifPresent(remarks::add);
+    numbers.ambiguity().ifPresent(remarks::add);
     remarks.addAll(warnings);
-    options.report(remarks);
+    options.report(note, remarks);
   }
 
   /** Converts a region name to scenario style: {@code West Europe} to {@code west-europe}. */
-  private static String spelled(String name) {
+  private static String scenarioName(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[\\h_]+", "-");
   }
 
   private static String key(String name) {
-    return spelled(name).replace("-", "");
+    return scenarioName(name).replace("-", "");
   }
 }

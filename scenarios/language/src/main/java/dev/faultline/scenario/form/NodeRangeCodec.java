@@ -1,7 +1,6 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.values.NodeId;
@@ -30,15 +29,7 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups)
       return groups.get(text);
     }
     if (middle < 0) {
-      return List.of(
-          node.find(text)
-              .orElseThrow(() ->
-                  value.error(
-                      "expected "
-                          + what()
-                          + ", got "
-                          + value.tree().description()
-                          + Spelling.hint(text, groups.keySet()))));
+      return List.of(node.find(text).orElseThrow(() -> value.unknownWord(what(), groups.keySet())));
     }
     String first = text.substring(0, middle);
     String last = text.substring(middle + TO.length());

@@ -107,7 +107,11 @@ public final class OneOfForm<T> implements Form<T> {
     ObjectNode properties = schemas.object();
     for (Alternative<T> one : alternatives) {
       ObjectNode schema = schemas.described(one.about(), one.form().schema(schemas));
-      properties.set(one.key(), schemas.either(properties.get(one.key()), schema));
+      // Two services can have an operation of the same name.
+      if (properties.get(one.key()) instanceof ObjectNode namesake) {
+        schema = schemas.anyOf(List.of(namesake, schema));
+      }
+      properties.set(one.key(), schema);
     }
     return properties;
   }

@@ -106,19 +106,12 @@ public final class RecordForm<R extends Record> implements Form<R> {
     Form<Object> form = form(component);
     Optional<Object> given = keys.read(key, form);
     Object otherwise = defaults.get(key);
-    if (given.isPresent() && isSection(component)) {
-      return given.get();
-    }
-    if (isOptional(component)) {
+    if (isOptional(component) && !(given.isPresent() && isSection(component))) {
       return given.isPresent() || otherwise == null ? given : otherwise;
     }
-    if (given.isPresent()) {
-      return given.get();
-    }
-    if (otherwise == null) {
-      throw keys.missing(key, form.what());
-    }
-    return otherwise;
+    return given
+        .or(() -> Optional.ofNullable(otherwise))
+        .orElseThrow(() -> keys.missing(key, form.what()));
   }
 
   @Override
@@ -128,15 +121,11 @@ public final class RecordForm<R extends Record> implements Form<R> {
       Object value = get(component, record);
       Object given = isSection(component) ? value : unwrap(value);
       String key = key(component);
-      if (given != null && !(List.of().equals(value) && defaultsToEmpty(key))) {
+      if (given != null && !(List.of().equals(value) && value.equals(defaults.get(key)))) {
         entries.add(Tree.entry(key, form(component).write(given)));
       }
     }
     return Tree.mapping(entries);
-  }
-
-  private boolean defaultsToEmpty(String key) {
-    return List.of().equals(defaults.get(key));
   }
 
   @Override
@@ -152,10 +141,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return !isOptional(component(key)) && !defaults.containsKey(key) && !leftOut.contains(key);
   }
 
-  /**
-   * Returns the codec for a key's value. For an {@link Optional} that is not a section, it returns
-   * the codec of the wrapped type.
-   */
+  /** Returns the codec of a key, without the {@link Optional} unless the key is a section. */
   public Form<Object> form(String key) {
     return form(component(key));
   }
@@ -213,10 +199,10 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   private boolean isSection(RecordComponent component) {
     return !customForms.containsKey(key(component))
-        && valueType(component) instanceof Class<?> unwrap
-        && unwrap.isRecord()
-        && RecordShape.defaults(unwrap).isPresent()
-        && forms.of(unwrap) instanceof RecordForm;
+        && valueType(component) instanceof Class<?> raw
+        && raw.isRecord()
+        && RecordShape.defaults(raw).isPresent()
+        && forms.of(raw) instanceof RecordForm;
   }
 
   private static @Nullable Object unwrap(@Nullable Object value) {

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Filters the rows of a data file, as the option {@code where} does: each named column must have
- * one of its listed values.
- */
+/** Implements {@code where}: keeps the rows whose named columns have one of the listed values. */
 final class RowFilter {
   private static final int MAX_SEEN = 30;
 

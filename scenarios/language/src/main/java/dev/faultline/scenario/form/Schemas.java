@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -128,21 +127,17 @@ public final class Schemas {
     return object().put("type", "string").set("enum", array(words));
   }
 
-  public ObjectNode anyOf(List<ObjectNode> schemas) {
-    ArrayNode options = JsonNodeFactory.instance.arrayNode();
-    schemas.forEach(options::add);
-    return object().set("anyOf", options);
+  /** Returns the schema for the values that either codec accepts. */
+  public ObjectNode anyOf(Form<?> first, Form<?> second) {
+    return anyOf(List.of(first.schema(this), second.schema(this)));
   }
 
-  /** Returns the union of two schemas, or the second if the first is null. */
-  ObjectNode either(@Nullable JsonNode one, ObjectNode other) {
-    return one instanceof ObjectNode first ? anyOf(List.of(first, other)) : other;
+  public ObjectNode anyOf(List<ObjectNode> schemas) {
+    return object().set("anyOf", json.createArrayNode().addAll(schemas));
   }
 
   public ObjectNode allOf(List<ObjectNode> schemas) {
-    ArrayNode parts = JsonNodeFactory.instance.arrayNode();
-    schemas.forEach(parts::add);
-    return object().set("allOf", parts);
+    return object().set("allOf", json.createArrayNode().addAll(schemas));
   }
 
   /** Returns the constraint that an object has exactly one of these keys. */
@@ -166,12 +161,18 @@ public final class Schemas {
 
   /** Adds a description to a schema; draft-07 requires a wrapper if the schema is a reference. */
   public ObjectNode described(String about, ObjectNode schema) {
-    if (schema.has("$ref")) {
-      ObjectNode described = object().put("description", about);
-      return described.setAll(allOf(List.of(schema)));
-    }
     ObjectNode described = object().put("description", about);
-    return described.setAll(schema);
+    return described.setAll(schema.has("$ref") ? allOf(List.of(schema)) : schema);
+  }
+
+  /** Adds a key to the properties of an object, with a description and the schema of a codec. */
+  public void addProperty(ObjectNode properties, String key, String about, Form<?> form) {
+    properties.set(key, described(about, form.schema(this)));
+  }
+
+  /** Returns the schema for a mapping with any keys, whose values have the given schema. */
+  public ObjectNode mapOf(ObjectNode values) {
+    return object().put("type", "object").set("additionalProperties", values);
   }
 
   private static ArrayNode array(Collection<String> words) {

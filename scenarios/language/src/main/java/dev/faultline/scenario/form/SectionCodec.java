@@ -34,6 +34,6 @@ record SectionCodec<R extends Record>(RecordForm<R> keys) implements Form<Option
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.anyOf(List.of(Forms.BOOLEAN.schema(schemas), keys.schema(schemas)));
+    return schemas.anyOf(Forms.BOOLEAN, keys);
   }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import java.util.Set;
@@ -22,12 +21,7 @@ record ServerGroupCodec(Roster roster) implements Form<String> {
     String name = value.scalar(this, Kind.TEXT);
     Set<String> known = roster.groupsAndClients().keySet();
     if (!known.contains(name)) {
-      throw value.error(
-          "expected "
-              + what()
-              + ", got "
-              + value.tree().description()
-              + Spelling.hint(name, known));
+      throw value.unknownWord(what(), known);
     }
     return name;
   }

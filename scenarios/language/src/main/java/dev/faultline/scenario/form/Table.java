@@ -8,11 +8,7 @@ import java.util.regex.Pattern;
 
 /** A data file as rows of cells. Rows are streamed; only the first ones are held in memory. */
 interface Table {
-  /**
-   * Recognises the format of a text.
-   *
-   * @throws IllegalArgumentException when it is not a table
-   */
+  /** Detects a text's format, or throws {@link IllegalArgumentException} if it is no table. */
   static Table of(TableText text) throws IOException {
     String start = text.start(1 << 16);
     if (Pattern.compile("\\s*(\\[\\s*)?\\{\\s*\"|\\s*<[?a-zA-Z!]").matcher(start).lookingAt()) {

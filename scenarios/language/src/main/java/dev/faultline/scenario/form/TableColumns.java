@@ -1,6 +1,5 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.tree.Spelling;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -47,15 +46,7 @@ record TableColumns(List<String> headings, int count) {
     if (text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= count) {
       return Integer.parseInt(text) - 1;
     }
-    return find(text)
-        .orElseThrow(() ->
-            name.error(
-                "expected a column ("
-                    + all()
-                    + "), got '"
-                    + text
-                    + "'"
-                    + Spelling.hint(text, headings)));
+    return find(text).orElseThrow(() -> name.unknownWord("a column (" + all() + ")", headings));
   }
 
   String name(int column) {

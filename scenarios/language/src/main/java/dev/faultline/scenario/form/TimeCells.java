@@ -25,33 +25,29 @@ final class TimeCells {
 
   private static final Pattern UPSTREAM_TIMES = Pattern.compile("\\d++\\.\\d{3}(,$|(,| :) [-\\d])");
 
-  private final TimeColumnKind quantity;
+  private final TimeColumnKind kind;
   private final ColumnSelection selection;
-  private final NumberParser amounts;
+  private final NumberParser numbers;
   private final Timestamps timestamps = new Timestamps();
   private Optional<DataFileTimeUnit> plainUnit = Optional.empty();
   private boolean ownUnits;
   private boolean dates;
 
-  TimeCells(TimeColumnKind quantity, ColumnSelection selection, NumberParser amounts) {
-    this.quantity = quantity;
+  TimeCells(TimeColumnKind kind, ColumnSelection selection, NumberParser numbers) {
+    this.kind = kind;
     this.selection = selection;
-    this.amounts = amounts;
+    this.numbers = numbers;
   }
 
-  /**
-   * Reads the next cell.
-   *
-   * @throws IllegalArgumentException when it is no time, or its unit is unknown
-   */
+  /** Converts the next cell, or throws {@link IllegalArgumentException} if it is no time. */
   long nanos(String cell) {
     OptionalLong timestamp =
-        quantity == TimeColumnKind.ARRIVALS ? timestamps.read(cell) : OptionalLong.empty();
+        kind == TimeColumnKind.ARRIVALS ? timestamps.read(cell) : OptionalLong.empty();
     if (timestamp.isPresent()) {
       dates = true;
       return timestamp.getAsLong();
     }
-    Amount amount = amounts.read(cell).orElseThrow(() -> unreadable(cell, adviceOnList(cell)));
+    Amount amount = numbers.read(cell).orElseThrow(() -> unreadable(cell, adviceOnList(cell)));
     if (amount.unit().isPresent()) {
       ownUnits = true;
       return amount.unit().get().toNanos(amount.number());
@@ -78,7 +74,7 @@ final class TimeCells {
   }
 
   private Optional<DataFileTimeUnit> epochUnit(BigDecimal number) {
-    for (int i = 0; quantity == TimeColumnKind.ARRIVALS && i < EPOCH_UNITS.size(); i++) {
+    for (int i = 0; kind == TimeColumnKind.ARRIVALS && i < EPOCH_UNITS.size(); i++) {
       BigDecimal seconds = number.scaleByPowerOfTen(-3 * i);
       if (seconds.compareTo(EPOCH_FROM) >= 0 && seconds.compareTo(EPOCH_TO) < 0) {
         return Optional.of(EPOCH_UNITS.get(i));
@@ -89,7 +85,7 @@ final class TimeCells {
 
   private IllegalArgumentException unreadable(String cell, String advice) {
     return new IllegalArgumentException(
-        (quantity == TimeColumnKind.ARRIVALS
+        (kind == TimeColumnKind.ARRIVALS
                 ? "expected a time such as 1.5s or 2026-03-01T12:00:01.5Z"
                 : "expected a duration with a unit such as 150ms, 2s or 1m")
             + (selection.columns().count() > 1 ? " in " + selection.columnName() : "")

@@ -34,55 +34,54 @@ final class TimeColumnReader {
   private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|average|mean):?");
 
   /** The times in ascending order, with a note on how they were read and any warnings. */
-  record Result(List<Duration> times, List<DataFileDiagnostic> remarks) {}
+  record Result(List<Duration> times, String note, List<String> warnings) {}
 
   private final FileOptions options;
-  private final TimeColumnKind quantity;
+  private final TimeColumnKind kind;
   private final TableText text;
   private final Table table;
   private final ColumnSelection selection;
-  private final NumberParser amounts;
+  private final NumberParser numbers;
   private final TimeCells cells;
-  private final AggregateRowDetector shape;
+  private final AggregateRowDetector aggregates;
   private final List<String> details = new ArrayList<>();
   private long[] nanos = new long[64];
   private int count;
   private int rows;
   private int comments;
   private @Nullable Row last;
-  private long least = Long.MAX_VALUE;
-  private long greatest = Long.MIN_VALUE;
+  private long min = Long.MAX_VALUE;
+  private long max = Long.MIN_VALUE;
   private boolean unordered;
 
-  private TimeColumnReader(Path file, FileOptions options, TimeColumnKind quantity)
-      throws IOException {
+  private TimeColumnReader(Path file, FileOptions options, TimeColumnKind kind) throws IOException {
     this.options = options;
-    this.quantity = quantity;
+    this.kind = kind;
     this.text = new TableText(() -> Files.newInputStream(file), MEBIBYTES);
     this.table = Table.of(text);
-    this.selection = ColumnSelection.of(table, options, quantity);
-    this.amounts = new NumberParser(options.decimal(), table.separator());
-    this.cells = new TimeCells(quantity, selection, amounts);
-    this.shape = new AggregateRowDetector(table.headings());
+    this.selection = ColumnSelection.of(table, options, kind);
+    this.numbers = new NumberParser(options.decimal(), table.separator());
+    this.cells = new TimeCells(kind, selection, numbers);
+    this.aggregates = new AggregateRowDetector(table.headings());
   }
 
-  static List<Duration> read(FileOptions options, TimeColumnKind quantity) {
-    Result result = options.read(MEBIBYTES, file -> cached(file, options, quantity));
-    options.report(result.remarks());
+  static List<Duration> read(FileOptions options, TimeColumnKind kind) {
+    Result result = options.read(MEBIBYTES, file -> cached(file, options, kind));
+    options.report(result.note(), result.warnings());
     return result.times();
   }
 
-  private static Result cached(Path file, FileOptions options, TimeColumnKind quantity)
+  private static Result cached(Path file, FileOptions options, TimeColumnKind kind)
       throws IOException {
     long size = Files.size(file);
     Optional<DataFiles> files = options.value().files();
     if (size <= LARGE || files.isEmpty()) {
-      return new TimeColumnReader(file, options, quantity).parse();
+      return new TimeColumnReader(file, options, kind).parse();
     }
-    List<?> key = List.of(file, size, Files.getLastModifiedTime(file), quantity, options.choices());
+    List<?> key = List.of(file, size, Files.getLastModifiedTime(file), kind, options.cacheKey());
     Result result = files.get().parsed().get(key);
     if (result == null) {
-      result = new TimeColumnReader(file, options, quantity).parse();
+      result = new TimeColumnReader(file, options, kind).parse();
       files.get().parsed().put(key, result);
     }
     return result;
@@ -103,14 +102,14 @@ final class TimeColumnReader {
       throw last.error("expected a row for each request, got '" + last.cell(0) + "'; remove it");
     }
     Arrays.sort(nanos, 0, count);
-    List<Duration> times = quantity == TimeColumnKind.ARRIVALS ? arrivals() : durations();
-    return new Result(times, remarks());
+    List<Duration> times = kind == TimeColumnKind.ARRIVALS ? arrivals() : durations();
+    return new Result(times, note(), warnings());
   }
 
   /** Scans a row for the decimal separator, and returns whether to continue. */
   private boolean scan(Row row) {
     String cell = selection.cell(row);
-    return row.isComment(selection.column()) || (!cell.contains(":") && amounts.scan(cell));
+    return row.isComment(selection.column()) || (!cell.contains(":") && numbers.scan(cell));
   }
 
   private boolean add(Row row) {
@@ -131,15 +130,15 @@ final class TimeColumnReader {
     if (!selection.filter().accepts(row)) {
       return true;
     }
-    shape.requireOneRequest(row.cells());
+    aggregates.requireOneRequest(row.cells());
     if (count == MAX_TIMES) {
       throw new IllegalArgumentException("expected at most a million times, got more");
     }
     String cell = selection.cell(row);
     long time = cells.nanos(cell);
-    unordered |= time < greatest;
-    least = Math.min(least, time);
-    greatest = Math.max(greatest, time);
+    unordered |= time < max;
+    min = Math.min(min, time);
+    max = Math.max(max, time);
     requireInRange(cell);
     nanos = count == nanos.length ? Arrays.copyOf(nanos, 2 * count) : nanos;
     nanos[count++] = time;
@@ -148,13 +147,13 @@ final class TimeColumnReader {
   }
 
   private long origin() {
-    return quantity == TimeColumnKind.ARRIVALS && least > TIMESTAMPS_FROM ? least : 0;
+    return kind == TimeColumnKind.ARRIVALS && min > TIMESTAMPS_FROM ? min : 0;
   }
 
   private void requireInRange(String cell) {
-    if (least < 0 || greatest - origin() > Distribution.MAX_NANOS) {
+    if (min < 0 || max - origin() > Distribution.MAX_NANOS) {
       throw new IllegalArgumentException(
-          (quantity == TimeColumnKind.ARRIVALS
+          (kind == TimeColumnKind.ARRIVALS
                   ? "expected a time within 1000h of the start"
                   : "expected a duration of at most 1000h")
               + ", got '"
@@ -164,7 +163,7 @@ final class TimeColumnReader {
               + ", read "
               + cells.description());
     }
-    if (cells.lackDates() && greatest - least > HALF_A_DAY) {
+    if (cells.lackDates() && max - min > HALF_A_DAY) {
       throw new IllegalArgumentException(
           "expected a date with '" + cell + "', because the times may pass midnight");
     }
@@ -178,7 +177,7 @@ final class TimeColumnReader {
     if (unordered) {
       details.add("sorted");
     }
-    details.add("the last at " + Durations.format(greatest - origin));
+    details.add("the last at " + Durations.format(max - origin));
     return Arrays.stream(nanos, 0, count).mapToObj(at -> Duration.ofNanos(at - origin)).toList();
   }
 
@@ -193,25 +192,22 @@ final class TimeColumnReader {
         .toList();
   }
 
-  private List<DataFileDiagnostic> remarks() {
-    List<DataFileDiagnostic> remarks = new ArrayList<>(List.of(DataFileDiagnostic.note(note())));
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
     if (!selection.alternatives().isEmpty()) {
-      remarks.add(
-          DataFileDiagnostic.warning(
-              selection.columnName()
-                  + " is read, not "
-                  + Words.either(
-                      selection.alternatives().stream().map(selection.columns()::name).toList())
-                  + "; to choose, put column beside file"));
+      warnings.add(
+          selection.columnName()
+              + " is read, not "
+              + Words.either(
+                  selection.alternatives().stream().map(selection.columns()::name).toList())
+              + "; to choose, put column beside file");
     }
     if (options.unit().isPresent() && !cells.hadPlainNumbers()) {
-      remarks.add(
-          DataFileDiagnostic.warning(
-              "unit has no effect, because the column has no plain numbers"));
+      warnings.add("unit has no effect, because the column has no plain numbers");
     }
-    amounts.ambiguity().map(DataFileDiagnostic::warning).ifPresent(remarks::add);
-    selection.filter().unmatched().stream().map(DataFileDiagnostic::warning).forEach(remarks::add);
-    return List.copyOf(remarks);
+    numbers.ambiguity().ifPresent(warnings::add);
+    warnings.addAll(selection.filter().unmatched());
+    return List.copyOf(warnings);
   }
 
   private String note() {
@@ -220,7 +216,7 @@ final class TimeColumnReader {
     if (!selection.filter().isEmpty()) {
       parts.add("of " + rows + " rows those where " + selection.filter().description());
     }
-    if (amounts.hasDecimalCommas()) {
+    if (numbers.hasDecimalCommas()) {
       parts.add("decimal commas");
     }
     if (text.isWindows1252()) {
@@ -233,7 +229,7 @@ final class TimeColumnReader {
     parts.addAll(details);
     return count
         + " "
-        + (count == 1 ? quantity.plural().replaceFirst("s$", "") : quantity.plural())
+        + (count == 1 ? kind.plural().replaceFirst("s$", "") : kind.plural())
         + " from "
         + options.name()
         + selection.tool().map(tool -> " (" + tool + ")").orElse("")

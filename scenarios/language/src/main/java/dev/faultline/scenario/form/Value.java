@@ -10,6 +10,7 @@ import dev.faultline.scenario.tree.Tree.Sequence;
 import dev.faultline.scenario.tree.TreePath;
 import dev.faultline.values.UnknownWordException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -36,6 +37,12 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     return new InputException(tree.place(), (path.isEmpty() ? "" : path + ": ") + problem);
   }
 
+  /** Like {@link #expected}, with a spelling hint from the known words. */
+  public InputException unknownWord(String what, Collection<String> known) {
+    String word = tree instanceof Scalar scalar ? scalar.text() : "";
+    return error("expected " + what + ", got " + tree.description() + Spelling.hint(word, known));
+  }
+
   /** Returns an "expected …, got …" error at this value's position. */
   public InputException expected(String what) {
     return error("expected " + what + ", got " + tree.description());
@@ -46,14 +53,14 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
    * If the message begins with a key or a path ({@code steps[1].undo: …}), the error points at that
    * nested value.
    */
-  public <T> T checked(Supplier<T> made) {
-    return checked(made, UnaryOperator.identity());
+  public <T> T checked(Supplier<T> constructor) {
+    return checked(constructor, UnaryOperator.identity());
   }
 
   /** Like {@link #checked(Supplier)}, but rewords the message first. */
-  public <T> T checked(Supplier<T> made, UnaryOperator<String> reword) {
+  public <T> T checked(Supplier<T> constructor, UnaryOperator<String> reword) {
     try {
-      return made.get();
+      return constructor.get();
     } catch (UnknownWordException e) {
       String hint = Spelling.hint(e.word(), e.known());
       throw refusal(
@@ -65,15 +72,14 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
   }
 
   /** Returns the error for a validation message, positioned as by {@link #checked(Supplier)}. */
-  public InputException refusal(String complaint) {
-    String word = complaint.substring(0, Math.max(complaint.indexOf(' '), 0));
+  public InputException refusal(String message) {
+    String word = message.substring(0, Math.max(message.indexOf(' '), 0));
     boolean isPath = word.endsWith(":");
     String named = isPath ? word.substring(0, word.length() - 1) : word;
-    Value culprit = nearest(TreePath.steps(named));
-    return isPath && !culprit.equals(this)
-        ? new InputException(
-            culprit.tree.place(), child(named) + complaint.substring(named.length()))
-        : culprit.error(complaint);
+    Value invalid = nearest(TreePath.steps(named));
+    return isPath && !invalid.equals(this)
+        ? new InputException(invalid.tree.place(), child(named) + message.substring(named.length()))
+        : invalid.error(message);
   }
 
   /** Returns the value at a path, or its deepest ancestor that exists. */

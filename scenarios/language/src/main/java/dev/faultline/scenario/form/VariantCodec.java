@@ -1,6 +1,5 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Scalar;
@@ -17,22 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  * without components is just the tag. Otherwise the tag maps to the single component, {@code {
  * weighted: { n1: 3, n2: 1 } }}, or to all components, {@code { grid: { rows: 2, columns: 3 } }}.
  */
-final class VariantCodec<T> implements Form<T> {
-  private final String name;
-  private final EnumForm<T> words;
-  private final OneOfForm<T> mappings;
-
-  VariantCodec(String name, EnumForm<T> words, OneOfForm<T> mappings) {
-    this.name = name;
-    this.words = words;
-    this.mappings = mappings;
-  }
-
-  /**
-   * Returns the codec for a sealed interface.
-   *
-   * @throws IllegalStateException when it permits anything but records
-   */
+record VariantCodec<T>(String name, EnumForm<T> words, OneOfForm<T> mappings) implements Form<T> {
+  /** Returns the codec for a sealed interface, which must permit only records. */
   static <T> VariantCodec<T> of(Class<T> type, Forms forms) {
     SequencedMap<String, T> words = new LinkedHashMap<>();
     OneOfForm<T> mappings = OneOfForm.of("a mapping of one key");
@@ -84,28 +69,21 @@ final class VariantCodec<T> implements Form<T> {
 
   @Override
   public T read(Value value) {
-    if (!(value.tree() instanceof Scalar scalar) || scalar.kind() != Kind.TEXT) {
-      return mappings.read(mapping(value));
+    if (value.tree() instanceof Tree.Mapping) {
+      return mappings.read(value);
     }
-    if (!words.words().containsKey(scalar.text())) {
-      throw value.error(
-          "expected " + what() + ", got " + scalar.description() + hint(scalar.text()));
-    }
-    return words.read(value);
-  }
-
-  private Value mapping(Value value) {
-    if (!(value.tree() instanceof Tree.Mapping)) {
+    // A valid tag that only lacks its value gets no spelling hint.
+    if (!(value.tree() instanceof Scalar tag)
+        || tag.kind() != Kind.TEXT
+        || mappings.keys().contains(tag.text())) {
       throw value.expected(what());
     }
-    return value;
-  }
-
-  /** Returns a spelling hint for an unknown tag; none for a valid tag that lacks its value. */
-  private String hint(String word) {
-    List<String> all = new ArrayList<>(words.words().keySet());
-    all.addAll(mappings.keys());
-    return mappings.keys().contains(word) ? "" : Spelling.hint(word, all);
+    if (!words.words().containsKey(tag.text())) {
+      List<String> tags = new ArrayList<>(words.words().keySet());
+      tags.addAll(mappings.keys());
+      throw value.unknownWord(what(), tags);
+    }
+    return words.read(value);
   }
 
   @Override
@@ -115,7 +93,6 @@ final class VariantCodec<T> implements Form<T> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.named(
-        name, () -> schemas.anyOf(List.of(words.schema(schemas), mappings.schema(schemas))));
+    return schemas.named(name, () -> schemas.anyOf(words, mappings));
   }
 }

@@ -4,17 +4,13 @@ package dev.faultline.scenario.tree;
 public final class InputException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private static final int LONGEST = 600;
-  private static final int END = 150;
+  private static final int MAX_LENGTH = 600;
+  private static final int KEPT_TAIL = 150;
 
   private final Place place;
   private final String line;
 
-  /**
-   * Creates an exception for a position.
-   *
-   * @param problem may quote what the user wrote: it becomes one line of moderate length
-   */
+  /** Creates an exception; the problem is put on one line and shortened if it is long. */
   public InputException(Place place, String problem) {
     this(place, oneLine(place.toString()) + ": ", shortened(oneLine(problem)));
   }
@@ -31,9 +27,11 @@ public final class InputException extends RuntimeException {
 
   /** Omits the middle of a long message; the end has the input and the spelling hint. */
   private static String shortened(String text) {
-    return text.length() <= LONGEST
+    return text.length() <= MAX_LENGTH
         ? text
-        : text.substring(0, LONGEST - END) + " … " + text.substring(text.length() - END);
+        : text.substring(0, MAX_LENGTH - KEPT_TAIL)
+            + " … "
+            + text.substring(text.length() - KEPT_TAIL);
   }
 
   public Place place() {

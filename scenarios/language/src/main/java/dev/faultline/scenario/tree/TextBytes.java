@@ -12,11 +12,6 @@ public final class TextBytes {
 
   private TextBytes() {}
 
-  /**
-   * Decodes a whole file.
-   *
-   * @throws CharacterCodingException when it is no text in that encoding
-   */
   public static String decode(byte[] bytes) throws CharacterCodingException {
     String text = encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;

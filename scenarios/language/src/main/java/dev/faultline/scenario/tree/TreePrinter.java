@@ -16,7 +16,7 @@ public final class TreePrinter {
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
   /** Matches text that needs no quotes in flow style. */
-  private static final Pattern PLAIN_WITHIN =
+  private static final Pattern PLAIN_IN_FLOW =
       Pattern.compile("[\\p{L}0-9_./-][\\p{L}\\p{M}\\p{N}\\p{P}\\p{S} &&[^:#,\\[\\]{}]]*");
 
   /** Matches text that needs no quotes in block style. */
@@ -42,18 +42,18 @@ public final class TreePrinter {
 
   private void entry(Entry entry, int indent) {
     out.append(" ".repeat(indent)).append(key(entry)).append(':');
-    below(entry.value(), indent);
+    value(entry.value(), indent);
   }
 
   /** Prints the value of a key that has just been printed. */
-  private void below(Tree value, int indent) {
+  private void value(Tree value, int indent) {
     if (value instanceof Scalar scalar) {
-      out.append(' ').append(scalar(scalar, indent == 0 ? PLAIN : PLAIN_WITHIN)).append('\n');
+      out.append(' ').append(scalar(scalar, indent == 0 ? PLAIN : PLAIN_IN_FLOW)).append('\n');
       return;
     }
 
-    int begun = out.length() - (out.lastIndexOf("\n") + 1);
-    if (!isTable(value) && !hasLongList(value) && begun + 1 + inLine(value).length() <= WIDTH) {
+    int column = out.length() - (out.lastIndexOf("\n") + 1);
+    if (!isTable(value) && !hasLongList(value) && column + 1 + inLine(value).length() <= WIDTH) {
       out.append(' ').append(inLine(value)).append('\n');
       return;
     }
@@ -89,7 +89,7 @@ public final class TreePrinter {
   /** Formats a value on one line, in flow style. */
   public static String inLine(Tree tree) {
     return switch (tree) {
-      case Scalar scalar -> scalar(scalar, PLAIN_WITHIN);
+      case Scalar scalar -> scalar(scalar, PLAIN_IN_FLOW);
       case Sequence sequence ->
           sequence.items().stream()
               .map(TreePrinter::inLine)

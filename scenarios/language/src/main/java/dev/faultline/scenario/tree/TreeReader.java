@@ -88,8 +88,8 @@ public final class TreeReader {
     anchor.ifPresent(anchors::begin);
     Tree tree =
         switch (token) {
-          case START_OBJECT -> deeper(place, () -> mapping(place));
-          case START_ARRAY -> deeper(place, () -> sequence(place));
+          case START_OBJECT -> nested(place, () -> mapping(place));
+          case START_ARRAY -> nested(place, () -> sequence(place));
           default -> scalar(token, place);
         };
     anchor.ifPresent(name -> anchors.define(name, tree));
@@ -102,7 +102,7 @@ public final class TreeReader {
     return new Tree.Scalar(value, truth ? Kind.BOOLEAN : kind(token), place);
   }
 
-  private Tree deeper(Place place, Supplier<Tree> inner) {
+  private Tree nested(Place place, Supplier<Tree> inner) {
     if (++depth > MAX_DEPTH) {
       throw new InputException(place, "nested more than " + MAX_DEPTH + " levels deep");
     }
@@ -132,10 +132,11 @@ public final class TreeReader {
           .anchor()
           .ifPresent(name -> anchors.define(name, new Tree.Scalar(key, Kind.TEXT, keyPlace)));
       merges |= key.equals(MERGE) && parser.isPlain();
-      Entry twin = entries.get(key);
-      if (twin != null) {
+      Entry duplicate = entries.get(key);
+      if (duplicate != null) {
         throw new InputException(
-            keyPlace, "the key '" + key + "' is given twice, first in line " + twin.place().line());
+            keyPlace,
+            "the key '" + key + "' is given twice, first in line " + duplicate.place().line());
       }
       entries.put(key, new Entry(key, value(parser.nextToken()), keyPlace));
     }
