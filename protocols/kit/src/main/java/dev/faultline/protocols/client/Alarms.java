@@ -19,7 +19,9 @@ public final class Alarms<K> {
   private final Consumer<K> action;
   private final Timer timer;
 
-  /** The clock reading from which all deadlines are measured. */
+  /**
+   * The clock reading at construction; deadlines are relative to it.
+   */
   private final long start;
 
   private final SortedMap<Deadline, K> order = new TreeMap<>();
@@ -67,12 +69,10 @@ public final class Alarms<K> {
     }
   }
 
-  /** Returns whether an alarm is pending for the key. */
   public boolean isSet(K key) {
     return deadlines.containsKey(key);
   }
 
-  /** Cancels the alarm for a key, if there is one. */
   public void cancel(K key) {
     Deadline deadline = deadlines.remove(key);
     if (deadline != null) {

@@ -30,8 +30,7 @@ public final class Asking<M> {
   private @Nullable M request;
 
   /**
-   * The callback that runs when a request from {@link #askOneServer} is abandoned; null for other
-   * requests.
+   * Runs when a request from {@link #askOneServer} is abandoned; null for other requests.
    */
   private @Nullable Runnable abandon;
 
@@ -134,9 +133,7 @@ public final class Asking<M> {
   }
 
   /**
-   * Resends the request to the next server after a backoff, because {@code from} rejected it. It
-   * also sends a copy to one unresponsive server, which may have recovered, but does not wait for
-   * that server.
+   * Handles a rejection by {@code from}: resends the request to the next server after a backoff. A copy goes at once to one unresponsive server, in case it has recovered.
    */
   public void askElsewhere(NodeId from, Duration after) {
     if (request != null && awaitingResponse && from.equals(server)) {
@@ -147,7 +144,9 @@ public final class Asking<M> {
     }
   }
 
-  /** Follows a server's hint at the leader; without a usable hint, see {@link #askElsewhere}. */
+  /**
+   * Resends the request to the hinted leader; without a usable hint, acts like {@link #askElsewhere}.
+   */
   public void redirect(NodeId from, Optional<NodeId> hint, Duration after) {
     NodeId leader = hint.orElse(from);
     if (leader.equals(from) || servers.isSilent(leader) || redirects >= servers.count()) {
@@ -160,7 +159,6 @@ public final class Asking<M> {
     }
   }
 
-  /** Returns the server that got the last attempt, or gets the next. */
   public NodeId server() {
     return server;
   }

@@ -39,13 +39,11 @@ public final class Errand<R> {
     onEnd.run();
   }
 
-  /** Returns a result to the caller and ends the operation. */
   public void succeed(R result) {
     answer(new Outcome.Ok<>(result));
     end();
   }
 
-  /** Returns whether the caller still waits for the outcome. */
   public boolean isAwaited() {
     return awaited;
   }

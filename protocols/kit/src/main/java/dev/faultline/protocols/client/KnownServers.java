@@ -25,12 +25,11 @@ public final class KnownServers {
 
   private int cursor;
 
-  /** The first server of the current operation; null once that server has responded. */
+  /**
+   * The server that the current operation tried first; null once that server has responded.
+   */
   private @Nullable NodeId awaited;
 
-  /**
-   * @param servers at least one
-   */
   public KnownServers(List<NodeId> servers) {
     this.servers = new ArrayList<>(servers);
   }
@@ -77,7 +76,6 @@ public final class KnownServers {
     return Optional.of(oldest);
   }
 
-  /** Returns whether a server is marked as unresponsive. */
   public boolean isSilent(NodeId server) {
     return unresponsive.contains(server);
   }
@@ -95,14 +93,12 @@ public final class KnownServers {
     }
   }
 
-  /** Adds a server unless it is already known. */
   public void learnOf(NodeId server) {
     if (!servers.contains(server)) {
       servers.add(server);
     }
   }
 
-  /** Returns the number of known servers. */
   public int count() {
     return servers.size();
   }

@@ -31,8 +31,7 @@ public final class Retries<K> {
   private final Alarms<K> alarms;
 
   /**
-   * The timer that allows an occasional retry, at growing intervals, while the retry budget is
-   * empty and nothing responds.
+   * Allows one retry at growing intervals while the retry budget is empty.
    */
   private final Timer freeRetryTimer;
 
@@ -44,10 +43,10 @@ public final class Retries<K> {
 
   private int budget;
 
-  /** The time from the last retry until one is allowed without budget, in nanoseconds. */
+  /**
+   * The nanoseconds after the last retry at which the next one is allowed without budget.
+   */
   private long freeRetryInterval;
-
-  /** The time of the last retry. */
   private long lastRetry;
 
   /**
@@ -124,12 +123,10 @@ public final class Retries<K> {
     }
   }
 
-  /** Returns whether a request is open. */
   public boolean isAsking(K key) {
     return backoffs.containsKey(key);
   }
 
-  /** Returns the number of open requests. */
   public int size() {
     return backoffs.size();
   }

@@ -20,11 +20,9 @@ public final class Waits {
   private Waits() {}
 
   /**
-   * Returns the default timeout {@code usual}, lengthened if it would expire within this many round
-   * trips.
-   *
+   * Returns the timeout {@code usual}, lengthened to this many round trips if it is shorter.
    * @param roundTrips the round trips that a response takes, plus one to leave time for disks
-   * @return the default, or else a whole number of milliseconds
+   * @return {@code usual}, or else a whole number of milliseconds
    */
   public static Duration fitting(Duration usual, int roundTrips, Duration roundTrip) {
     Duration needed = roundTrip.multipliedBy(roundTrips);

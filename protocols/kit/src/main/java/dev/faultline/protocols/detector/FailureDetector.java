@@ -59,11 +59,9 @@ public final class FailureDetector {
   }
 
   /**
-   * Starts an incarnation. No peer is suspected until it has timed out and this server has joined.
-   *
-   * @param first whether this is the server's first incarnation
-   * @param appeared runs when the server joins and may send: now, or once all peers have detected
-   *     its crash
+   * Starts the detector after a boot or restart. It suspects no peer before this server has joined.
+   * @param first whether this is the server's first incarnation, which joins at once
+   * @param appeared runs when the server joins; after a restart, once all peers have detected its crash
    */
   public void start(boolean first, Runnable appeared) {
     others.forEach(this::heard);
@@ -105,7 +103,6 @@ public final class FailureDetector {
     dead.forEach(onSuspected);
   }
 
-  /** Records a heartbeat from a peer. */
   public void heard(NodeId server) {
     heard.put(server, context.nanoTime());
   }

@@ -7,7 +7,6 @@ public final class FixedTimeout implements Suspicion {
   private final long timeoutNanos;
   private long lastHeartbeat;
 
-  /** Starts the timeout now. */
   public FixedTimeout(Duration timeout, long now) {
     timeoutNanos = timeout.toNanos();
     lastHeartbeat = now;

@@ -5,7 +5,6 @@ package dev.faultline.protocols.detector;
  * nanoseconds on the observer's clock.
  */
 public interface Suspicion {
-  /** Records a heartbeat. */
   void heard(long now);
 
   /** Returns the time from which the peer is suspected, unless a heartbeat arrives first. */

@@ -17,8 +17,7 @@ public final class SyncBeforeAckInvariant extends RootCauseInvariant {
   private final Premature premature;
 
   /**
-   * A filter that selects the messages and facts that acknowledge an unsynced write. It is needed
-   * when only some instances of a class are acknowledgements.
+   * Selects the acknowledgements to check, when only some instances of a message or fact class are acknowledgements.
    */
   @FunctionalInterface
   public interface Premature {
@@ -29,15 +28,14 @@ public final class SyncBeforeAckInvariant extends RootCauseInvariant {
   }
 
   /**
-   * @param acknowledgements the classes of message and fact that rely on all earlier writes
+   * @param acknowledgements the message and fact classes that require all earlier writes to be durable
    */
   public SyncBeforeAckInvariant(String protocol, List<Class<?>> acknowledgements) {
     this(protocol, acknowledgements, (node, emitted) -> true);
   }
 
   /**
-   * Creates the invariant so that it checks only the messages and facts that {@code premature}
-   * selects.
+   * Creates an invariant that checks only the messages and facts that {@code premature} selects.
    */
   public SyncBeforeAckInvariant(
       String protocol, List<Class<?>> acknowledgements, Premature premature) {

@@ -31,7 +31,9 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   private long incarnation;
   private long durable;
 
-  /** The end position of the records that the newest sync covers. */
+  /**
+   * The log position up to which the latest sync makes records durable.
+   */
   private long syncingUpTo;
 
   /** The actions that run when the newest sync completes. */

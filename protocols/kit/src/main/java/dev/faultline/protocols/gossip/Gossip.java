@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One member of a push gossip protocol: in each round it sends its state to a few random peers. The
- * caller defines that state and how it is merged.
+ * One member of a push gossip protocol: in each round it sends its state to a few random peers. The caller defines that state and how it is merged.
  *
- * <p>A peer that is considered down is still contacted, as often as it would be with a fan-out of
- * one and all peers up. Updates therefore spread even if the membership views are wrong.
+ * <p>Peers that are considered down still get gossip, at the rate of a fan-out of one. Updates therefore spread even if the membership views are wrong.
  */
 public final class Gossip implements Node<GossipMessage> {
   private final Context<GossipMessage> context;

@@ -15,7 +15,6 @@ public sealed interface GossipFact extends Fact {
     }
   }
 
-  /** The member has marked a peer as down. */
   record MemberDown(NodeId member) implements GossipFact {
     @Override
     public String inWords() {
@@ -23,7 +22,6 @@ public sealed interface GossipFact extends Fact {
     }
   }
 
-  /** The member has marked a peer as up again. */
   record MemberUp(NodeId member) implements GossipFact {
     @Override
     public String inWords() {

@@ -12,7 +12,6 @@ import java.time.Duration;
  * @param phi applies only to {@link Detector#PHI}
  */
 public record GossipSettings(Duration round, int fanOut, Detector detector, PhiSettings phi) {
-  /** The failure detector that members use. */
   public enum Detector {
     /** Members probe each other, as in SWIM. */
     SWIM(1_024),
@@ -45,7 +44,6 @@ public record GossipSettings(Duration round, int fanOut, Detector detector, PhiS
     return 30 + 3 * doublings(members);
   }
 
-  /** Returns log₂ of the number of members, rounded up. */
   static int doublings(int members) {
     return Integer.SIZE - Integer.numberOfLeadingZeros(members - 1);
   }

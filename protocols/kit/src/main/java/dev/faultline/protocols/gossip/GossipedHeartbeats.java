@@ -36,8 +36,7 @@ final class GossipedHeartbeats implements MembershipProtocol {
   private final Alarms<NodeId> overdue;
 
   /**
-   * The highest known heartbeat counter of each member. Neither this map nor the next field is ever
-   * iterated.
+   * The highest known heartbeat counter of each member; never iterated.
    */
   private final Map<NodeId, Long> counts = new HashMap<>();
 

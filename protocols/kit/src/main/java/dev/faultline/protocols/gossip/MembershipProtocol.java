@@ -5,7 +5,6 @@ import java.util.List;
 
 /** A failure detector that keeps a {@link MembershipView} up to date. */
 interface MembershipProtocol {
-  /** Starts an incarnation. */
   void start();
 
   /**

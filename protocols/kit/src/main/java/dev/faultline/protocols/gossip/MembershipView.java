@@ -58,7 +58,6 @@ final class MembershipView {
     return place < down.size() ? Optional.of(down.get(place)) : Optional.empty();
   }
 
-  /** Returns the peers that are considered down, sorted. */
   List<NodeId> down() {
     return down.stream().sorted().toList();
   }

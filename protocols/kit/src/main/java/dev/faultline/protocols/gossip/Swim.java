@@ -31,8 +31,7 @@ final class Swim implements MembershipProtocol {
   private static final int INDIRECT_PROBES = 3;
 
   /**
-   * The extra gossip rounds that a suspected member gets, beyond those that the suspicion and its
-   * refutation need to spread.
+   * Extra gossip rounds before a suspect is declared dead, on top of the time for the suspicion and its refutation to spread.
    */
   private static final int MARGIN_ROUNDS = 3;
 

@@ -66,8 +66,7 @@ public final class Maglev implements Placement {
   }
 
   /**
-   * Requires a prime table size, because only then does each member's permutation, whatever its
-   * step size, visit all slots of the table.
+   * Requires a prime table size; otherwise a member's permutation might not visit every slot.
    */
   public static void requireSize(String what, int size) {
     Require.between(what, size, 2, MAX_SIZE);

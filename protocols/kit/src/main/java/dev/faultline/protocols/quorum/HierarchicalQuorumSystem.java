@@ -46,8 +46,7 @@ final class HierarchicalQuorumSystem implements QuorumSystem {
   }
 
   /**
-   * Returns the smallest total number of members over any {@code count} groups, where the function
-   * gives the number that a group of each size contributes.
+   * Returns the fewest members needed from {@code count} groups, given how many each group must supply.
    */
   private int minMembers(int count, IntUnaryOperator membersInGroupOfSize) {
     return Arrays.stream(groups)

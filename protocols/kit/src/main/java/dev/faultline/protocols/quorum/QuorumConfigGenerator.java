@@ -29,8 +29,7 @@ final class QuorumConfigGenerator {
   }
 
   /**
-   * Adds each flexible quorum system whose phase 1 and phase 2 sizes add up to one more than the
-   * number of servers.
+   * Adds every flexible quorum whose two phases overlap in exactly one server.
    */
   private void addFlexible() {
     for (int prepare = 1; prepare <= servers.size(); prepare++) {
@@ -46,7 +45,6 @@ final class QuorumConfigGenerator {
     }
   }
 
-  /** Adds weights that give the first server two votes and the last server none. */
   private void addWeighted() {
     if (servers.size() > 1) {
       SortedMap<NodeId, Integer> weights = new TreeMap<>();

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Validation of quorum configurations. */
 final class QuorumConfigValidator {
   private QuorumConfigValidator() {}
 

@@ -7,10 +7,7 @@ import java.util.Map;
 /** A weighted quorum system: both phases need more than half of the total weight. */
 final class WeightedQuorumSystem implements QuorumSystem {
   private final Members members;
-
-  /** The weights, indexed by member position. */
   private final int[] weights;
-
   private final long total;
 
   WeightedQuorumSystem(Members members, Map<NodeId, Integer> weights) {

@@ -54,12 +54,10 @@ public final class Answers<M> {
     this.acknowledgement = acknowledgement;
   }
 
-  /** Returns whether an operation is read-only, and so needs no log entry. */
   public boolean isRead(Object operation) {
     return machine.isRead(operation);
   }
 
-  /** Replies to a read from the current state. */
   public void read(Session session, long sequence, Object operation) {
     send(new Reply.Done(session, sequence, machine.execute(operation)));
   }
@@ -92,7 +90,9 @@ public final class Answers<M> {
     send(new Reply.Opened(opening.asking(), opening.sequence(), session));
   }
 
-  /** Redirects the client of a command that was not committed under this leader. */
+  /**
+   * Redirects the client of a command that this server proposed but did not commit before it stepped down.
+   */
   public void giveUp(Command unfinished) {
     switch (unfinished) {
       case NoOp noOp -> {}

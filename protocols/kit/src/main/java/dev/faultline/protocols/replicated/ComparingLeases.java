@@ -4,11 +4,12 @@ import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.values.Drift;
 import java.time.Duration;
 
-/** The correct lease rules, which also record where a flawed variant would decide differently. */
+/**
+ * The correct lease rules, which also report each flaw that would have decided differently.
+ */
 public final class ComparingLeases extends LeaseRules {
   private final FlawedVariants<LeaseRules> variants;
 
-  /** Creates rules that compare their decisions with those of these variants. */
   public ComparingLeases(FlawedVariants<LeaseRules> variants) {
     this.variants = variants.comparedBy(ComparingLeases.class);
   }

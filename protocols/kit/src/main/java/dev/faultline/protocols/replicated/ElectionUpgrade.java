@@ -8,11 +8,6 @@ import java.util.Locale;
 public final class ElectionUpgrade {
   private ElectionUpgrade() {}
 
-  /**
-   * Requires that old and upgraded servers are compatible.
-   *
-   * @throws IllegalArgumentException if they are not; the message names the broken rule
-   */
   public static void check(ElectionSettings before, ElectionSettings after) {
     requireSameReads(before.leases().reads(), after.leases().reads());
     if (before.leases().reads() == ReadMode.LEASE) {

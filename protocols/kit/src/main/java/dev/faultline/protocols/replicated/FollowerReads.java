@@ -31,7 +31,6 @@ public final class FollowerReads<T, R> {
   private @Nullable IndexRequest<T, R> request;
   private long number;
 
-  /** The follower that serves the reads. */
   public interface Host<T, R> {
     /** Returns whether the server is a member, and so receives the log. */
     boolean isMember();
@@ -39,7 +38,6 @@ public final class FollowerReads<T, R> {
     /** Returns the follower's leader, if that is a known member. */
     Optional<Member> leader();
 
-    /** Returns the follower's current term or ballot. */
     T term();
 
     /** Returns whether the given server is the follower's leader in the current term. */
@@ -56,14 +54,12 @@ public final class FollowerReads<T, R> {
       return index <= executed();
     }
 
-    /** Replies to a read from the current state. */
     void answer(R read);
 
     /** Redirects the client to another server. */
     void refuse(R read);
   }
 
-  /** A read index request, with the reads that wait for it. */
   private record IndexRequest<T, R>(Member leader, T term, long number, List<R> reads) {}
 
   /** Reads that have their read index and wait until the log is applied up to it. */

@@ -59,7 +59,6 @@ public final class KvStore implements StateMachine<KvOperation, KvResult> {
     return matches;
   }
 
-  /** Returns the pairs sorted by key. */
   @Override
   public List<Item> snapshot() {
     List<Item> items = new ArrayList<>(values.size());

@@ -12,7 +12,9 @@ import dev.faultline.service.KvOperation.Put;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 
-/** Short labels for commands, which distinguish the entries of two logs at the same index. */
+/**
+ * Short labels for log entries, with which reports show where two logs differ.
+ */
 public final class Labels {
   private Labels() {}
 

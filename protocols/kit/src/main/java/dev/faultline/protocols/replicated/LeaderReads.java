@@ -17,7 +17,6 @@ public abstract class LeaderReads<R> {
   private final List<R> inRound = new ArrayList<>();
   private long round;
 
-  /** The ways in which a leader confirms its leadership. */
   public interface Leadership extends Lease.Confirmation {
     /** Returns whether the leader holds a valid lease; always false if leases are disabled. */
     boolean holdsLease();
@@ -49,12 +48,10 @@ public abstract class LeaderReads<R> {
 
   /**
    * Called before the leader serves a batch of reads.
-   *
-   * @param alone whether it has neither a lease nor a response from another server
+   * @param alone true if it has no lease and no other server has confirmed its leadership
    */
   protected abstract void begin(boolean alone);
 
-  /** Replies to a read from the current state. */
   protected abstract void answer(R read);
 
   /** Rejects a read because the server is no longer the leader. */
@@ -84,8 +81,7 @@ public abstract class LeaderReads<R> {
   }
 
   /**
-   * Moves the reads that can be served into the current confirmation round, and returns whether
-   * that round has any reads.
+   * Moves the ready reads into the current confirmation round; returns whether that round has any reads.
    */
   private boolean takeReady() {
     waiting.removeIf(read -> isReady(read) && inRound.add(read));

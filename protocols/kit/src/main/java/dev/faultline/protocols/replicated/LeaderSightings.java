@@ -28,26 +28,22 @@ public final class LeaderSightings<L> {
   private long heardAt;
 
   /**
-   * Whether this server heard from a different leader before the latest one; {@code otherAt} is
-   * when it last did.
+   * Whether this server has heard from an earlier leader, most recently at {@code otherAt}.
    */
   private boolean heardOther;
 
   private long otherAt;
 
-  /** Creates a tracker with the correct lease rules. */
   public LeaderSightings(Context<?> context, Lease.Settings settings) {
     this(context, new LeaseRules(), settings);
   }
 
-  /** Creates a tracker with these lease rules, which may be flawed. */
   public LeaderSightings(Context<?> context, LeaseRules rules, Lease.Settings settings) {
     this.context = context;
     this.leastTimeoutNanos = settings.electionTimeout().min().toNanos();
     this.beginsAsFollower = rules.beginsAsFollower(settings.reads() == ReadMode.LEASE);
   }
 
-  /** Starts an incarnation. */
   public void start() {
     if (beginsAsFollower) {
       heard = true;
@@ -55,7 +51,6 @@ public final class LeaderSightings<L> {
     }
   }
 
-  /** Records a message from a leader. */
   public void add(L leadership) {
     if (!leadership.equals(latest)) {
       heardOther = heard;

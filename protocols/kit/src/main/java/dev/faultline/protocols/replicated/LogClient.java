@@ -36,25 +36,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogClient<M, O, R> implements Client<M, O, R> {
   /**
-   * How many probes go to an unresponsive server at the short interval before probing slows down.
-   * That many consecutive message losses are rare.
+   * How many quick probes an unresponsive server gets before probing slows down. More consecutive message losses are rare.
    */
   private static final int QUICK_PROBES = 5;
 
   private final Context<M> context;
   private final KnownServers servers;
   private final LogWire<M, O, R> wire;
-
-  /** The range of the response timeout. */
   private final DurationRange timeouts;
-
   private final Duration backoff;
   private final boolean readsAnywhere;
   private final Timer retry;
 
   /**
-   * The session with the random id that this client generated itself. Reads use it, and so do
-   * writes until a session is registered in the log.
+   * The session with a random, client-generated id. It is used until the log has registered a session.
    */
   private Session ownSession;
 
@@ -72,31 +67,26 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   /** True while the client waits for a response to its latest attempt; false during a backoff. */
   private boolean awaitingResponse;
 
-  /** The server that was probed last; the next fields hold when, and how many times in a row. */
+  /**
+   * The unresponsive server that was probed last.
+   */
   private @Nullable NodeId probed;
 
   private long probedAt;
   private int probes;
 
   /**
-   * The number of consecutive redirects. It is limited, because a cycle of stale leader hints could
-   * keep a server from ever being tried.
+   * The number of consecutive redirects.
    */
   private int hintsInARow;
-
-  /** The current response timeout in nanoseconds. */
   private long timeoutNanos;
-
   private long sequence;
   private @Nullable Request<M, O> open;
   private Consumer<Outcome<R>> done = outcome -> {};
 
   /**
-   * The open request.
-   *
-   * @param session identifies the reply, together with {@code sequence}
-   * @param operation the operation to execute
-   * @param message requests the operation, or first a session
+   * The request in progress.
+   * @param message carries the operation, or the session registration that must precede it
    */
   private record Request<M, O>(Session session, long sequence, O operation, M message) {
     boolean matches(Reply reply) {
@@ -237,8 +227,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   }
 
   /**
-   * Returns whether to follow a leader hint. Hints that may form a cycle, as those of isolated
-   * former leaders can, are not followed.
+   * Returns whether to follow a leader hint. The number is limited, because deposed leaders can point at each other in a cycle.
    */
   private boolean isWorthTrying(NodeId hint) {
     return !hint.equals(server) && hintsInARow < servers.count();

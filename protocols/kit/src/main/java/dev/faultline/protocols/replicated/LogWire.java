@@ -10,15 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param <R> their results
  */
 public interface LogWire<M, O, R> {
-  /** See {@link Wire#request}. */
   M request(Session session, long sequence, O operation);
 
-  /** See {@link Wire#openSession}. */
   default @Nullable M openSession(Session asking, long sequence) {
     return null;
   }
 
-  /** See {@link Wire#reply}. */
   @Nullable Reply reply(M message);
 
   /** Casts the result of a {@link Reply.Done} to its type. */

@@ -31,12 +31,10 @@ public final class Openings {
     this.sessions = sessions;
   }
 
-  /** Returns the maximum number of sessions; 0 for no limit. */
   public int most() {
     return most;
   }
 
-  /** Starts a term as leader. */
   public void start() {
     inFlight = 0;
     opened = false;

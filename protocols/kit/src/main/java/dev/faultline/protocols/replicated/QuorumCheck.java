@@ -35,14 +35,12 @@ public final class QuorumCheck {
     this.timer = context.timer("quorum check", this::check);
   }
 
-  /** Starts checking, when the server becomes leader. */
   public void start() {
     if (active) {
       timer.restart(interval);
     }
   }
 
-  /** Stops checking, when the server steps down. */
   public void stop() {
     timer.cancel();
   }

@@ -20,11 +20,6 @@ public record Amount(long count, String what) {
     }
   }
 
-  /**
-   * Parses an amount.
-   *
-   * @throws IllegalArgumentException if the text is not an amount
-   */
   public static Amount parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {

@@ -14,8 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The ledger of one server: the balances of its services, and their {@linkplain Entry entries} for
- * unfinished orders.
+ * The ledger of one server: the balances of its services, and an {@linkplain Entry entry} for each state change of a step in an unfinished order.
  */
 public final class Books {
   private static final SequencedMap<String, List<Entry>> NONE =
@@ -26,7 +25,9 @@ public final class Books {
   /** The current value of each balance that has been used; never iterated. */
   private final Map<String, Long> left = new HashMap<>();
 
-  /** The amount of each resource that compensations may still return; never iterated. */
+  /**
+   * For each balance, the amount that compensations may still add back; never iterated.
+   */
   private final Map<String, Long> unsettled = new HashMap<>();
 
   /**
@@ -38,7 +39,6 @@ public final class Books {
   private long count;
   private long held;
 
-  /** The state of a step. */
   public enum State {
     /** Executed, and may still be compensated. */
     DONE,
@@ -82,7 +82,9 @@ public final class Books {
       long number, Txid oldest, Txid id, String step, State state, Optional<Shift> shift)
       implements Change {}
 
-  /** A record of a server's log: an entry, or the totals with which a snapshot ends. */
+  /**
+   * A write-ahead log record: a ledger entry, or the totals at the end of a snapshot.
+   */
   public sealed interface Change {}
 
   private record Totals(
@@ -93,9 +95,6 @@ public final class Books {
       long held)
       implements Change {}
 
-  /**
-   * @param opening the initial balance of every resource
-   */
   public Books(long opening) {
     this.opening = opening;
   }
@@ -105,7 +104,6 @@ public final class Books {
     return new Entry(count + 1, oldest, id, step, state, shift);
   }
 
-  /** Applies a record of the log. */
   public void apply(Change change) {
     switch (change) {
       case Entry entry -> enter(entry);
@@ -119,14 +117,15 @@ public final class Books {
     }
   }
 
-  /** Returns records that rebuild these books: the entries of open orders, then the totals. */
+  /**
+   * Returns log records that rebuild this ledger: the entries of open orders, then the totals.
+   */
   public List<Change> snapshot() {
     List<Change> changes = new ArrayList<>(entries());
     changes.add(new Totals(new TreeMap<>(left), new TreeMap<>(unsettled), oldest, count, held));
     return changes;
   }
 
-  /** Applies an entry. */
   public void enter(Entry entry) {
     count = entry.number();
     allOverBefore(entry.oldest());
@@ -174,7 +173,6 @@ public final class Books {
         .toList();
   }
 
-  /** Returns the latest entry of a step. */
   public Optional<Entry> entry(Txid id, String step) {
     return Optional.ofNullable(steps(id).get(step)).map(List::getLast);
   }
@@ -204,14 +202,12 @@ public final class Books {
         .toList();
   }
 
-  /** Returns a balance. */
   public long left(String shelf) {
     return left.getOrDefault(shelf, opening);
   }
 
   /**
-   * Returns the amount that orders other than {@code own} have taken from a balance and may still
-   * return to it.
+   * Returns how much the compensations of orders other than {@code own} may still add back to a balance.
    */
   public long unsettled(String shelf, Txid own) {
     long mine =
@@ -224,7 +220,9 @@ public final class Books {
     return unsettled.getOrDefault(shelf, 0L) - mine;
   }
 
-  /** Returns the total amount that compensations may still return. */
+  /**
+   * Returns how much compensations may still add back to all balances.
+   */
   public long held() {
     return held;
   }

@@ -5,17 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A workflow, independent of the protocol that runs it. The constants describe the default, a shop.
- *
- * @param services the participating services
- * @param steps the steps of each order
+ * A workflow definition, independent of the protocol that runs it. The constants define the default workflow, a shop order.
  * @param opening the initial balance of every resource
  */
 public record Business(List<String> services, List<Step> steps, long opening) {
-  /** The default services. */
   public static final List<String> SERVICES = List.of("orders", "payment", "stock", "shipping");
 
-  /** The default initial balance of every resource. */
   public static final long OPENING = OrdersOperation.OPENING;
 
   private static final Step OPEN = Step.plain("open", Optional.of("cancel"), "orders");
@@ -41,13 +36,11 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   public static final List<Step> AT_ONCE =
       List.of(OPEN, CHARGE, RESERVE, Step.plain("ship", Optional.of("recall"), "shipping"));
 
-  /** The default countermeasures: all of them. */
   public static final List<Countermeasure> ISOLATION = List.of(Countermeasure.values());
 
   /**
-   * Checks that an order can succeed, and that faults can target each service by name.
-   *
-   * @param other the group name of the server that runs no service
+   * Checks that the initial balances cover one order, and that faults can target each service by name.
+   * @param other the group name of the central server, which no service may use
    * @throws IllegalArgumentException if not; the message begins with the path of the setting
    */
   public void requirePossible(String other) {

@@ -8,7 +8,6 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import java.util.Optional;
 
-/** The facts of sagas and try-confirm-cancel. */
 public sealed interface BusinessFact extends Fact {
   /**
    * A server's disk lost a synced record. The server takes no further part.
@@ -22,7 +21,6 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** A fact about one order. */
   sealed interface About extends BusinessFact {
     Txid id();
   }
@@ -35,7 +33,6 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** A server requested a step. */
   record Asked(Txid id, String step) implements About {
     @Override
     public String inWords() {
@@ -43,7 +40,6 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** A server requested the compensation of a step. */
   record AskedToUndo(Txid id, String step) implements About {
     @Override
     public String inWords() {
@@ -65,7 +61,6 @@ public sealed interface BusinessFact extends Fact {
     Optional<Shift> shift();
   }
 
-  /** A service executed a step. */
   record CarriedOut(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
     public String inWords() {
@@ -113,7 +108,6 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** An order that was set aside has been resumed. */
   record Resumed(Txid id) implements About {
     @Override
     public String inWords() {
@@ -133,7 +127,9 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** A gauge: the number of orders in some state, or the amount held, at one node. */
+  /**
+   * A gauge reading at one node: a number of orders, or the amount held for unfinished orders.
+   */
   record Count(Gauge gauge, long value) implements BusinessFact, Level {
     @Override
     public String level() {
@@ -141,8 +137,7 @@ public sealed interface BusinessFact extends Fact {
     }
 
     /**
-     * Returns true: the gauge keeps its value during a crash, because orders stay in their state
-     * while the server that counts them is down.
+     * Returns true, because orders keep their state while the server that counts them is down.
      */
     @Override
     public boolean outlivesCrashes() {
@@ -160,7 +155,6 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** The available gauges. */
   enum Gauge {
     IN_FLIGHT("inFlight", "orders in flight"),
     COMPLETING("completing", "orders that can only be completed"),
@@ -187,8 +181,7 @@ public sealed interface BusinessFact extends Fact {
   }
 
   /**
-   * Returns the fact that reports a ledger entry; empty for an entry that only marks a step as
-   * final.
+   * Returns the fact that reports a ledger entry; empty for a {@code SETTLED} entry.
    */
   static Optional<BusinessFact> of(Entry entry) {
     return switch (entry.state()) {

@@ -33,8 +33,7 @@ public final class Desk {
   private final Consumer<Entry> write;
 
   /**
-   * The steps that wait on a semantic lock: their balance is too low now, but unfinished orders may
-   * return enough to it.
+   * The steps that wait on a {@linkplain Countermeasure#SEMANTIC_LOCK semantic lock}.
    */
   private final SequencedSet<Request> waiting = new LinkedHashSet<>();
 
@@ -43,16 +42,13 @@ public final class Desk {
   /** The steps in progress, by order. A crash aborts them. */
   private final SortedMap<Txid, List<Request>> working = new TreeMap<>();
 
-  /** The timers of those steps; created with the first step that has a duration. */
+  /**
+   * The timers of the steps in progress; null until a step has a duration.
+   */
   private @Nullable Alarms<Request> workTimers;
 
-  /** A request to execute a step. */
   private record Request(Txid id, Order order, Step step) {}
 
-  /**
-   * @param measures the isolation countermeasures
-   * @param write applies a ledger entry and appends it to the log
-   */
   public Desk(
       Context<?> context,
       Books books,
@@ -63,7 +59,8 @@ public final class Desk {
   }
 
   /**
-   * @param onStepFinished runs when a step ends after its duration, outside any request
+   * @param write applies a ledger entry and appends it to the log
+   * @param onStepFinished runs when a step with a duration finishes
    */
   public Desk(
       Context<?> context,
@@ -131,7 +128,6 @@ public final class Desk {
     return true;
   }
 
-  /** Cancels a step that is in progress or waiting. */
   private void abandon(Request request) {
     waiting.remove(request);
     stopWork(request);
@@ -237,7 +233,9 @@ public final class Desk {
     retryWaiting();
   }
 
-  /** Compensates the unsettled steps of all earlier orders. */
+  /**
+   * Compensates the unsettled steps of all orders with ids below {@code first}.
+   */
   public void undoBefore(Txid first) {
     waiting.removeIf(request -> request.id().compareTo(first) < 0);
     working.headMap(first).clear();
@@ -262,7 +260,6 @@ public final class Desk {
     write.accept(books.next(id, step.name(), state, shift));
   }
 
-  /** Returns the number of steps that wait on a semantic lock. */
   public long waiting() {
     return waiting.size();
   }

@@ -22,7 +22,9 @@ public final class OrderGauges {
     this.context = context;
   }
 
-  /** Reports zero for the gauges, which an earlier incarnation may have left higher. */
+  /**
+   * Reports zero for these gauges, to clear the values from before a restart.
+   */
   public void begin(Gauge... gauges) {
     for (Gauge gauge : gauges) {
       tell(gauge, 0);
@@ -30,8 +32,7 @@ public final class OrderGauges {
   }
 
   /**
-   * Sets the gauges that count an order.
-   *
+   * Sets the gauges in which an order is counted.
    * @param now empty for an order that has ended
    */
   public void put(Txid id, Set<Gauge> now) {
@@ -45,7 +46,6 @@ public final class OrderGauges {
     }
   }
 
-  /** Sets a gauge, and reports it if it has changed. */
   public void tell(Gauge gauge, long count) {
     Long before = counts.put(gauge, count);
     if (before == null || before != count) {

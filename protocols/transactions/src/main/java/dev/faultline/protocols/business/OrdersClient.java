@@ -31,9 +31,6 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
   private long number;
   private @Nullable Consumer<Outcome<OrdersResult>> open;
 
-  /**
-   * @param patience the timeout before a retry; above 0
-   */
   public OrdersClient(Context<M> context, NodeId server, OrdersWire<M> wire, Duration patience) {
     this.context = context;
     this.wire = wire;
@@ -72,7 +69,6 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
     }
   }
 
-  /** The number of operations started, and whether one is in progress. */
   private record View(long operations, boolean waiting) {}
 
   @Override

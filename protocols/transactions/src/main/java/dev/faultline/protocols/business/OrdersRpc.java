@@ -14,7 +14,6 @@ import java.util.List;
 
 /** Creates the clients of the service {@code orders}, for any protocol's messages. */
 public final class OrdersRpc {
-  /** The constructor of a protocol's request message. */
   public interface RequestFactory<M> {
     M create(long life, long number, OrdersOperation operation);
   }

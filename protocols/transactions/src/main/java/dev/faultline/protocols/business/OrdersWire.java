@@ -12,20 +12,15 @@ import java.util.Optional;
  */
 @Deprecated
 public interface OrdersWire<M> {
-  /** Wraps a request in a message. */
   M request(Request request);
 
   /** Returns the response in a message; empty if the message is not for clients. */
   Optional<Answer> answer(M message);
 
   /**
-   * A client's request. Retries carry the same number.
-   *
-   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
-   *     1
+   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse {@code number}.
    */
   record Request(long life, long number, OrdersOperation operation) {}
 
-  /** The response to a request. */
   record Answer(long life, long number, OrdersResult result) {}
 }

@@ -16,8 +16,7 @@ public record Places(List<String> services, List<NodeId> servers) {
 
   /**
    * Checks that each service has a name by which faults can target it.
-   *
-   * @param other the group name of the server that runs no service
+   * @param other the group name of the central server, which no service may use
    * @throws IllegalArgumentException if not; the message begins with the path of the service
    */
   static void requireNames(List<String> services, String other) {
@@ -37,7 +36,6 @@ public record Places(List<String> services, List<NodeId> servers) {
     }
   }
 
-  /** Returns the server of a service. */
   public NodeId of(String service) {
     return servers.get(services.indexOf(service) % servers.size());
   }

@@ -17,7 +17,6 @@ import java.util.Set;
  * after it are retried until they succeed (Richardson 2018, section 4.3.2).
  */
 public final class Plan {
-  /** The maximum number of steps. */
   static final int MOST_STEPS = 100;
 
   private final List<Step> steps;
@@ -197,12 +196,10 @@ public final class Plan {
 
   // Queries.
 
-  /** Returns the steps in the order of their declaration. */
   public List<Step> steps() {
     return steps;
   }
 
-  /** Returns the step with this name. */
   public Step step(String name) {
     return Optional.ofNullable(byName.get(name)).orElseThrow();
   }
@@ -229,9 +226,7 @@ public final class Plan {
   }
 
   /**
-   * Returns the steps that can be compensated next: the last remaining step of each branch of the
-   * workflow.
-   *
+   * Returns the steps that can be compensated now, because none of their successors remains to be compensated.
    * @param left the steps that remain to be compensated
    */
   public List<Step> undoable(Collection<String> left) {
@@ -265,10 +260,7 @@ public final class Plan {
   }
 
   /**
-   * Returns the timeout of a step: its {@code within} setting, or else the default. The pivot
-   * ignores {@code within} but still has the default timeout, because orders can wait at the pivot
-   * for each other's resources.
-   *
+   * Returns the timeout of a step: its {@code within} setting, or else the default. The pivot always has the default; it needs a timeout because orders can deadlock there over resources.
    * @param patience the default timeout
    */
   public Duration limit(Step step, Duration patience) {
@@ -276,8 +268,7 @@ public final class Plan {
   }
 
   /**
-   * Returns whether an order with these executed steps can no longer be compensated, because they
-   * include the pivot or all steps.
+   * Returns whether an order is past the point of no return: {@code done} includes the pivot or all steps.
    */
   public boolean isDecided(Collection<String> done) {
     return pivot.filter(step -> done.contains(step.name())).isPresent()

@@ -45,7 +45,6 @@ public final class Progress {
     gauges.put(id, halfDone ? EnumSet.of(way, Gauge.HALF_DONE) : EnumSet.of(way));
   }
 
-  /** Stops counting an order that has ended. */
   public void over(Txid id) {
     gauges.put(id, Set.of());
   }

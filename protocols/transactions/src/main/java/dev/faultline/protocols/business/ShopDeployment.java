@@ -26,8 +26,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The base deployment for orders: a central server, and others that run the services.
- *
+ * The base deployment of the service {@code orders}: the first server coordinates, and the others run the services.
  * @param <M> the protocol's messages
  */
 public abstract class ShopDeployment<M> implements Deployment<M> {

@@ -49,7 +49,6 @@ public record Step(
     after = after.map(List::copyOf);
   }
 
-  /** Creates a step without a duration. */
   public Step(
       String name,
       Optional<String> undo,
@@ -79,7 +78,6 @@ public record Step(
         Optional.empty());
   }
 
-  /** Returns a copy that takes a resource. */
   Step taking(Amount amount, Owner owner) {
     return new Step(
         name,
@@ -111,7 +109,6 @@ public record Step(
         duration);
   }
 
-  /** Returns a copy that is marked as the pivot. */
   Step asPivot() {
     return new Step(
         name, undo, at, after, take, of, refuses, sticks, Optional.of(true), within, duration);

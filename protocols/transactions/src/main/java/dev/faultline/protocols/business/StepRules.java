@@ -20,9 +20,7 @@ public class StepRules {
   }
 
   /**
-   * A compensation returns only what was taken, and only once. The caller may not know whether the
-   * step was executed; Apache Seata calls that case an empty rollback.
-   *
+   * Returns whether a compensation refunds: only for an executed step, and only once. A compensation can arrive for a step that never ran (an "empty rollback" in Apache Seata).
    * @param before the state of the step, if it has one
    */
   public boolean givesBack(Optional<State> before) {

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the settings of a workflow that have no effect, and an initial balance that will run out.
+ * Warns about workflow settings that have no effect, and about an initial balance that the workload will exhaust.
  */
 public final class WorkflowConfigWarnings {
   private static final String SAGA = "protocol: saga or saga-by-events";
@@ -24,7 +24,6 @@ public final class WorkflowConfigWarnings {
 
   private WorkflowConfigWarnings() {}
 
-  /** Returns the settings that have no effect in a saga. */
   public static List<InactiveSetting> inactiveInSaga(Business business) {
     List<Step> steps = business.steps();
     Plan plan = new Plan(steps, business.services());
@@ -46,7 +45,6 @@ public final class WorkflowConfigWarnings {
         .toList();
   }
 
-  /** Returns the settings that have no effect in try-confirm-cancel. */
   public static List<InactiveSetting> inactiveAtOnce(Business business) {
     return Stream.concat(
             inactiveAnywhere(business),
@@ -152,7 +150,7 @@ public final class WorkflowConfigWarnings {
   }
 
   /**
-   * Returns a generous estimate of the time between two consecutive orders of a closed-loop client.
+   * Estimates the time between two orders of a closed-loop client, erring on the long side.
    */
   private static Duration cycle(WorkloadSettings load, Business business, RunSettings run) {
     // In a choreographed saga, a step takes two hops through the broker, each with a sync.

@@ -35,7 +35,6 @@ final class Broker implements Role<ChoreographyMessage> {
 
   private boolean ready;
 
-  /** A record of the write-ahead log. */
   private sealed interface LogRecord {
     record Received(NodeId from, List<Event> events) implements LogRecord {}
 
@@ -126,10 +125,6 @@ final class Broker implements Role<ChoreographyMessage> {
     context.report(new Backlog(sender.unacknowledged()));
   }
 
-  /**
-   * The broker's state for display: the number of undelivered events, counted once for each
-   * subscriber.
-   */
   private record View(long backlog) {}
 
   @Override

@@ -14,7 +14,6 @@ sealed interface Change {
   /** An event was consumed. */
   record Heard(Event event) implements Change {}
 
-  /** A service added a ledger entry. */
   record LedgerUpdated(Entry line) implements Change {}
 
   /** A client request was accepted as an order. */
@@ -35,7 +34,9 @@ sealed interface Change {
     }
   }
 
-  /** The end of a snapshot: the state that the other records do not rebuild. */
+  /**
+   * The last record of a snapshot: the ledger, the low-water mark and the order counter.
+   */
   record Totals(List<Books.Change> books, Txid oldest, long count) implements Change {}
 
   /**

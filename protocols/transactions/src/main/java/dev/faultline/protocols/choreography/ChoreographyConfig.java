@@ -53,7 +53,6 @@ public record ChoreographyConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  /** Creates a configuration without compaction. */
   public ChoreographyConfig(
       List<String> services,
       List<Step> steps,
@@ -75,7 +74,6 @@ public record ChoreographyConfig(
         Optional.empty());
   }
 
-  /** Returns the workflow, which is independent of the protocol. */
   public Business business() {
     return new Business(services, steps, opening);
   }

@@ -5,17 +5,12 @@ import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersResult;
 import java.util.List;
 
-/** The messages between clients, services and the broker. */
 public sealed interface ChoreographyMessage {
   /**
-   * A client's request. Retries carry the same number.
-   *
-   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
-   *     1
+   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse {@code number}.
    */
   record Submit(long life, long number, OrdersOperation operation) implements ChoreographyMessage {}
 
-  /** The response to a client's request. */
   record Answer(long life, long number, OrdersResult result)
       implements ChoreographyMessage, OrdersRpc.OrderReply {}
 

@@ -7,7 +7,6 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 public sealed interface Event {
   Txid id();
 
-  /** A customer placed the order. */
   record Placed(Txid id, Order order) implements Event {}
 
   /** A service executed, refused or compensated a step, or failed to compensate it. */
@@ -15,7 +14,6 @@ public sealed interface Event {
     String step();
   }
 
-  /** The step has been executed. */
   record Done(Txid id, String step) implements OfService {}
 
   /** The step was refused and will never be executed. */

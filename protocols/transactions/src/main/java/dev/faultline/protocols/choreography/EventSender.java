@@ -30,9 +30,10 @@ final class EventSender {
   private final SortedMap<NodeId, Channel> channels = new TreeMap<>();
   private final Alarms<NodeId> alarms;
 
-  /** The send state for one node. */
   private final class Channel {
-    /** The unacknowledged events, with the time at which each was submitted. */
+    /**
+     * The unacknowledged events, each with the time of its {@link #deliver} call.
+     */
     final SequencedMap<Event, Long> unacknowledged = new LinkedHashMap<>();
 
     /** The events for the next message. */
@@ -40,7 +41,9 @@ final class EventSender {
 
     int messages;
 
-    /** The time until all unacknowledged events are resent. */
+    /**
+     * The retransmission timeout.
+     */
     long timeoutNanos = config.retry().min().toNanos();
   }
 
@@ -112,7 +115,9 @@ final class EventSender {
     send(to, channel);
   }
 
-  /** Returns twice the last response time, between the minimum backoff and the client timeout. */
+  /**
+   * Returns twice the given response time, clamped between the minimum backoff and the client timeout.
+   */
   private long timeoutFor(long nanos) {
     long most = Math.min(2 * nanos, config.clientRetry().toNanos());
     return Math.max(config.retry().min().toNanos(), most);

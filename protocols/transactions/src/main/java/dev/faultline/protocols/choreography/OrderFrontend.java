@@ -39,8 +39,6 @@ final class OrderFrontend {
   private final ServiceState service;
   private final ServiceLog log;
   private final Progress progress;
-
-  /** The timeouts of the steps in progress. */
   private final Alarms<Late> timeouts;
 
   OrderFrontend(
@@ -107,7 +105,9 @@ final class OrderFrontend {
     log.append(new Change.Answered(new ClientRequest(session, number, Optional.of(result))));
   }
 
-  /** Responds to the client of an order, unless it has had a response. */
+  /**
+   * Responds to the client of an order, if that client is still waiting.
+   */
   private void answer(Txid id, OrdersResult result) {
     service
         .clientRequest(id)
@@ -152,9 +152,7 @@ final class OrderFrontend {
   }
 
   /**
-   * Returns the result of a failed order: timed out or refused. A timeout takes precedence, because
-   * a step times out only while no refusal is known. A later refusal either abandons the order at
-   * the pivot or came after the timeout.
+   * Returns the result of a failed order. A timeout takes precedence over a refusal, because steps time out only while no refusal is known.
    */
   private OrdersResult failure(OrderState state, String step) {
     return state.late().isPresent() && OrderTimeoutReporting.areReported(context)

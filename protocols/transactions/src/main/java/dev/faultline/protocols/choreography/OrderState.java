@@ -93,7 +93,6 @@ final class OrderState {
     return first(Resumed.class).isPresent();
   }
 
-  /** Returns the step that timed out, if any. */
   Optional<String> late() {
     return first(Late.class).map(Late::step);
   }
@@ -115,8 +114,7 @@ final class OrderState {
   }
 
   /**
-   * Returns the steps of a failed order that remain to be compensated or blocked. Steps after a
-   * refused one have never started.
+   * Returns the steps of a failed order that still need a compensation, which also blocks a late execution. Steps after a refused one never started, and need none.
    */
   List<String> toCompensate() {
     List<String> undone = steps(Undone.class);
@@ -129,7 +127,6 @@ final class OrderState {
         .toList();
   }
 
-  /** Returns whether the order has ended. */
   boolean isOver() {
     return over;
   }

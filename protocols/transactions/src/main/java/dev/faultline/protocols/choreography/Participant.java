@@ -102,7 +102,9 @@ final class Participant implements Role<ChoreographyMessage> {
     return places.of(step.at()).equals(context.self());
   }
 
-  /** Recovers the state, and repeats the facts and events that a crash may have suppressed. */
+  /**
+   * Recovers the state, then reports the facts and resends the events that a crash may have cut off.
+   */
   @Override
   public void start() throws LostWriteException {
     log.recover();
@@ -249,10 +251,6 @@ final class Participant implements Role<ChoreographyMessage> {
     gauges.tell(Gauge.HELD, service.books().held());
   }
 
-  /**
-   * The participant's state for display: the amount that compensations may return, the number of
-   * steps that wait for other orders, and the size of the outbox.
-   */
   private record View(long held, long waiting, long outbox) {}
 
   @Override

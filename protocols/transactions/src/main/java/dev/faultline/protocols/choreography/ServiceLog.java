@@ -50,11 +50,6 @@ final class ServiceLog {
             context.disk(), compactEvery, this::replay, () -> List.of(service.snapshot()));
   }
 
-  /**
-   * Recovers the state.
-   *
-   * @throws LostWriteException if the disk lost a synced record
-   */
   void recover() throws LostWriteException {
     wal.recover();
     recovered = true;

@@ -33,9 +33,6 @@ final class ServiceState {
   private final ReplyCache<ClientRequest> replies = new ReplyCache<>();
   private long count;
 
-  /**
-   * @param opening the initial balance of every resource
-   */
   ServiceState(Plan plan, long opening) {
     this.plan = plan;
     this.books = new Books(opening);
@@ -94,12 +91,10 @@ final class ServiceState {
     return books;
   }
 
-  /** Returns the state of an order, and creates it if necessary. */
   OrderState state(Txid id) {
     return orderStates.computeIfAbsent(id, each -> new OrderState(each, plan));
   }
 
-  /** Returns the orders that have not been dropped. */
   Collection<OrderState> orderStates() {
     return orderStates.values();
   }

@@ -11,7 +11,6 @@ public sealed interface OrdersOperation {
   /** The price of one item. */
   long PRICE = 2;
 
-  /** A customer orders one item. */
   @About("Orders a piece of an item for a customer.")
   record Order(
       @Key @About("the customer, who pays") String customer,

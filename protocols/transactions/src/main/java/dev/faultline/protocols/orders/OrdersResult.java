@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /** The results of the service {@code orders}. */
 public sealed interface OrdersResult extends Counted {
-  /** All steps of the order were executed. */
   record Completed() implements OrdersResult {
     @Override
     public String countedAs() {
@@ -70,7 +69,6 @@ public sealed interface OrdersResult extends Counted {
     }
   }
 
-  /** The number of orders that were resumed. */
   record Resumed(long orders) implements OrdersResult {
     @Override
     public String countedAs() {

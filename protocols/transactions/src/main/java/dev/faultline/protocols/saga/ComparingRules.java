@@ -9,7 +9,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The correct rules, which also compare each decision with that of every flawed variant. */
+/**
+ * The correct rules, which also report each flaw that would have decided differently.
+ */
 public final class ComparingRules extends SagaRules {
   private final FlawedVariants<SagaRules> variants;
 
@@ -35,8 +37,7 @@ public final class ComparingRules extends SagaRules {
   }
 
   /**
-   * Applies the correct rule, and always records that its flawed variant would behave differently:
-   * some crashes lose a completed step that is not yet durable.
+   * Always reports that the flaw may change the run, because a crash could lose the record of a completed step.
    */
   @Override
   protected void whenWritten(StableLog<?> log, Runnable next) {

@@ -60,8 +60,6 @@ final class Orchestrator implements Role<SagaMessage> {
   private final SagaLog log;
   private final Progress progress;
   private final Retries<Call> calls;
-
-  /** The timeouts of the steps in progress. */
   private final Alarms<Call> timeouts;
 
   /** The failed attempts at each compensation; never iterated. */
@@ -94,7 +92,6 @@ final class Orchestrator implements Role<SagaMessage> {
     this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
   }
 
-  /** Recovers the log and continues every open saga. */
   @Override
   public void start() throws LostWriteException {
     log.recover();
@@ -107,8 +104,7 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   /**
-   * Continues a saga that was recovered from the log. The response to the client is logged last, so
-   * a crash may have lost the response of a saga that has ended.
+   * Continues a saga that was recovered from the log. An ended saga is answered again, because the crash may have lost the response.
    */
   private void recover(Saga saga) {
     context.report(new Recorded(saga.id()));
@@ -175,7 +171,9 @@ final class Orchestrator implements Role<SagaMessage> {
         });
   }
 
-  /** Responds to the client, unless it has had a response or has sent a later request. */
+  /**
+   * Responds to the client, unless it already got a response or has sent a later request.
+   */
   private void answer(Saga saga, OrdersResult result) {
     if (log.replies().reply(saga.request()).filter(Optional::isEmpty).isPresent()) {
       log.answer(saga.request(), result);
@@ -256,8 +254,7 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   /**
-   * Makes the timeout durable first. Otherwise, after a crash, the requested refusal would be
-   * mistaken for the service's own.
+   * Asks the pivot's service to refuse, once the timeout is durable. Otherwise a restarted orchestrator would mistake that refusal for the service's own.
    */
   private void askToRefuse(Saga saga, String pivot) {
     Runnable ask =
@@ -401,7 +398,6 @@ final class Orchestrator implements Role<SagaMessage> {
     return places.of(plan.step(step).at());
   }
 
-  /** The numbers of open sagas and of pending requests. */
   private record View(long open, long unanswered) {}
 
   @Override

@@ -127,8 +127,7 @@ final class Participant implements Role<SagaMessage> {
   }
 
   /**
-   * Resends the earlier reply to a duplicate request, unless that reply still waits for a sync: on
-   * a slow disk, many duplicates can arrive meanwhile.
+   * Resends the reply if a request changed nothing. A reply that still waits for its sync is not repeated, because on a slow disk many duplicates can arrive meanwhile.
    */
   private void repeat(
       Optional<Entry> before, Optional<Entry> now, Function<Entry, SagaMessage> answer) {
@@ -159,10 +158,6 @@ final class Participant implements Role<SagaMessage> {
     gauges.tell(Gauge.HELD, books.held());
   }
 
-  /**
-   * The participant's state for display: the amount that compensations may return, and the number
-   * of steps that wait for other orders.
-   */
   private record View(long held, long waiting) {}
 
   @Override

@@ -83,7 +83,6 @@ final class Saga {
     return done;
   }
 
-  /** Returns the steps that remain to be compensated. */
   Collection<String> toCompensate() {
     return toCompensate;
   }
@@ -98,7 +97,6 @@ final class Saga {
     return resumed;
   }
 
-  /** Returns whether a step timed out. */
   boolean isTimedOut(String step) {
     return timedOut.contains(step);
   }

@@ -72,7 +72,6 @@ public record SagaConfig(
     Require.positive("clientRetry", clientRetry);
   }
 
-  /** Creates a configuration without compaction. */
   public SagaConfig(
       List<String> services,
       List<Step> steps,
@@ -94,7 +93,6 @@ public record SagaConfig(
         Optional.empty());
   }
 
-  /** Returns the workflow, which is independent of the protocol. */
   public Business business() {
     return new Business(services, steps, opening);
   }

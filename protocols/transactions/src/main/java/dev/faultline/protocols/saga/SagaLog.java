@@ -26,7 +26,6 @@ final class SagaLog {
   private long life;
   private long count;
 
-  /** A record of the write-ahead log. */
   sealed interface Change {
     record Started(long incarnation, long orders) implements Change {}
 
@@ -118,7 +117,6 @@ final class SagaLog {
     return wal;
   }
 
-  /** Returns the open sagas, oldest first. */
   Collection<Saga> open() {
     return open.values();
   }

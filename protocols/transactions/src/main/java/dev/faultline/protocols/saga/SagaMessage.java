@@ -6,17 +6,12 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.commitment.Txid;
 
-/** The messages between clients, the orchestrator and services. */
 public sealed interface SagaMessage {
   /**
-   * A client's request. Retries carry the same number.
-   *
-   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
-   *     1
+   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse {@code number}.
    */
   record Submit(long life, long number, OrdersOperation operation) implements SagaMessage {}
 
-  /** The response to a client's request. */
   record Answer(long life, long number, OrdersResult result)
       implements SagaMessage, OrdersRpc.OrderReply {}
 
@@ -44,12 +39,10 @@ public sealed interface SagaMessage {
   /** Tells a service that the order completed and will never be compensated. */
   record Settle(Txid id, Txid oldest) implements Request {}
 
-  /** A service's reply. */
   sealed interface Reply extends SagaMessage {
     Txid id();
   }
 
-  /** The step has been executed. */
   record Done(Txid id, String step) implements Reply {}
 
   /** The step was refused and will never be executed. */
@@ -58,9 +51,7 @@ public sealed interface SagaMessage {
   /** The step has been compensated, or will never be executed. */
   record Undone(Txid id, String step) implements Reply {}
 
-  /** The compensation failed. */
   record Stuck(Txid id, String step) implements Reply {}
 
-  /** Acknowledges {@link Settle}. */
   record Settled(Txid id) implements Reply {}
 }

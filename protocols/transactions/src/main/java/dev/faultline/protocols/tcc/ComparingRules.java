@@ -4,7 +4,9 @@ import dev.faultline.protocols.business.Books.State;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Optional;
 
-/** The correct rules, which also compare each decision with that of every flawed variant. */
+/**
+ * The correct rules, which also report each flaw that would have decided differently.
+ */
 public final class ComparingRules extends TccRules {
   private final FlawedVariants<TccRules> variants;
 

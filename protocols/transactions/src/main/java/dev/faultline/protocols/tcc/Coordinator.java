@@ -52,11 +52,11 @@ final class Coordinator implements Role<TccMessage> {
   private final TccLog log;
   private final OrderGauges gauges;
   private final Retries<Call> calls;
-
-  /** The timeouts of the try phase. */
   private final Alarms<Call> timeouts;
 
-  /** Orders in the try or cancel phase. A crash loses them, which cancels them (presumed abort). */
+  /**
+   * Orders in the try or cancel phase. They are not logged, so a crash cancels them (presumed abort).
+   */
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
   private long count;
@@ -226,7 +226,9 @@ final class Coordinator implements Role<TccMessage> {
 
   // Cancel.
 
-  /** Handles a service that holds no reservation, because it refused or has cancelled. */
+  /**
+   * Handles a service's reply that it holds no reservation, because it refused or cancelled.
+   */
   private void notReserved(Txid id, String step, OrdersResult failure) {
     if (stop(Phase.TRY, id, step)) {
       cancel(id, failure);
@@ -290,7 +292,6 @@ final class Coordinator implements Role<TccMessage> {
     return Optional.ofNullable(open.get(id)).orElseThrow();
   }
 
-  /** Returns the oldest order that has not ended. */
   private Txid oldest() {
     Txid next = new Txid(log.life(), count + 1);
     Txid tried = open.isEmpty() ? next : open.firstKey();
@@ -312,7 +313,6 @@ final class Coordinator implements Role<TccMessage> {
     return plan.steps().stream().anyMatch(step -> calls.isAsking(new Call(phase, id, step.name())));
   }
 
-  /** The numbers of orders in the try or cancel phase, and in the confirm phase. */
   private record View(long open, long confirmed) {}
 
   @Override

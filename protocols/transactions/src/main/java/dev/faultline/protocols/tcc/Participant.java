@@ -41,8 +41,6 @@ final class Participant implements Role<TccMessage> {
   private final Books books;
   private final Desk desk;
   private final OrderGauges gauges;
-
-  /** The expiry timers of orders with a reservation. */
   private final Alarms<Txid> expiries;
 
   /**
@@ -197,10 +195,6 @@ final class Participant implements Role<TccMessage> {
     gauges.tell(Gauge.HELD, books.held());
   }
 
-  /**
-   * The participant's state for display: the reserved amount, and the number of steps that wait for
-   * other orders' reservations.
-   */
   private record View(long held, long waiting) {}
 
   @Override

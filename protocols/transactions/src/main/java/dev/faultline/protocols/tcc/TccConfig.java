@@ -64,7 +64,6 @@ public record TccConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  /** Creates a configuration without compaction. */
   public TccConfig(
       List<String> services,
       List<Step> steps,
@@ -76,7 +75,6 @@ public record TccConfig(
     this(services, steps, opening, patience, retry, expires, clientRetry, Optional.empty());
   }
 
-  /** Returns the workflow, which is independent of the protocol. */
   public Business business() {
     return new Business(services, steps, opening);
   }

@@ -26,8 +26,7 @@ final class TccLog {
     record Started(long incarnation) implements Change {}
 
     /**
-     * The decision to confirm an order, with the reply to the client. They are one log record, or a
-     * retry after a crash could run the order twice.
+     * The decision to confirm an order, with the client's reply. With two records, a crash between them would let a retry run the order twice.
      */
     record Decided(Txid id, RequestId request, OrdersResult result) implements Change {}
 
@@ -77,7 +76,6 @@ final class TccLog {
     return wal;
   }
 
-  /** Returns the number of the current incarnation, from 1. */
   long life() {
     return life;
   }

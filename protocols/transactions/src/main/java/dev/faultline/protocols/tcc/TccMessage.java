@@ -6,17 +6,12 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.commitment.Txid;
 
-/** The messages between clients, the coordinator and services. */
 public sealed interface TccMessage {
   /**
-   * A client's request. Retries carry the same number.
-   *
-   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
-   *     1
+   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse {@code number}.
    */
   record Submit(long life, long number, OrdersOperation operation) implements TccMessage {}
 
-  /** The response to a client's request. */
   record Answer(long life, long number, OrdersResult result)
       implements TccMessage, OrdersRpc.OrderReply {}
 
@@ -47,7 +42,6 @@ public sealed interface TccMessage {
     String step();
   }
 
-  /** The resources of the step are reserved. */
   record Reserved(Txid id, String step) implements Reply {}
 
   /**
@@ -55,7 +49,6 @@ public sealed interface TccMessage {
    */
   record Refused(Txid id, String step) implements Reply {}
 
-  /** The reservation is confirmed. */
   record Confirmed(Txid id, String step) implements Reply {}
 
   /** The reservation is cancelled, and a late try will be rejected. */

@@ -4,7 +4,9 @@ import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;
 
-/** The correct rules, which also compare each decision with that of every flawed variant. */
+/**
+ * The correct rules, which also report each flaw that would have decided differently.
+ */
 public final class ComparingRules extends ThreePhaseRules {
   private final FlawedVariants<ThreePhaseRules> variants;
 
@@ -13,8 +15,7 @@ public final class ComparingRules extends ThreePhaseRules {
   }
 
   /**
-   * Applies the correct rule, and always records that its flawed variant would behave differently:
-   * some crashes lose a pre-commit that is acknowledged before it is durable.
+   * Always reports that the flaw may change the run, because a crash could lose a pre-commit that was acknowledged early.
    */
   @Override
   protected void whenPreCommitted(WriteAheadLog<?> log, Runnable acknowledge) {

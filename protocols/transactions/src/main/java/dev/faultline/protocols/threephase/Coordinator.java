@@ -55,7 +55,6 @@ final class Coordinator {
   private long life;
   private long count;
 
-  /** One attempt at a transaction, while it is in progress. */
   private static final class Attempt {
     private final Txid id;
     private final Txid age;
@@ -93,7 +92,7 @@ final class Coordinator {
   }
 
   /**
-   * @param number of this incarnation, unique among all servers
+   * @param number identifies this incarnation in transaction ids; unique among all servers
    */
   void start(long number) {
     life = number;
@@ -229,12 +228,10 @@ final class Coordinator {
     }
   }
 
-  /** Handles the suspected failure of a server. */
   void onSuspected(NodeId server) {
     open.values().forEach(attempt -> attempt.down.add(server));
   }
 
-  /** Returns the number of transactions in progress. */
   int count() {
     return open.size();
   }

@@ -39,7 +39,6 @@ final class Participant {
   private final TerminationProtocol termination;
   private final LevelsTold gauges;
 
-  /** A prepare request that needs locks. */
   private record Request(NodeId coordinator, Prepare prepare) {}
 
   Participant(ThreePhaseServerContext server) {
@@ -83,7 +82,6 @@ final class Participant {
     reportGauges();
   }
 
-  /** Handles the suspected failure of a server. */
   void onSuspected(NodeId server) {
     termination.onSuspected(server);
     reportGauges();
@@ -124,9 +122,7 @@ final class Participant {
   }
 
   /**
-   * Returns whether the coordinator and all participants are believed to be up. If one failed while
-   * the transaction waited for locks, the transaction must abort. This check also ensures that any
-   * server suspected later was up when this one voted.
+   * Returns whether neither the coordinator nor any participant is suspected. Voting only then ensures that a server which is suspected later was up at the time of the vote.
    */
   private boolean areAllUp(Request request) {
     return detector.isUp(request.coordinator())
@@ -191,7 +187,6 @@ final class Participant {
     }
   }
 
-  /** The numbers of in-doubt transactions, locked keys and waiting transactions. */
   record View(long inDoubt, long locks, long waiting) {}
 
   View view() {

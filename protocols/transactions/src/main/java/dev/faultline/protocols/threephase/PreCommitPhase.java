@@ -14,8 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The pre-commit phase at an original or a new coordinator. It resends the pre-commit until no
- * participant that is up is uncertain.
+ * Phase 2 at an original or a new coordinator: resends the pre-commit until every live participant has acknowledged it.
  */
 final class PreCommitPhase {
   private final Context<ThreePhaseMessage> context;
@@ -59,7 +58,9 @@ final class PreCommitPhase {
     return rounds.containsKey(id);
   }
 
-  /** Sends the pre-commit to all that have not acknowledged it, since a failed one may be back. */
+  /**
+   * Sends the pre-commit to every participant that has not acknowledged it, including suspected ones, which may have restarted.
+   */
   private void repeat(Txid id) {
     Round round = rounds.get(id);
     if (round != null) {
@@ -78,7 +79,6 @@ final class PreCommitPhase {
     }
   }
 
-  /** Handles the suspected failure of a server. */
   void onSuspected(NodeId server) {
     rounds.values().forEach(round -> round.down().add(server));
     List.copyOf(rounds.keySet()).forEach(this::check);
@@ -92,7 +92,6 @@ final class PreCommitPhase {
     }
   }
 
-  /** Stops tracking a finished transaction. */
   void end(Txid id) {
     rounds.remove(id);
     repetition.forget(id);

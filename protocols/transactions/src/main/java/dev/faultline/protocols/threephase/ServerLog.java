@@ -20,32 +20,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A server's durable state: its incarnation, values, prepared transactions with their state, and
- * the reply cache. The coordinator role logs nothing, because participants can finish its
- * transactions.
- *
- * <p>Outcomes are kept forever, because no server learns that all participants know them.
+ * A server's durable state: its incarnation, values, prepared transactions, outcomes and reply cache. The coordinator role logs nothing, because participants can finish its transactions.
  */
 final class ServerLog {
   private final WriteAheadLog<Change> wal;
   private final Holdings holdings = new Holdings();
-
-  /** The in-doubt transactions. */
   private final SortedMap<Txid, Vote> votes = new TreeMap<>();
-
   private final SortedSet<Txid> preCommitted = new TreeSet<>();
 
   /** The decisions that this server made as a new coordinator. */
   private final SortedMap<Txid, Boolean> decided = new TreeMap<>();
 
-  /** What the last finished request of each client read; empty if it was refused. */
+  /**
+   * The values that each client's last finished request read; empty if it was refused.
+   */
   private final ReplyCache<Optional<List<Seen>>> replies = new ReplyCache<>();
 
   private final int compactEvery;
   private int sinceSnapshot;
   private long life;
 
-  /** A record of the write-ahead log. */
   private sealed interface Change {
     record NewLife(long life) implements Change {}
 
@@ -141,7 +135,6 @@ final class ServerLog {
     return wal;
   }
 
-  /** Returns the number of the current incarnation, from 1. */
   long life() {
     return life;
   }
@@ -154,7 +147,6 @@ final class ServerLog {
     return replies;
   }
 
-  /** Returns the in-doubt transactions. */
   Collection<Vote> inDoubt() {
     return Collections.unmodifiableCollection(votes.values());
   }

@@ -66,7 +66,6 @@ final class TerminationProtocol {
     reminders.remind(doubt.id());
   }
 
-  /** Stops tracking a finished transaction. */
   void end(Txid id) {
     doubts.remove(id);
     reminders.forget(id);
@@ -81,7 +80,6 @@ final class TerminationProtocol {
     }
   }
 
-  /** Handles the suspected failure of a server. */
   void onSuspected(NodeId server) {
     List.copyOf(doubts.values()).forEach(doubt -> onSuspected(doubt, server));
   }

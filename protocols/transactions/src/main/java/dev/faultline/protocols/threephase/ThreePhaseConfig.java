@@ -51,7 +51,6 @@ public record ThreePhaseConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  /** Creates a configuration without compaction. */
   public ThreePhaseConfig(
       LockPolicy locks,
       Duration patience,
@@ -73,7 +72,6 @@ public record ThreePhaseConfig(
         Waits.fitting(DEFAULT.clientRetry, 8, roundTrip));
   }
 
-  /** Returns the settings of the failure detector. */
   public Heartbeats heartbeats() {
     return new Heartbeats(heartbeat, silence);
   }

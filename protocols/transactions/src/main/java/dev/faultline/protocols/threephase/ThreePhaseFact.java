@@ -35,7 +35,9 @@ public sealed interface ThreePhaseFact extends Fact {
     }
   }
 
-  /** A participant took over from a dead coordinator. */
+  /**
+   * A participant took over a transaction from a suspected coordinator.
+   */
   record TookOver(Txid id) implements ThreePhaseFact {
     @Override
     public String inWords() {

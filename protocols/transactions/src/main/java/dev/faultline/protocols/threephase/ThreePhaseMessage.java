@@ -9,15 +9,11 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** The messages between clients and servers. */
 public sealed interface ThreePhaseMessage {
-  /** A client asks for a transaction. */
   record Submit(TransactionWire.Request request) implements ThreePhaseMessage {}
 
-  /** The response to a client. */
   record Answer(TransactionReply reply) implements ThreePhaseMessage {}
 
-  /** A heartbeat for the failure detector. */
   record Heartbeat() implements ThreePhaseMessage {}
 
   /** A message to a participant about one transaction. */

@@ -60,7 +60,6 @@ public class ThreePhaseRules {
     return Orphan.TERMINATE;
   }
 
-  /** The action of a participant whose coordinator has failed. */
   public enum Orphan {
     /** Ask the others. */
     TERMINATE,
@@ -86,7 +85,6 @@ public class ThreePhaseRules {
     return states.contains(Progress.COMMITTABLE) ? End.PRE_COMMIT : End.ABORT;
   }
 
-  /** How a new coordinator ends a transaction. */
   public enum End {
     /**
      * Abort, because a participant has aborted (TR1), or because all are uncertain and so none has

@@ -9,7 +9,6 @@ import java.util.Optional;
 
 /** Adapts client requests and replies to the messages of three-phase commit. */
 public final class ThreePhaseWire implements TransactionWire<ThreePhaseMessage> {
-  /** Returns the timeout and backoff of clients. */
   public static TransactionClient.Patience patience(ThreePhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }

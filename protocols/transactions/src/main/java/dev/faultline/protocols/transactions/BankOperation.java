@@ -7,10 +7,8 @@ import java.util.Optional;
 
 /** The operations of the service {@code bank}. Every account starts with the same balance. */
 public sealed interface BankOperation {
-  /** The initial balance of an account. */
   long OPENING = 100;
 
-  /** Moves money, if there is enough. */
   @About("Moves money from one account to another, if there is enough.")
   record Transfer(
       @Key @About("the account that pays") String from,
@@ -24,7 +22,6 @@ public sealed interface BankOperation {
     }
   }
 
-  /** Reads several balances. */
   @About("Reads the balances of several accounts at one moment.")
   record Audit(@Key @About("the accounts, at least one") List<String> accounts)
       implements BankOperation {

@@ -5,16 +5,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * An immutable key-value state for models. A linearizability search creates and compares many
- * similar states, so they share their key arrays and cache their hash. The hash mixes each key with
- * its value, because sums of plain hashes would nearly always collide after transfers.
- *
+ * An immutable map for the states of a model. A linearizability search creates and compares many similar states, so they share key arrays and cache their hash. The hash mixes each key with its value, because a plain sum would not change in a transfer.
  * @param <V> the values, with {@code equals} and {@code hashCode}
  */
 final class ImmutableKeyValueState<V> {
-  /** The keys, in sorted order. */
   private final String[] keys;
-
   private final Object[] values;
   private final long hash;
 
@@ -34,7 +29,6 @@ final class ImmutableKeyValueState<V> {
     return place < 0 ? Optional.empty() : Optional.of((V) values[place]);
   }
 
-  /** Returns a copy with one key set. */
   ImmutableKeyValueState<V> with(String key, V value) {
     int place = Arrays.binarySearch(keys, key);
     if (place < 0) {

@@ -6,16 +6,13 @@ import java.util.Optional;
 public sealed interface Item {
   String key();
 
-  /** Reads the value. */
   record Read(String key) implements Item {}
 
-  /** Replaces the value. */
   record Write(String key, String value) implements Item {}
 
   /** Takes money from an account that has enough. */
   record Withdraw(String key, long amount) implements Item {}
 
-  /** Puts money into an account. */
   record Deposit(String key, long amount) implements Item {}
 
   /**

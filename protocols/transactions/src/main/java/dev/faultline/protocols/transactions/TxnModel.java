@@ -77,8 +77,7 @@ final class TxnModel implements Model<ImmutableKeyValueState<String>, TxnOperati
   }
 
   /**
-   * Returns a predicate for the updates whose value was never read. Updates are unconditional, so
-   * such an update can be treated as not executed.
+   * Selects the updates whose value no transaction read. Updates are unconditional, so these can be treated as never executed.
    */
   @Override
   public Predicate<TxnOperation> unnoticed(List<Seen<TxnOperation, Found>> history) {

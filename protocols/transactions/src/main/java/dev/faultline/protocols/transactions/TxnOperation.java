@@ -6,7 +6,6 @@ import java.util.List;
 
 /** An atomic transaction over several keys. */
 public sealed interface TxnOperation {
-  /** Reads several keys. */
   @About("Reads several keys at one moment.")
   record Read(@Key @About("the keys, at least one") List<String> keys) implements TxnOperation {
     public Read {
@@ -14,7 +13,6 @@ public sealed interface TxnOperation {
     }
   }
 
-  /** Reads some keys and writes others. */
   @About("Reads some keys and writes a value to others, all at one moment.")
   record Update(
       @Key @About("the keys to read; there may be none") List<String> read,

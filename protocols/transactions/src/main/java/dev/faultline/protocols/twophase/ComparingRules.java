@@ -6,7 +6,9 @@ import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;
 import java.util.Set;
 
-/** The correct rules, which also compare each decision with that of every flawed variant. */
+/**
+ * The correct rules, which also report each flaw that would have decided differently.
+ */
 public final class ComparingRules extends TwoPhaseRules {
   private final FlawedVariants<TwoPhaseRules> variants;
 
@@ -23,8 +25,7 @@ public final class ComparingRules extends TwoPhaseRules {
   }
 
   /**
-   * Applies the correct rule, and always records that its flawed variant would behave differently:
-   * some crashes lose a decision that is announced before it is durable.
+   * Always reports that the flaw may change the run, because a crash could lose a decision that was announced early.
    */
   @Override
   protected void whenDecided(StableLog<?> log, Runnable announce) {
@@ -33,8 +34,7 @@ public final class ComparingRules extends TwoPhaseRules {
   }
 
   /**
-   * Applies the correct rule, and always records that its flawed variant would behave differently:
-   * some crashes lose a vote that is sent before it is durable.
+   * Always reports that the flaw may change the run, because a crash could lose a vote that was sent early.
    */
   @Override
   protected void whenPrepared(StableLog<?> log, Runnable vote) {

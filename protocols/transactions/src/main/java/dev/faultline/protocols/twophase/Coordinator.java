@@ -62,10 +62,8 @@ final class Coordinator {
 
   private long count;
 
-  /** A client's request number, and the id of its latest attempt. */
   private record Request(long number, Txid id) {}
 
-  /** One attempt at a transaction, while it is in progress. */
   private static final class Attempt {
     private final Txid id;
     private final Txid age;
@@ -91,7 +89,7 @@ final class Coordinator {
   }
 
   /**
-   * @param decisions the state that earlier coordinators left, durable or not
+   * @param decisions the state that earlier coordinators left, which may not be durable yet
    * @param log applies each appended change to {@code decisions} immediately
    */
   Coordinator(
@@ -277,8 +275,7 @@ final class Coordinator {
   }
 
   /**
-   * Responds to an inquiry or a late vote. Transactions of a later coordinator are ignored, because
-   * their outcome cannot be presumed.
+   * Responds to an inquiry or a late vote. It ignores transactions of a later term, for which abort cannot be presumed.
    */
   private void sendOutcome(NodeId participant, Txid id) {
     if (!open.containsKey(id) && id.life() <= decisions.life()) {
@@ -287,7 +284,6 @@ final class Coordinator {
     }
   }
 
-  /** The numbers of open transactions and of commits that are not fully acknowledged. */
   private record View(long open, long unacknowledged) {}
 
   Record view() {

@@ -19,13 +19,9 @@ import java.util.TreeMap;
  */
 final class CoordinatorDurableState {
   private long life;
-
-  /** The commit decisions that are not fully acknowledged. */
   private final SortedMap<Txid, Change.Committed> committed = new TreeMap<>();
-
   private final ReplyCache<Done> answers = new ReplyCache<>();
 
-  /** A record of the write-ahead log. */
   sealed interface Change {
     /**
      * A new coordinator term, which fences off earlier ones.
@@ -45,7 +41,6 @@ final class CoordinatorDurableState {
     /** The end record: all participants have committed, so none will inquire (R*). */
     record Ended(Txid id) implements Change {}
 
-    /** A response to a client. */
     record Answered(Session session, Done answer) implements Change {}
 
     /** The current term, in a snapshot. */
@@ -65,7 +60,6 @@ final class CoordinatorDurableState {
     }
   }
 
-  /** Resets to the initial state. */
   void clear() {
     life = 0;
     committed.clear();

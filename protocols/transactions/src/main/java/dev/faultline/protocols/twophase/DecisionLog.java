@@ -56,9 +56,8 @@ public record DecisionLog<M>(
   }
 
   /**
-   * Checks that coordinators before and after an upgrade share the same log and are compatible.
-   *
-   * @throws IllegalArgumentException if they do not
+   * Checks that a rolling upgrade keeps the coordinators and their log compatible.
+   * @throws IllegalArgumentException if it does not
    */
   public static void checkUpgrade(TwoPhaseConfig before, TwoPhaseConfig after) {
     if (before.coordinator() != after.coordinator()
@@ -82,7 +81,6 @@ public record DecisionLog<M>(
     return new NamedDisk(NAME, whole);
   }
 
-  /** Creates the log's server inside a coordinator. */
   LogServer<M> server(
       Context<TwoPhaseMessage> context, StateMachine<?, ?> machine, LeaderProgram program) {
     return system.server(context.embed(NAME, wrap), machine, program);

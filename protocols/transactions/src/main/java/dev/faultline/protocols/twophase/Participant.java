@@ -35,7 +35,9 @@ final class Participant implements Role<TwoPhaseMessage> {
   private final Reminders inquiries;
   private final LevelsTold gauges;
 
-  /** The coordinator of the newest transactions. Earlier coordinators can no longer decide. */
+  /**
+   * The coordinator with the highest term seen; earlier ones can no longer decide.
+   */
   private NodeId coordinator;
 
   private long coordinatorTerm;
@@ -198,7 +200,6 @@ final class Participant implements Role<TwoPhaseMessage> {
     log.wal().whenDurable(() -> context.send(other, new Decision(id, commit)));
   }
 
-  /** The numbers of in-doubt transactions, locked keys and waiting transactions. */
   private record View(long inDoubt, long locks, long waiting) {}
 
   @Override

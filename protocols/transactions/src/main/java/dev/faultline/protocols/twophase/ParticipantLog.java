@@ -12,7 +12,6 @@ final class ParticipantLog {
   private final DurableState<Change> wal;
   private final Holdings holdings = new Holdings();
 
-  /** A record of the write-ahead log. */
   private sealed interface Change {
     record Prepared(Branch branch, Txid oldest) implements Change {}
 
@@ -45,7 +44,6 @@ final class ParticipantLog {
     return wal;
   }
 
-  /** Returns the state that the log records build. */
   Holdings holdings() {
     return holdings;
   }

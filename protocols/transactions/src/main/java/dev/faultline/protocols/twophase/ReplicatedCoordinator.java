@@ -36,12 +36,16 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   /** The state after the log entries that this server has applied. */
   private final CoordinatorDurableState decisions = new CoordinatorDurableState();
 
-  /** The random token of this leader's proposal to coordinate; 0 while it does not lead. */
+  /**
+   * A random id of this server's proposal to take over as coordinator; 0 while it is not the leader.
+   */
   private long claim;
 
   private @Nullable Term term;
 
-  /** A period in which this server coordinates. */
+  /**
+   * The components that exist only while this server is the coordinator.
+   */
   private record Term(Coordinator coordinator, ReplicatedDecisionLog decrees) {}
 
   ReplicatedCoordinator(
@@ -129,7 +133,7 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   }
 
   /**
-   * Returns whether this is the current proposal; an earlier one of this server may still commit.
+   * Returns whether this entry is this server's latest takeover proposal; an older one may still commit.
    */
   private boolean isLatest(Change.NewLife begun) {
     return begun.coordinator().equals(context.self()) && begun.claim() == claim;

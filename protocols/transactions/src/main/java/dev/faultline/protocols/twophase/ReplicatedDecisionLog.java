@@ -47,7 +47,9 @@ final class ReplicatedDecisionLog implements StableLog<Change> {
     }
   }
 
-  /** Notes that the next proposed entry has been applied. */
+  /**
+   * Records that this server has applied its oldest pending proposal.
+   */
   void executed() {
     executed++;
     while (!waiting.isEmpty() && waiting.element().decrees() <= executed) {

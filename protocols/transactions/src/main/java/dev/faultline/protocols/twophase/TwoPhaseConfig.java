@@ -64,7 +64,6 @@ public record TwoPhaseConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  /** Creates a configuration without compaction. */
   public TwoPhaseConfig(
       Coordination coordinator,
       int replicas,
@@ -99,7 +98,6 @@ public record TwoPhaseConfig(
         Waits.fitting(DEFAULT.clientRetry, 6, roundTrip));
   }
 
-  /** Returns the number of servers that can coordinate. */
   public int coordinators() {
     return coordinator == Coordination.ALONE ? 1 : replicas;
   }

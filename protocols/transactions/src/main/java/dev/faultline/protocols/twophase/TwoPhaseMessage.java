@@ -10,14 +10,9 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** The messages between clients, the coordinator and participants. */
 public sealed interface TwoPhaseMessage {
   /**
-   * A client's request for a transaction. Retries carry the same number.
-   *
-   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
-   *     1
-   * @param age the id of the first attempt, if this is a retry after an abort
+   * A client's request for a transaction; see {@link dev.faultline.protocols.transactions.commitment.TransactionWire.Request}.
    */
   record Submit(long life, long number, Optional<Txid> age, List<Item> items)
       implements TwoPhaseMessage {
@@ -48,10 +43,8 @@ public sealed interface TwoPhaseMessage {
   /** A message between the servers of the coordinators' replicated log. */
   sealed interface Inner extends TwoPhaseMessage, Envelope {}
 
-  /** Wraps a Raft message. */
   record OfRaft(RaftMessage content) implements Inner {}
 
-  /** Wraps a Multi-Paxos message. */
   record OfMultiPaxos(MultiPaxosMessage content) implements Inner {}
 
   /** A message about one transaction, between the coordinator and participants. */

@@ -57,7 +57,6 @@ public class TwoPhaseRules {
     return Doubt.ASK;
   }
 
-  /** The action of an in-doubt participant. */
   public enum Doubt {
     /** Ask the coordinator and the other participants. */
     ASK,

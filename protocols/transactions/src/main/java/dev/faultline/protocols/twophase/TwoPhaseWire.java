@@ -13,7 +13,6 @@ import java.util.Optional;
 
 /** Adapts client requests and replies to the messages of two-phase commit. */
 public final class TwoPhaseWire implements TransactionWire<TwoPhaseMessage> {
-  /** Returns the timeout and backoff of clients. */
   public static TransactionClient.Patience patience(TwoPhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }

@@ -30,11 +30,8 @@ final class BalanceConservationInvariant extends NamedInvariant {
   private final SortedMap<String, Shelf> shelves = new TreeMap<>();
 
   /**
-   * The state of one balance.
-   *
-   * @param expected the balance that follows from what the orders took and returned
-   * @param wrong the first and the latest report since the balance deviated from that; empty while
-   *     it is correct
+   * The expected value of one balance.
+   * @param wrong the first and the latest report since the balance deviated; empty while it is correct
    */
   private record Shelf(long expected, List<Sighting> wrong) {
     Shelf after(Shift shift, long taken, Sighting seen) {

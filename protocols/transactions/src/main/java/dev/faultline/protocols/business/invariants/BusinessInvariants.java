@@ -17,12 +17,6 @@ import java.util.Optional;
 public final class BusinessInvariants {
   private BusinessInvariants() {}
 
-  /**
-   * Returns new invariants for one run.
-   *
-   * @param protocol the prefix of their names
-   * @param opening the initial balance of every resource
-   */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     return List.of(
         new ExactlyOnceStepInvariant(protocol),

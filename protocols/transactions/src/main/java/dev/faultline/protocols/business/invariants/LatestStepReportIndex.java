@@ -50,7 +50,6 @@ final class LatestStepReportIndex {
     return -1;
   }
 
-  /** Returns the latest report about a step. */
   Optional<Sighting> latest(Txid id, String step) {
     List<Sighting> steps = orders.getOrDefault(id, List.of());
     int place = indexOf(step, steps);

@@ -28,8 +28,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * No order is refused for lack of a resource that other orders had taken and later return. Such a
- * refusal is a dirty read (Richardson 2018, section 4.3.1).
+ * An order must not be refused for lack of a resource that other orders hold and later refund. Such a refusal is a dirty read (Richardson 2018, section 4.3.1).
  */
 final class NoDirtyReadRefusalInvariant extends NamedInvariant {
 
@@ -50,13 +49,9 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
   }
 
   /**
-   * A refused step that might have succeeded after other orders' compensations.
-   *
-   * @param wanted the amount that the step needed
-   * @param others the steps that held the resource; each is removed when it is compensated or its
-   *     order ends
-   * @param evidence the refusal, and the execution and compensation of each step that has returned
-   *     some of the resource
+   * A refusal that later refunds may prove to be a dirty read.
+   * @param others the steps that held the resource and are still undecided
+   * @param evidence the refusal, and the execution and compensation of each step that has refunded
    */
   private record Refusal(
       Declined fact, Amount wanted, Map<Taker, Sighting> others, List<Sighting> evidence) {

@@ -25,7 +25,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** In a quiescent system, resources are held only for orders that are set aside. */
+/**
+ * Once the system is quiescent, only orders that are set aside (dead-lettered) still hold resources.
+ */
 final class NoLeakedResourcesInvariant extends NamedInvariant {
 
   private final LatestStepReportIndex reports = new LatestStepReportIndex();

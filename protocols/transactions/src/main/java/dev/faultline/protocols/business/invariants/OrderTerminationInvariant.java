@@ -27,8 +27,6 @@ final class OrderTerminationInvariant extends NamedInvariant {
 
   /** The orders that have ended; never iterated. */
   private final Set<Txid> ended = new HashSet<>();
-
-  /** The latest fact about each open order. */
   private final SortedMap<Txid, Sighting> open = new TreeMap<>();
 
   OrderTerminationInvariant(String protocol) {

@@ -20,9 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A service's reply about a step matches its ledger. An entry is reported once it is durable, so a
- * reply without such a report is either early or wrong.
- *
+ * A service's reply about a step must match a durable entry of its ledger. Any other reply is premature or wrong.
  * @param <R> the replies of services
  */
 public final class ReplyMatchesLedgerInvariant<R> extends RootCauseInvariant {
@@ -32,7 +30,6 @@ public final class ReplyMatchesLedgerInvariant<R> extends RootCauseInvariant {
   /** The step states that services have reported for each order; never iterated. */
   private final Map<Txid, List<Line>> reported = new HashMap<>();
 
-  /** The states of a step that a reply can claim. */
   public enum State {
     DONE("done"),
     NOT_DONE("refused or undone"),

@@ -19,11 +19,12 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** Maps the facts of sagas to claims, which reports use to show contradictions. */
+/**
+ * Converts saga facts to {@link Claim}s, the subject-value pairs with which reports show a contradiction.
+ */
 final class SagaClaimExtractor {
   private SagaClaimExtractor() {}
 
-  /** Returns the claim about the state of an order. */
   static Optional<Claim> order(Fact fact) {
     return switch (fact) {
       case Recorded(Txid id) -> order(id, "recorded");
@@ -74,7 +75,6 @@ final class SagaClaimExtractor {
     return Optional.of(new Claim("the steps of " + id, step));
   }
 
-  /** Returns the claim about a balance. */
   static Optional<Claim> left(Fact fact) {
     return fact instanceof OfService report
         ? report.shift().map(shift -> new Claim(shift.shelf(), shift.left() + " left"))

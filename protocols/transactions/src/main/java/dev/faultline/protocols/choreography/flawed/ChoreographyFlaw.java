@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The flaws that a scenario can enable, by id. */
 public enum ChoreographyFlaw implements KnownFlaw<ChoreographyRules> {
   T12(
       "A service logs its update and its event separately instead of using a"

@@ -18,10 +18,7 @@ public final class ChoreographyInvariants {
   private ChoreographyInvariants() {}
 
   /**
-   * Returns new invariants for one run, except those about requests for steps, which are not sent
-   * here.
-   *
-   * @param opening the initial balance of every resource
+   * Returns new invariants for one run. Those that check step requests are omitted, because choreography sends none.
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));

@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The flaws that a scenario can enable, by id. */
 public enum SagaFlaw implements KnownFlaw<SagaRules> {
   T09(
       "A service compensates a step that it never executed, when the compensation arrives"

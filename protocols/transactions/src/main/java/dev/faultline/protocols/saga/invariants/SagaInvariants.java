@@ -30,11 +30,6 @@ import java.util.Set;
 public final class SagaInvariants {
   private SagaInvariants() {}
 
-  /**
-   * Returns new invariants for one run.
-   *
-   * @param opening the initial balance of every resource
-   */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));
     rules.add(durableFirst(protocol));
@@ -44,9 +39,7 @@ public final class SagaInvariants {
   }
 
   /**
-   * Returns the invariant that state is durable before a node acts on it. Of an order's
-   * compensations, only the first must wait for the log, to make the decision to compensate
-   * durable.
+   * Returns the sync-before-acknowledge invariant. It checks only an order's first compensation request, which depends on the logged decision to compensate.
    */
   private static Invariant durableFirst(String protocol) {
     Set<Txid> compensating = new HashSet<>();

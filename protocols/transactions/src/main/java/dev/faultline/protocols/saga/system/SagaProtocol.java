@@ -57,7 +57,6 @@ public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
     return WorkflowConfigWarnings.ofOpening(config.business(), run);
   }
 
-  /** The workflow must not change, because orders in flight continue after an upgrade. */
   @Override
   public void checkUpgrade(SagaConfig config, SagaConfig upgraded) {
     config.business().requireSame(upgraded.business());

@@ -6,7 +6,6 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.util.Optional;
 
-/** The flaws that a scenario can enable, by id. */
 public enum TccFlaw implements KnownFlaw<TccRules> {
   T09(
       "A service releases resources that it never reserved, when the cancel arrives"

@@ -28,19 +28,12 @@ import java.util.stream.Stream;
 /** The invariants of try-confirm-cancel. */
 public final class TccInvariants {
   /**
-   * The names of the saga invariants that do not apply to try-confirm-cancel, which reserves and
-   * cancels steps in parallel and before it logs anything.
+   * The saga invariants that do not apply here, because steps are reserved and cancelled in parallel, before anything is logged.
    */
   private static final Set<String> SEQUENTIAL_ONLY = Set.of("recorded-first", "reverse-order");
 
   private TccInvariants() {}
 
-  /**
-   * Returns new invariants for one run.
-   *
-   * @param protocol the prefix of their names
-   * @param opening the initial balance of every resource
-   */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     return Stream.concat(
             BusinessInvariants.of(protocol, plan, opening).stream()

@@ -56,7 +56,6 @@ public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Pr
     return WorkflowConfigWarnings.ofOpening(config.business(), run);
   }
 
-  /** The workflow must not change, because orders in flight continue after an upgrade. */
   @Override
   public void checkUpgrade(TccConfig config, TccConfig upgraded) {
     config.business().requireSame(upgraded.business());

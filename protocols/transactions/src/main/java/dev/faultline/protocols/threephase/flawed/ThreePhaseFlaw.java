@@ -7,7 +7,6 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.util.Collection;
 
-/** The flaws that a scenario can enable, by id. */
 public enum ThreePhaseFlaw implements KnownFlaw<ThreePhaseRules> {
   T21(
       "A participant whose coordinator fails decides unilaterally: it commits if it has"

@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * No server decides to commit while a participant that is up could be uncertain, because that
- * participant would block if all others failed (Bernstein, Hadzilacos and Goodman 1987, chapter 7,
- * the non-blocking property).
+ * No server decides to commit while a live participant is still uncertain, because that participant would block if all others failed (the non-blocking property; Bernstein, Hadzilacos and Goodman 1987, chapter 7).
  */
 final class NonBlockingCommitInvariant extends NamedInvariant {
 
-  /** The participants that pre-committed each transaction or restarted in doubt; never iterated. */
+  /**
+   * For each transaction, the participants that pre-committed or restarted in doubt; never iterated.
+   */
   private final Map<Txid, Set<NodeId>> accounted = new HashMap<>();
 
   /** The servers that each server has ever suspected; never iterated. */

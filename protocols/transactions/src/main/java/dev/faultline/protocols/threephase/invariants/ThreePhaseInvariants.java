@@ -12,11 +12,6 @@ import java.util.stream.Stream;
 public final class ThreePhaseInvariants {
   private ThreePhaseInvariants() {}
 
-  /**
-   * Returns new invariants for one run.
-   *
-   * @param protocol the prefix of their names
-   */
   public static List<Invariant> of(String protocol) {
     return Stream.concat(
             CommitmentInvariants.of(protocol).stream(),

@@ -30,8 +30,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Deploys a server without keys, which clients try first, and participants, which can coordinate
- * too.
+ * Deploys one coordinator without keys, which clients try first, and the participants, which can also coordinate.
  */
 record ThreePhaseDeployment(
     DeploymentSpec<ThreePhaseMessage> spec, ThreePhaseConfig config, List<NodeId> servers)

@@ -58,7 +58,6 @@ public record Branch(
     return Collections.unmodifiableList(list);
   }
 
-  /** Returns the keys that it reads or writes. */
   SortedSet<String> keys() {
     SortedSet<String> keys = new TreeSet<>();
     writes.forEach(write -> keys.add(write.key()));

@@ -31,10 +31,6 @@ public sealed interface CommitmentFact extends Fact {
       return term == 1 ? "became coordinator" : "became coordinator again, in life " + term;
     }
 
-    /**
-     * Returns whether the text describes this fact, in the current wording or in the wording that
-     * early builds saved in failures.
-     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("coordinates, in its life " + term);
@@ -53,10 +49,6 @@ public sealed interface CommitmentFact extends Fact {
       return "voted to commit " + id;
     }
 
-    /**
-     * Returns whether the text describes this fact. It also accepts the wording that early builds
-     * saved in failures, which does not say that the vote is to commit.
-     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("voted for " + id);
@@ -124,10 +116,6 @@ public sealed interface CommitmentFact extends Fact {
       return "is in doubt about " + value + " of its transactions";
     }
 
-    /**
-     * Returns whether the text describes this fact, in the current wording or in the wording that
-     * early builds saved in failures.
-     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("is in doubt about " + value);
@@ -154,10 +142,6 @@ public sealed interface CommitmentFact extends Fact {
       return "came back and does not know how " + id + " ended";
     }
 
-    /**
-     * Returns whether the text describes this fact, in the current wording or in the wording that
-     * early builds saved in failures.
-     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("came back in doubt about " + id);

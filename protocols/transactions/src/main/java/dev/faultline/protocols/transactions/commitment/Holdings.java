@@ -26,7 +26,6 @@ public final class Holdings {
 
   private Txid oldest = new Txid(0, 0);
 
-  /** An immutable copy of the state, for a log snapshot. */
   public record Snapshot(
       SortedMap<String, String> values,
       List<Branch> prepared,
@@ -38,7 +37,9 @@ public final class Holdings {
         new TreeMap<>(values), List.copyOf(prepared.values()), new TreeMap<>(over), oldest);
   }
 
-  /** Restores a snapshot, into the initial state or any state that preceded the snapshot. */
+  /**
+   * Restores a snapshot into the initial state.
+   */
   public void restore(Snapshot snapshot) {
     values.putAll(snapshot.values());
     prepared.clear();
@@ -61,8 +62,7 @@ public final class Holdings {
   }
 
   /**
-   * Returns whether a transaction committed, if that is known. One below the low-water mark counts
-   * as aborted: if it committed, all its participants know that and none will ask.
+   * Returns whether a transaction committed, if known. Below the low-water mark it returns abort; that is safe because no participant of a committed transaction will still ask.
    */
   public Optional<Boolean> outcome(Txid id) {
     return id.compareTo(oldest) < 0 ? Optional.of(false) : Optional.ofNullable(over.get(id));

@@ -9,8 +9,7 @@ public final class LevelsTold {
   private final Context<?> context;
 
   /**
-   * The last reported number of in-doubt transactions. It starts at -1, so that each incarnation
-   * reports its initial value.
+   * The last reported value; -1 at first, so that each incarnation reports its initial value.
    */
   private long inDoubt = -1;
 
@@ -20,7 +19,6 @@ public final class LevelsTold {
     this.context = context;
   }
 
-  /** Reports the gauges that have changed. */
   public void tell(long inDoubtNow, long locksNow) {
     if (inDoubtNow != inDoubt) {
       inDoubt = inDoubtNow;

@@ -38,7 +38,6 @@ final class ParticipantLockTable {
    */
   record Request(Txid id, Txid age, SortedSet<String> keys) {}
 
-  /** The result of a lock request. */
   enum Answer {
     GRANTED,
     WAITS,
@@ -143,7 +142,6 @@ final class ParticipantLockTable {
     return served;
   }
 
-  /** Returns the number of locked keys. */
   long count() {
     return held.size();
   }

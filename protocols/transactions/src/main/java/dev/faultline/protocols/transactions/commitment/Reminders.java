@@ -40,7 +40,6 @@ public final class Reminders {
     due.remove(id);
   }
 
-  /** Cancels all timeouts. */
   public void stop() {
     due.clear();
     timer.cancel();

@@ -5,7 +5,6 @@ import dev.faultline.trace.SilentFact;
 
 /** The facts that link transactions and customer orders to the client requests that caused them. */
 public sealed interface RequestFact extends SilentFact {
-  /** The client's incarnation. */
   Session session();
 
   /** Returns the number of the request within its session. */

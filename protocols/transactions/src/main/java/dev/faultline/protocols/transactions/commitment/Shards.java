@@ -20,7 +20,6 @@ public record Shards(List<NodeId> participants) {
     participants = List.copyOf(participants);
   }
 
-  /** The participant that holds a key. */
   public NodeId of(String key) {
     int end = key.length();
     int start = end;

@@ -38,7 +38,6 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private long number;
   private @Nullable Open<O, R> open;
 
-  /** The operation in progress. */
   private record Open<O, R>(O operation, Request request, Consumer<Outcome<R>> done) {}
 
   /**
@@ -113,7 +112,6 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
     return Duration.ofNanos(patience.backOff().draw(context.random().nextLong()));
   }
 
-  /** The number of operations started, and whether one is in progress. */
   private record View(long operations, boolean waiting) {}
 
   @Override

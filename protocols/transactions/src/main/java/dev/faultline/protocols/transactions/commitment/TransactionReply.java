@@ -9,7 +9,6 @@ public sealed interface TransactionReply {
   /** Returns the id of the client's incarnation; each one numbers its requests from 1. */
   long life();
 
-  /** Returns the number of the request. */
   long number();
 
   /**

@@ -10,17 +10,14 @@ import java.util.Optional;
  * @param <M> those messages
  */
 public interface TransactionWire<M> {
-  /** Wraps a request in a message. */
   M request(Request request);
 
   /** Returns the reply in a message; empty if the message is not for clients. */
   Optional<TransactionReply> reply(M message);
 
   /**
-   * A client's request. Retries carry the same number.
-   *
-   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
-   *     1
+   * A client's request. Retries reuse {@code number}, which counts from 1.
+   * @param life a random id of the client's incarnation
    * @param age the id of the first attempt, if this is a retry after an abort
    */
   record Request(long life, long number, Optional<Txid> age, List<Item> items) {
@@ -28,7 +25,9 @@ public interface TransactionWire<M> {
       items = List.copyOf(items);
     }
 
-    /** Returns a copy with this age, unless the request already has one. */
+    /**
+     * Returns a copy with this wait-die age, unless the request already has one.
+     */
     Request agedAtLeast(Txid first) {
       return new Request(life, number, Optional.of(age.orElse(first)), items);
     }

@@ -50,7 +50,6 @@ public final class Turns<P> {
     }
   }
 
-  /** Returns whether a transaction waits for locks. */
   public boolean isWaiting(Txid id) {
     return waiting.containsKey(id);
   }
@@ -75,12 +74,10 @@ public final class Turns<P> {
     }
   }
 
-  /** Returns the number of locked keys. */
   public long held() {
     return locks.count();
   }
 
-  /** Returns the number of waiting requests. */
   public long waiting() {
     return waiting.size();
   }

@@ -11,11 +11,12 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** Maps the facts of atomic commit to claims, which reports use to show contradictions. */
+/**
+ * Converts atomic commit facts to {@link Claim}s, the subject-value pairs with which reports show a contradiction.
+ */
 public final class CommitmentClaims {
   private CommitmentClaims() {}
 
-  /** Returns the claim about the outcome of a transaction. */
   static Optional<Claim> end(Fact fact) {
     return fact instanceof Stance stance
         ? Optional.of(of(stance.id(), stance.commit() ? "commit" : "abort"))
@@ -38,7 +39,6 @@ public final class CommitmentClaims {
         : end(fact);
   }
 
-  /** Returns the claim about the number of locked keys at a server. */
   static Optional<Claim> locks(Fact fact, NodeId node) {
     return fact instanceof LockLevel(long value)
         ? Optional.of(new Claim("the locks of " + node, value + " locked"))

@@ -36,11 +36,6 @@ public final class CommitmentInvariants {
         });
   }
 
-  /**
-   * Returns new invariants for one run.
-   *
-   * @param protocol the prefix of their names
-   */
   public static List<Invariant> of(String protocol) {
     return List.of(
         new DecisionAgreementInvariant(protocol),

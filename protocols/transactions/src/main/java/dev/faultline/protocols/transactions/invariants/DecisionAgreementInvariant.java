@@ -28,7 +28,6 @@ final class DecisionAgreementInvariant extends NamedInvariant {
   /** The transactions with conflicting outcomes, so that each is reported once. */
   private final Set<Txid> split = new HashSet<>();
 
-  /** The first reported outcome of a transaction. */
   private record End(boolean commit, NodeId node, Sighting sighting) {}
 
   DecisionAgreementInvariant(String protocol) {

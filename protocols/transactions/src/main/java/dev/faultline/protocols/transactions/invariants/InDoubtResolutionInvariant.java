@@ -26,8 +26,7 @@ import java.util.TreeMap;
 final class InDoubtResolutionInvariant extends NamedInvariant {
 
   /**
-   * All yes votes that were sent. A participant that prepared but sent no vote may lose its prepare
-   * record in another crash.
+   * All yes votes that were sent. An in-doubt participant is checked only if it voted, because otherwise a crash may still lose its prepare record.
    */
   private final Set<Vote> votes = new HashSet<>();
 

@@ -30,7 +30,6 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
   private final Map<Key, Request> requests = new HashMap<>();
   private final Map<Txid, Request> attempts = new HashMap<>();
 
-  /** The stage of an attempt. */
   public enum Stage {
     /**
      * The attempt has begun and will be completed or compensated, so the request must not be
@@ -43,7 +42,9 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     UNDONE
   }
 
-  /** What a fact says about an attempt. */
+  /**
+   * The stage that an attempt has reached, according to one fact.
+   */
   public record Progress(Txid id, Stage stage) {}
 
   private record Key(Session session, long number) {
@@ -57,8 +58,7 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     private final Key key;
 
     /**
-     * The id of the attempt that takes effect. The next fields hold the reports of its start and
-     * end.
+     * The attempt that takes effect; {@code begun} and {@code ended} are its facts.
      */
     private @Nullable Txid id;
 
@@ -72,11 +72,6 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     }
   }
 
-  /**
-   * Creates the invariant for a protocol.
-   *
-   * @param facts the classes of the facts that {@code progress} reads
-   */
   public RequestIdempotencyInvariant(
       String protocol,
       List<Class<? extends Fact>> facts,

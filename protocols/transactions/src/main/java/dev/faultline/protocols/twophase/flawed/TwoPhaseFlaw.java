@@ -8,7 +8,6 @@ import dev.faultline.simulation.KnownFlaw;
 import java.util.Collection;
 import java.util.Set;
 
-/** The flaws that a scenario can enable, by id. */
 public enum TwoPhaseFlaw implements KnownFlaw<TwoPhaseRules> {
   T02("The coordinator announces its decision before it is durable.", "infinispan issue 18143") {
     @Override
