@@ -7,6 +7,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.Proposal;
+import dev.faultline.protocols.threephase.ThreePhaseFact;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
@@ -39,6 +40,7 @@ class StoredWordsTest {
                 17, dev.faultline.protocols.multipaxos.Ballot.NONE, 0, 0, 0),
             "started with a blank disk",
             "started"),
+        arguments(new ThreePhaseFact.Missed(NodeId.of("n3")), "suspects n3", "takes n3 for dead"),
         arguments(new CommitmentFact.VotedYes(ID), "voted to commit T1.4", "voted for T1.4"),
         arguments(
             new CommitmentFact.Coordinates(2),

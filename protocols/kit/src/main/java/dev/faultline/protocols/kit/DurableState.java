@@ -122,4 +122,10 @@ public final class DurableState<C> implements StableLog<C> {
   public long size() {
     return log.size();
   }
+
+  /** Returns the underlying log, for code that can only sync a {@link WriteAheadLog}. */
+  @API(status = API.Status.INTERNAL)
+  public WriteAheadLog<?> wal() {
+    return log;
+  }
 }

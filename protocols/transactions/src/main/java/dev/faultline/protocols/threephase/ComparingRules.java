@@ -4,9 +4,7 @@ import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;
 
-/**
- * The correct rules, which also report each flaw that would have decided differently.
- */
+/** The correct rules, which also report each flaw that would have decided differently. */
 public final class ComparingRules extends ThreePhaseRules {
   private final FlawedVariants<ThreePhaseRules> variants;
 
@@ -15,7 +13,8 @@ public final class ComparingRules extends ThreePhaseRules {
   }
 
   /**
-   * Always reports that the flaw may change the run, because a crash could lose a pre-commit that was acknowledged early.
+   * Always reports that the flaw may change the run, because a crash could lose a pre-commit that
+   * was acknowledged early.
    */
   @Override
   protected void whenPreCommitted(WriteAheadLog<?> log, Runnable acknowledge) {

@@ -43,13 +43,13 @@ final class Coordinator {
   private final Context<ThreePhaseMessage> context;
   private final Shards shards;
   private final ThreePhaseRules rules;
-  private final PreCommitPhase secondPhase;
+  private final PreCommitPhase preCommitPhase;
 
   private final Reminders voteTimeouts;
 
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
-  /** The outcomes of this incarnation's transactions, for inquiries; never iterated. */
+  /** The outcomes of this incarnation's transactions, for inquiries. */
   private final Map<Txid, Boolean> ended = new HashMap<>();
 
   private long life;
@@ -86,7 +86,7 @@ final class Coordinator {
     this.context = server.context();
     this.shards = shards;
     this.rules = server.rules();
-    this.secondPhase = server.secondPhase();
+    this.preCommitPhase = server.preCommitPhase();
     this.voteTimeouts =
         new Reminders(context, "votes", server.config().patience(), this::onVoteTimeout);
   }
@@ -116,16 +116,16 @@ final class Coordinator {
 
   void receive(NodeId from, ToCoordinator message) {
     Attempt attempt = open.get(message.id());
-    if (secondPhase.isActive(message.id())) {
+    if (preCommitPhase.isActive(message.id())) {
       receiveInPhaseTwo(from, message);
     } else if (attempt != null) {
-      count(from, attempt, message);
+      receiveInPhaseOne(from, attempt, message);
     } else {
       sendOutcome(from, message.id());
     }
   }
 
-  private void count(NodeId from, Attempt attempt, ToCoordinator message) {
+  private void receiveInPhaseOne(NodeId from, Attempt attempt, ToCoordinator message) {
     switch (message) {
       case Yes yes -> vote(from, attempt, yes.seen());
       case Conflict conflict -> abortForRetry(attempt);
@@ -139,7 +139,7 @@ final class Coordinator {
     attempt.votes.put(participant, seen);
     if (rules.mayPreCommit(attempt.participants(), attempt.votes.keySet())) {
       voteTimeouts.forget(attempt.id);
-      secondPhase.begin(
+      preCommitPhase.begin(
           attempt.id, attempt.participants(), List.of(), attempt.down, () -> commit(attempt));
     }
   }
@@ -173,7 +173,7 @@ final class Coordinator {
 
   private void receiveInPhaseTwo(NodeId from, ToCoordinator message) {
     switch (message) {
-      case Acknowledgement(Txid id) -> secondPhase.acknowledge(from, id);
+      case Acknowledgement(Txid id) -> preCommitPhase.acknowledge(from, id);
       case Yes yes -> context.send(from, new PreCommit(yes.id()));
       case Conflict conflict -> {} // of phase 1
       case Refusal refusal -> {} // of phase 1
@@ -219,7 +219,7 @@ final class Coordinator {
   void learn(Txid id, boolean commit) {
     Attempt attempt = open.get(id);
     if (attempt != null) {
-      secondPhase.end(id);
+      preCommitPhase.end(id);
       if (commit) {
         commit(attempt);
       } else {
@@ -232,7 +232,16 @@ final class Coordinator {
     open.values().forEach(attempt -> attempt.down.add(server));
   }
 
-  int count() {
+  /** Returns the id of the oldest transaction in progress, or else the next id. */
+  Txid oldestOpen() {
+    return open.isEmpty() ? new Txid(life, count + 1) : open.firstKey();
+  }
+
+  void forgetBelow(LowWaterMarks marks) {
+    ended.keySet().removeIf(marks::isAbove);
+  }
+
+  int openCount() {
     return open.size();
   }
 }

@@ -16,9 +16,7 @@ final class InDoubtTransaction {
   /** Whether this server has restarted since it voted. */
   final boolean wasDown;
 
-  /**
-   * The other servers that have been suspected since this server voted.
-   */
+  /** The other servers that have been suspected since this server voted. */
   final SortedSet<NodeId> down = new TreeSet<>();
 
   /** The states that participants have reported. */
@@ -27,9 +25,7 @@ final class InDoubtTransaction {
   /** Whether the coordinator is suspected or has lost the transaction. */
   boolean orphan;
 
-  /**
-   * Whether this server has taken over as the transaction's coordinator.
-   */
+  /** Whether this server has taken over as the transaction's coordinator. */
   boolean tookOver;
 
   InDoubtTransaction(Vote vote, boolean wasDown) {

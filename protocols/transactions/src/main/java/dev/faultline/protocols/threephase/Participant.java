@@ -122,7 +122,8 @@ final class Participant {
   }
 
   /**
-   * Returns whether neither the coordinator nor any participant is suspected. Voting only then ensures that a server which is suspected later was up at the time of the vote.
+   * Returns whether neither the coordinator nor any participant is suspected. Voting only then
+   * ensures that a server which is suspected later was up at the time of the vote.
    */
   private boolean areAllUp(Request request) {
     return detector.isUp(request.coordinator())

@@ -14,12 +14,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Phase 2 at an original or a new coordinator: resends the pre-commit until every live participant has acknowledged it.
+ * Phase 2 at an original or a new coordinator: resends the pre-commit until every live participant
+ * has acknowledged it.
  */
 final class PreCommitPhase {
   private final Context<ThreePhaseMessage> context;
   private final ThreePhaseRules rules;
-  private final Reminders repetition;
+  private final Reminders retries;
   private final SortedMap<Txid, Round> rounds = new TreeMap<>();
 
   /**
@@ -31,10 +32,10 @@ final class PreCommitPhase {
   private record Round(
       List<NodeId> participants, Set<NodeId> committable, Set<NodeId> down, Runnable commit) {}
 
-  PreCommitPhase(Context<ThreePhaseMessage> context, Duration patience, ThreePhaseRules rules) {
+  PreCommitPhase(Context<ThreePhaseMessage> context, Duration timeout, ThreePhaseRules rules) {
     this.context = context;
     this.rules = rules;
-    this.repetition = new Reminders(context, "acknowledgements", patience, this::repeat);
+    this.retries = new Reminders(context, "acknowledgements", timeout, this::repeat);
   }
 
   /**
@@ -59,7 +60,8 @@ final class PreCommitPhase {
   }
 
   /**
-   * Sends the pre-commit to every participant that has not acknowledged it, including suspected ones, which may have restarted.
+   * Sends the pre-commit to every participant that has not acknowledged it, including suspected
+   * ones, which may have restarted.
    */
   private void repeat(Txid id) {
     Round round = rounds.get(id);
@@ -67,7 +69,7 @@ final class PreCommitPhase {
       round.participants().stream()
           .filter(participant -> !round.committable().contains(participant))
           .forEach(participant -> context.send(participant, new PreCommit(id)));
-      repetition.remind(id);
+      retries.remind(id);
     }
   }
 
@@ -94,6 +96,6 @@ final class PreCommitPhase {
 
   void end(Txid id) {
     rounds.remove(id);
-    repetition.forget(id);
+    retries.forget(id);
   }
 }

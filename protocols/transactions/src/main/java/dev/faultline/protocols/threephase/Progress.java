@@ -10,7 +10,7 @@ public enum Progress {
   COMMITTABLE,
   COMMITTED;
 
-  static Progress over(boolean commit) {
+  static Progress ofOutcome(boolean commit) {
     return commit ? COMMITTED : ABORTED;
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.threephase;
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.kit.ReplyCache;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.transactions.Seen;
@@ -20,10 +21,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A server's durable state: its incarnation, values, prepared transactions, outcomes and reply cache. The coordinator role logs nothing, because participants can finish its transactions.
+ * A server's durable state: its incarnation, values, prepared transactions, outcomes and reply
+ * cache. The coordinator role logs nothing, because participants can finish its transactions.
  */
 final class ServerLog {
-  private final WriteAheadLog<Change> wal;
+  private final DurableState<Change> state;
   private final Holdings holdings = new Holdings();
   private final SortedMap<Txid, Vote> votes = new TreeMap<>();
   private final SortedSet<Txid> preCommitted = new TreeSet<>();
@@ -31,13 +33,12 @@ final class ServerLog {
   /** The decisions that this server made as a new coordinator. */
   private final SortedMap<Txid, Boolean> decided = new TreeMap<>();
 
-  /**
-   * The values that each client's last finished request read; empty if it was refused.
-   */
+  /** The values that each client's last finished request read; empty if it was refused. */
   private final ReplyCache<Optional<List<Seen>>> replies = new ReplyCache<>();
 
-  private final int compactEvery;
-  private int sinceSnapshot;
+  /** The outcomes below these marks were dropped; see {@link OutcomeCollector}. */
+  private LowWaterMarks forgotten;
+
   private long life;
 
   private sealed interface Change {
@@ -53,19 +54,15 @@ final class ServerLog {
 
     record Finished(Txid id, boolean commit) implements Change {}
 
-    record Snapshot(Holdings.Snapshot holdings, List<Change> rest) implements Change {}
+    record Snapshot(Holdings.Snapshot holdings, LowWaterMarks forgotten) implements Change {}
   }
 
   /** A prepared branch, with the client request that it belongs to. */
   record Vote(Branch branch, NodeId coordinator, RequestId request) {}
 
-  /**
-   * Creates the log. This class does its own compaction, because {@link ThreePhaseRules} needs a
-   * plain {@link WriteAheadLog}.
-   */
-  ServerLog(Disk disk, int compactEvery) {
-    this.compactEvery = compactEvery;
-    wal = new WriteAheadLog<>(disk);
+  ServerLog(Disk disk, int compactEvery, int servers) {
+    state = new DurableState<>(disk, compactEvery, this::apply, this::snapshot);
+    forgotten = LowWaterMarks.initial(servers);
   }
 
   /**
@@ -74,30 +71,21 @@ final class ServerLog {
    * @throws LostWriteException if the disk lost a synced record
    */
   void recover() throws LostWriteException {
-    wal.recover(this::replay);
-    write(new Change.NewLife(life + 1));
+    state.recover();
+    state.append(new Change.NewLife(life + 1));
   }
 
-  private void write(Change change) {
-    replay(change);
-    wal.append(change);
-    if (compactEvery > 0 && sinceSnapshot >= compactEvery) {
-      sinceSnapshot = 0;
-      wal.startAfresh(snapshot());
-    }
+  private List<Change> snapshot() {
+    List<Change> changes = replies.snapshot(Change.Answered::new);
+    changes.add(new Change.Snapshot(holdings.snapshot(), forgotten));
+    changes.add(new Change.NewLife(life));
+    votes.values().forEach(vote -> changes.add(new Change.Voted(vote)));
+    preCommitted.forEach(id -> changes.add(new Change.PreCommitted(id)));
+    decided.forEach((id, commit) -> changes.add(new Change.Decided(id, commit)));
+    return changes;
   }
 
-  private Change snapshot() {
-    List<Change> rest = replies.snapshot(Change.Answered::new);
-    rest.add(new Change.NewLife(life));
-    votes.values().forEach(vote -> rest.add(new Change.Voted(vote)));
-    preCommitted.forEach(id -> rest.add(new Change.PreCommitted(id)));
-    decided.forEach((id, commit) -> rest.add(new Change.Decided(id, commit)));
-    return new Change.Snapshot(holdings.snapshot(), List.copyOf(rest));
-  }
-
-  private void replay(Change change) {
-    sinceSnapshot++;
+  private void apply(Change change) {
     switch (change) {
       case Change.NewLife newer -> life = newer.life();
       case Change.Voted(Vote vote) -> {
@@ -109,14 +97,9 @@ final class ServerLog {
       case Change.PreCommitted(Txid id) -> preCommitted.add(id);
       case Change.Decided(Txid id, boolean commit) -> decided.put(id, commit);
       case Change.Finished(Txid id, boolean commit) -> end(id, commit);
-      case Change.Snapshot(Holdings.Snapshot state, List<Change> rest) -> {
-        // A crash can leave the records that the snapshot replaces.
-        votes.clear();
-        preCommitted.clear();
-        decided.clear();
-        holdings.restore(state);
-        rest.forEach(this::replay);
-        sinceSnapshot = 0;
+      case Change.Snapshot snapshot -> {
+        holdings.restore(snapshot.holdings());
+        forgotten = snapshot.forgotten();
       }
     }
   }
@@ -132,7 +115,7 @@ final class ServerLog {
   }
 
   WriteAheadLog<?> wal() {
-    return wal;
+    return state.wal();
   }
 
   long life() {
@@ -161,12 +144,25 @@ final class ServerLog {
     if (votes.containsKey(id)) {
       return Optional.of(preCommitted.contains(id) ? Progress.COMMITTABLE : Progress.UNCERTAIN);
     }
-    return holdings.outcome(id).map(Progress::over);
+    return outcome(id).map(Progress::ofOutcome);
   }
 
-  /** Returns whether a transaction committed, if its outcome is known here. */
+  /** Returns whether a transaction committed, if known. A forgotten one is presumed aborted. */
   Optional<Boolean> outcome(Txid id) {
-    return holdings.outcome(id);
+    // A prepare request that waited for locks can get its vote after the mark has passed it.
+    return forgotten.isAbove(id) && !votes.containsKey(id)
+        ? Optional.of(false)
+        : holdings.outcome(id);
+  }
+
+  LowWaterMarks forgotten() {
+    return forgotten;
+  }
+
+  /** Drops outcomes. It logs nothing: until the next snapshot, a crash just brings them back. */
+  void forgetBelow(LowWaterMarks marks) {
+    forgotten = marks;
+    holdings.forgetOutcomes(marks::isAbove);
   }
 
   /** Returns a decision that this server made as a new coordinator and has not yet applied. */
@@ -175,24 +171,24 @@ final class ServerLog {
   }
 
   void vote(Vote vote) {
-    write(new Change.Voted(vote));
+    state.append(new Change.Voted(vote));
   }
 
   /** Records a refusal, so that a retry through another coordinator gets the same response. */
   void refuse(RequestId request) {
-    write(new Change.Answered(request, Optional.empty()));
+    state.append(new Change.Answered(request, Optional.empty()));
   }
 
   void preCommit(Txid id) {
-    write(new Change.PreCommitted(id));
+    state.append(new Change.PreCommitted(id));
   }
 
   void decide(Txid id, boolean commit) {
-    write(new Change.Decided(id, commit));
+    state.append(new Change.Decided(id, commit));
   }
 
   /** Records the outcome of a transaction, whether or not this server voted. */
   void finish(Txid id, boolean commit) {
-    write(new Change.Finished(id, commit));
+    state.append(new Change.Finished(id, commit));
   }
 }

@@ -30,7 +30,7 @@ final class TerminationProtocol {
   private final Context<ThreePhaseMessage> context;
   private final ThreePhaseRules rules;
   private final ServerLog log;
-  private final PreCommitPhase secondPhase;
+  private final PreCommitPhase preCommitPhase;
   private final BiConsumer<Txid, Boolean> finish;
   private final Reminders reminders;
   private final SortedMap<Txid, InDoubtTransaction> doubts = new TreeMap<>();
@@ -42,7 +42,7 @@ final class TerminationProtocol {
     this.context = server.context();
     this.rules = server.rules();
     this.log = server.log();
-    this.secondPhase = server.secondPhase();
+    this.preCommitPhase = server.preCommitPhase();
     this.finish = finish;
     this.reminders =
         new Reminders(context, "in doubt", server.config().patience(), this::onTimeout);
@@ -69,7 +69,7 @@ final class TerminationProtocol {
   void end(Txid id) {
     doubts.remove(id);
     reminders.forget(id);
-    secondPhase.end(id);
+    preCommitPhase.end(id);
   }
 
   private void onTimeout(Txid id) {
@@ -172,12 +172,12 @@ final class TerminationProtocol {
 
   /** Decides once all participants that are up have reported their state. */
   private void decide(InDoubtTransaction doubt) {
-    if (doubt.isComplete() && !secondPhase.isActive(doubt.id())) {
+    if (doubt.isComplete() && !preCommitPhase.isActive(doubt.id())) {
       switch (rules.terminate(doubt.states.values())) {
         case ABORT -> decide(doubt, false);
         case COMMIT -> decide(doubt, true);
         case PRE_COMMIT ->
-            secondPhase.begin(
+            preCommitPhase.begin(
                 doubt.id(),
                 doubt.participants(),
                 doubt.committable(),

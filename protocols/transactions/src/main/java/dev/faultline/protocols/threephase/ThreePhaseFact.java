@@ -31,13 +31,16 @@ public sealed interface ThreePhaseFact extends Fact {
 
     @Override
     public String inWords() {
-      return "takes " + server + " for dead";
+      return "suspects " + server;
+    }
+
+    @Override
+    public boolean isToldBy(String words) {
+      return words.equals(inWords()) || words.equals("takes " + server + " for dead");
     }
   }
 
-  /**
-   * A participant took over a transaction from a suspected coordinator.
-   */
+  /** A participant took over a transaction from a suspected coordinator. */
   record TookOver(Txid id) implements ThreePhaseFact {
     @Override
     public String inWords() {

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.threephase;
 
+import dev.faultline.network.Envelope;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.Seen;
@@ -15,6 +16,10 @@ public sealed interface ThreePhaseMessage {
   record Answer(TransactionReply reply) implements ThreePhaseMessage {}
 
   record Heartbeat() implements ThreePhaseMessage {}
+
+  /** A heartbeat with the sender's low-water marks; sent only if logs are compacted. */
+  record HeartbeatWithMarks(Heartbeat content, LowWaterMarks marks)
+      implements ThreePhaseMessage, Envelope {}
 
   /** A message to a participant about one transaction. */
   sealed interface ToParticipant extends ThreePhaseMessage {

@@ -8,6 +8,7 @@ import dev.faultline.protocols.threephase.ThreePhaseFact.Missed;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Answer;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Decision;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Heartbeat;
+import dev.faultline.protocols.threephase.ThreePhaseMessage.HeartbeatWithMarks;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Submit;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.ToCoordinator;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.ToParticipant;
@@ -23,9 +24,11 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   private final List<NodeId> servers;
   private final ServerLog log;
   private final FailureDetector detector;
-  private final PreCommitPhase secondPhase;
+  private final PreCommitPhase preCommitPhase;
   private final Coordinator coordinator;
   private final Participant participant;
+  private final OutcomeCollector collector;
+  private final boolean announcesMarks;
 
   /**
    * @param servers all servers, including this one
@@ -36,21 +39,24 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
       Shards shards,
       ThreePhaseConfig config,
       ThreePhaseRules rules) {
+    int compactEvery = config.compactEvery().orElse(0);
     this.context = context;
     this.servers = servers;
-    this.log = new ServerLog(context.disk(), config.compactEvery().orElse(0));
+    this.log = new ServerLog(context.disk(), compactEvery, servers.size());
     this.detector =
         new FailureDetector(
             context,
             servers.stream().filter(server -> !server.equals(context.self())).toList(),
             config.heartbeats(),
-            other -> context.send(other, new Heartbeat()),
+            this::sendHeartbeat,
             this::onSuspected);
-    this.secondPhase = new PreCommitPhase(context, config.patience(), rules);
+    this.preCommitPhase = new PreCommitPhase(context, config.patience(), rules);
     ThreePhaseServerContext server =
-        new ThreePhaseServerContext(context, config, rules, log, detector, secondPhase);
+        new ThreePhaseServerContext(context, config, rules, log, detector, preCommitPhase);
     this.coordinator = new Coordinator(server, shards);
     this.participant = new Participant(server);
+    this.collector = new OutcomeCollector(context.self(), shards.participants(), log, coordinator);
+    this.announcesMarks = compactEvery > 0 && servers.contains(context.self()); // not a spare
   }
 
   @Override
@@ -78,10 +84,16 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     return (log.life() - 1) * servers.size() + servers.indexOf(context.self()) + 1;
   }
 
+  private void sendHeartbeat(NodeId to) {
+    Heartbeat heartbeat = new Heartbeat();
+    context.send(
+        to, announcesMarks ? new HeartbeatWithMarks(heartbeat, collector.announce()) : heartbeat);
+  }
+
   private void onSuspected(NodeId server) {
     context.report(new Missed(server));
     coordinator.onSuspected(server);
-    secondPhase.onSuspected(server);
+    preCommitPhase.onSuspected(server);
     participant.onSuspected(server);
   }
 
@@ -90,6 +102,9 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   public void receive(NodeId from, ThreePhaseMessage message) {
     if (message instanceof Heartbeat) {
       detector.heard(from);
+    } else if (message instanceof HeartbeatWithMarks heartbeat) {
+      detector.heard(from);
+      collector.receive(from, heartbeat.marks());
     } else if (detector.isPresent()) {
       handle(from, message);
     }
@@ -106,6 +121,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
         }
       }
       case Heartbeat heartbeat -> {} // heard already
+      case HeartbeatWithMarks heartbeat -> {} // heard already
       case Answer answer -> {} // for clients
     }
   }
@@ -114,6 +130,6 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
 
   @Override
   public Record view() {
-    return new View(coordinator.count(), participant.view());
+    return new View(coordinator.openCount(), participant.view());
   }
 }

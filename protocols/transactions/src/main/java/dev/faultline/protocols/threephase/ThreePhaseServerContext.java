@@ -10,4 +10,4 @@ record ThreePhaseServerContext(
     ThreePhaseRules rules,
     ServerLog log,
     FailureDetector detector,
-    PreCommitPhase secondPhase) {}
+    PreCommitPhase preCommitPhase) {}

@@ -95,8 +95,7 @@ class TerminationProtocolTest {
   }
 
   @Test
-  @DisplayName(
-      "a partition between the phases splits the outcome: each side takes the other for dead")
+  @DisplayName("a partition between the phases splits the outcome: each side suspects the other")
   void partition() {
     ThreePhaseStory story = ThreePhaseStory.ofOne(2).runUntil(13.25).cut(1000, "n1 n2 c1", "n3");
     story.runFor(ThreePhaseStory.TERMINATED);

@@ -152,10 +152,10 @@ class CompactedLogsTest {
         .isLessThan(3 * orders(new ChoreographyProtocol(), compactEvery, SHORT));
   }
 
-  /** Its snapshots grow, because they keep every outcome; the number of records does not. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void threePhaseCommit(int compactEvery) {
-    transfers(new ThreePhaseProtocol(), compactEvery, LONG);
+    assertThat(transfers(new ThreePhaseProtocol(), compactEvery, LONG))
+        .isLessThan(2 * transfers(new ThreePhaseProtocol(), compactEvery, SHORT));
   }
 }

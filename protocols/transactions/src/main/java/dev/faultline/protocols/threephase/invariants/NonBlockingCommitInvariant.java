@@ -19,12 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * No server decides to commit while a live participant is still uncertain, because that participant would block if all others failed (the non-blocking property; Bernstein, Hadzilacos and Goodman 1987, chapter 7).
+ * No server decides to commit while a live participant is still uncertain, because that participant
+ * would block if all others failed (the non-blocking property; Bernstein, Hadzilacos and Goodman
+ * 1987, chapter 7).
  */
 final class NonBlockingCommitInvariant extends NamedInvariant {
-
   /**
-   * For each transaction, the participants that pre-committed or restarted in doubt; never iterated.
+   * For each transaction, the participants that pre-committed or restarted in doubt; never
+   * iterated.
    */
   private final Map<Txid, Set<NodeId>> accounted = new HashMap<>();
 

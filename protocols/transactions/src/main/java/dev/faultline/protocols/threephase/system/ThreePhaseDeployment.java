@@ -30,7 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Deploys one coordinator without keys, which clients try first, and the participants, which can also coordinate.
+ * Deploys one coordinator without keys, which clients try first, and the participants, which can
+ * also coordinate.
  */
 record ThreePhaseDeployment(
     DeploymentSpec<ThreePhaseMessage> spec, ThreePhaseConfig config, List<NodeId> servers)
@@ -94,7 +95,7 @@ record ThreePhaseDeployment(
   @Override
   public Recovery recovery() {
     Duration doubt = config.silence().multipliedBy(4).plus(config.patience().multipliedBy(2));
-    Duration turn = Duration.ofNanos(config.backOff().max().toNanos()).plus(config.patience());
+    Duration turn = config.backOff().max().plus(config.patience());
     Recovery recovery =
         new Recovery(
             new Distribution.Constant(LATENCY),

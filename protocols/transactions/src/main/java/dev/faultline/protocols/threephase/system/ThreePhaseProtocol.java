@@ -66,13 +66,10 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
   @Override
   public Optional<Deployment<?>> deployComparing(
       ThreePhaseConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    return Optional.of(
-        deploy(
-            config,
-            nodes,
-            new ComparingRules(
-                KnownFlaw.variants(
-                    ThreePhaseRules.class, List.of(ThreePhaseFlaw.values()), differs))));
+    ThreePhaseRules rules =
+        new ComparingRules(
+            KnownFlaw.variants(ThreePhaseRules.class, List.of(ThreePhaseFlaw.values()), differs));
+    return Optional.of(deploy(config, nodes, rules));
   }
 
   private static Deployment<?> deploy(

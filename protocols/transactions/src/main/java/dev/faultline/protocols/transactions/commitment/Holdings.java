@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A participant's state, as its log records it: committed values, prepared branches and the
@@ -37,12 +38,9 @@ public final class Holdings {
         new TreeMap<>(values), List.copyOf(prepared.values()), new TreeMap<>(over), oldest);
   }
 
-  /**
-   * Restores a snapshot into the initial state.
-   */
+  /** Restores a snapshot into the initial state. */
   public void restore(Snapshot snapshot) {
     values.putAll(snapshot.values());
-    prepared.clear();
     snapshot.prepared().forEach(this::prepare);
     over.putAll(snapshot.over());
     allDecidedBefore(snapshot.oldest());
@@ -62,7 +60,8 @@ public final class Holdings {
   }
 
   /**
-   * Returns whether a transaction committed, if known. Below the low-water mark it returns abort; that is safe because no participant of a committed transaction will still ask.
+   * Returns whether a transaction committed, if known. Below the low-water mark it returns abort;
+   * that is safe because no participant of a committed transaction will still ask.
    */
   public Optional<Boolean> outcome(Txid id) {
     return id.compareTo(oldest) < 0 ? Optional.of(false) : Optional.ofNullable(over.get(id));
@@ -86,6 +85,10 @@ public final class Holdings {
         over.pollFirstEntry();
       }
     }
+  }
+
+  public void forgetOutcomes(Predicate<Txid> obsolete) {
+    over.keySet().removeIf(obsolete);
   }
 
   public void prepare(Branch branch) {
