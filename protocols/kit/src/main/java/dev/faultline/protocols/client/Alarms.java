@@ -19,9 +19,7 @@ public final class Alarms<K> {
   private final Consumer<K> action;
   private final Timer timer;
 
-  /**
-   * The clock reading at construction; deadlines are relative to it.
-   */
+  /** The clock reading at construction; deadlines are relative to it. */
   private final long start;
 
   private final SortedMap<Deadline, K> order = new TreeMap<>();

@@ -29,9 +29,7 @@ public final class Asking<M> {
 
   private @Nullable M request;
 
-  /**
-   * Runs when a request from {@link #askOneServer} is abandoned; null for other requests.
-   */
+  /** Runs when a request from {@link #askOneServer} is abandoned; null for other requests. */
   private @Nullable Runnable abandon;
 
   private int retriesLeft;
@@ -133,7 +131,8 @@ public final class Asking<M> {
   }
 
   /**
-   * Handles a rejection by {@code from}: resends the request to the next server after a backoff. A copy goes at once to one unresponsive server, in case it has recovered.
+   * Handles a rejection by {@code from}: resends the request to the next server after a backoff. A
+   * copy goes at once to one unresponsive server, in case it has recovered.
    */
   public void askElsewhere(NodeId from, Duration after) {
     if (request != null && awaitingResponse && from.equals(server)) {
@@ -145,7 +144,8 @@ public final class Asking<M> {
   }
 
   /**
-   * Resends the request to the hinted leader; without a usable hint, acts like {@link #askElsewhere}.
+   * Resends the request to the hinted leader; without a usable hint, acts like {@link
+   * #askElsewhere}.
    */
   public void redirect(NodeId from, Optional<NodeId> hint, Duration after) {
     NodeId leader = hint.orElse(from);

@@ -25,9 +25,7 @@ public final class KnownServers {
 
   private int cursor;
 
-  /**
-   * The server that the current operation tried first; null once that server has responded.
-   */
+  /** The server that the current operation tried first; null once that server has responded. */
   private @Nullable NodeId awaited;
 
   public KnownServers(List<NodeId> servers) {

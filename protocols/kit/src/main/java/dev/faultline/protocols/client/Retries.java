@@ -26,13 +26,11 @@ public final class Retries<K> {
   private static final int RETRIES_PER_RESPONSE = 2;
 
   private final Context<?> context;
-  private final DurationRange pauses;
+  private final DurationRange backoffRange;
   private final Consumer<K> ask;
   private final Alarms<K> alarms;
 
-  /**
-   * Allows one retry at growing intervals while the retry budget is empty.
-   */
+  /** Allows one retry at growing intervals while the retry budget is empty. */
   private final Timer freeRetryTimer;
 
   /** The next backoff of each open request in nanoseconds; never iterated. */
@@ -43,35 +41,34 @@ public final class Retries<K> {
 
   private int budget;
 
-  /**
-   * The nanoseconds after the last retry at which the next one is allowed without budget.
-   */
+  /** The nanoseconds after the last retry at which the next one is allowed without budget. */
   private long freeRetryInterval;
+
   private long lastRetry;
 
   /**
    * @param name the name of the timers in traces
-   * @param pauses the first and the longest backoff; it doubles with each retry
+   * @param backoffRange the first and the longest backoff; it doubles with each retry
    * @param ask sends one attempt
    */
-  public Retries(Context<?> context, String name, DurationRange pauses, Consumer<K> ask) {
+  public Retries(Context<?> context, String name, DurationRange backoffRange, Consumer<K> ask) {
     this.context = context;
-    this.pauses = pauses;
+    this.backoffRange = backoffRange;
     this.ask = ask;
     this.alarms = new Alarms<>(context, name, this::queueRetry);
     this.freeRetryTimer = context.timer(name + " allowance", this::sendQueuedRetries);
-    this.freeRetryInterval = pauses.min().toNanos();
+    this.freeRetryInterval = backoffRange.min().toNanos();
     this.lastRetry = context.nanoTime();
   }
 
   /** Sends the first attempt of a request and schedules its retry. */
   public void ask(K key) {
-    sendAttempt(key, pauses.min().toNanos());
+    sendAttempt(key, backoffRange.min().toNanos());
   }
 
-  private void sendAttempt(K key, long pause) {
-    backoffs.put(key, doubled(pause));
-    alarms.set(key, Duration.ofNanos(pause));
+  private void sendAttempt(K key, long backoff) {
+    backoffs.put(key, doubled(backoff));
+    alarms.set(key, Duration.ofNanos(backoff));
     ask.accept(key);
   }
 
@@ -80,8 +77,8 @@ public final class Retries<K> {
     sendQueuedRetries();
   }
 
-  private long doubled(long pause) {
-    return Math.min(2 * pause, pauses.max().toNanos());
+  private long doubled(long backoff) {
+    return Math.min(2 * backoff, backoffRange.max().toNanos());
   }
 
   private void sendQueuedRetries() {
@@ -108,7 +105,7 @@ public final class Retries<K> {
   public void stop(K key) {
     if (isAsking(key)) {
       giveUp(key);
-      freeRetryInterval = pauses.min().toNanos();
+      freeRetryInterval = backoffRange.min().toNanos();
       budget = Math.min(budget + RETRIES_PER_RESPONSE, backoffs.size() + 1);
       sendQueuedRetries();
     }

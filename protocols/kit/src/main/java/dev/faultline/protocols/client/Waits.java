@@ -21,6 +21,7 @@ public final class Waits {
 
   /**
    * Returns the timeout {@code usual}, lengthened to this many round trips if it is shorter.
+   *
    * @param roundTrips the round trips that a response takes, plus one to leave time for disks
    * @return {@code usual}, or else a whole number of milliseconds
    */

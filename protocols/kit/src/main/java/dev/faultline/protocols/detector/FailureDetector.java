@@ -60,8 +60,10 @@ public final class FailureDetector {
 
   /**
    * Starts the detector after a boot or restart. It suspects no peer before this server has joined.
+   *
    * @param first whether this is the server's first incarnation, which joins at once
-   * @param appeared runs when the server joins; after a restart, once all peers have detected its crash
+   * @param appeared runs when the server joins; after a restart, once all peers have detected its
+   *     crash
    */
   public void start(boolean first, Runnable appeared) {
     others.forEach(this::heard);

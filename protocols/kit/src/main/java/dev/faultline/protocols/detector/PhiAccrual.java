@@ -5,7 +5,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The phi accrual failure detector (Hayashibara et al.), with the formula of Akka's documentation: phi = -log10(1 - F(time since the last heartbeat)). F is the normal distribution fitted to the latest heartbeat intervals, shifted by the acceptable pause. The formula is solved for the time at which phi reaches the threshold, so callers need not poll.
+ * The phi accrual failure detector (Hayashibara et al.), with the formula of Akka's documentation:
+ * phi = -log10(1 - F(time since the last heartbeat)). F is the normal distribution fitted to the
+ * latest heartbeat intervals, shifted by the acceptable pause. The formula is solved for the time
+ * at which phi reaches the threshold, so callers need not poll.
  */
 public final class PhiAccrual implements Suspicion {
   private final PhiSettings settings;

@@ -17,7 +17,8 @@ public final class SyncBeforeAckInvariant extends RootCauseInvariant {
   private final Premature premature;
 
   /**
-   * Selects the acknowledgements to check, when only some instances of a message or fact class are acknowledgements.
+   * Selects the acknowledgements to check, when only some instances of a message or fact class are
+   * acknowledgements.
    */
   @FunctionalInterface
   public interface Premature {
@@ -28,7 +29,8 @@ public final class SyncBeforeAckInvariant extends RootCauseInvariant {
   }
 
   /**
-   * @param acknowledgements the message and fact classes that require all earlier writes to be durable
+   * @param acknowledgements the message and fact classes that require all earlier writes to be
+   *     durable
    */
   public SyncBeforeAckInvariant(String protocol, List<Class<?>> acknowledgements) {
     this(protocol, acknowledgements, (node, emitted) -> true);

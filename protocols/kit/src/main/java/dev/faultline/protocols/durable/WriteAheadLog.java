@@ -31,9 +31,7 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   private long incarnation;
   private long durable;
 
-  /**
-   * The log position up to which the latest sync makes records durable.
-   */
+  /** The log position up to which the latest sync makes records durable. */
   private long syncingUpTo;
 
   /** The actions that run when the newest sync completes. */

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One member of a push gossip protocol: in each round it sends its state to a few random peers. The caller defines that state and how it is merged.
+ * One member of a push gossip protocol: in each round it sends its state to a few random peers. The
+ * caller defines that state and how it is merged.
  *
- * <p>Peers that are considered down still get gossip, at the rate of a fan-out of one. Updates therefore spread even if the membership views are wrong.
+ * <p>Peers that are considered down still get gossip, at the rate of a fan-out of one. Updates
+ * therefore spread even if the membership views are wrong.
  */
 public final class Gossip implements Node<GossipMessage> {
   private final Context<GossipMessage> context;

@@ -35,9 +35,7 @@ final class GossipedHeartbeats implements MembershipProtocol {
   private final List<NodeId> members;
   private final Alarms<NodeId> overdue;
 
-  /**
-   * The highest known heartbeat counter of each member; never iterated.
-   */
+  /** The highest known heartbeat counter of each member; never iterated. */
   private final Map<NodeId, Long> counts = new HashMap<>();
 
   private final Map<NodeId, Peer> monitored = new HashMap<>();

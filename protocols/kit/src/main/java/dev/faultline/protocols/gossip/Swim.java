@@ -31,7 +31,8 @@ final class Swim implements MembershipProtocol {
   private static final int INDIRECT_PROBES = 3;
 
   /**
-   * Extra gossip rounds before a suspect is declared dead, on top of the time for the suspicion and its refutation to spread.
+   * Extra gossip rounds before a suspect is declared dead, on top of the time for the suspicion and
+   * its refutation to spread.
    */
   private static final int MARGIN_ROUNDS = 3;
 

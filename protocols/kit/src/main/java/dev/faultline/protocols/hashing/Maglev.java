@@ -65,9 +65,7 @@ public final class Maglev implements Placement {
     }
   }
 
-  /**
-   * Requires a prime table size; otherwise a member's permutation might not visit every slot.
-   */
+  /** Requires a prime table size; otherwise a member's permutation might not visit every slot. */
   public static void requireSize(String what, int size) {
     Require.between(what, size, 2, MAX_SIZE);
     int prime = size;

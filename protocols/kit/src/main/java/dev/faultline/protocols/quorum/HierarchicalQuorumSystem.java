@@ -46,7 +46,8 @@ final class HierarchicalQuorumSystem implements QuorumSystem {
   }
 
   /**
-   * Returns the fewest members needed from {@code count} groups, given how many each group must supply.
+   * Returns the fewest members needed from {@code count} groups, given how many each group must
+   * supply.
    */
   private int minMembers(int count, IntUnaryOperator membersInGroupOfSize) {
     return Arrays.stream(groups)

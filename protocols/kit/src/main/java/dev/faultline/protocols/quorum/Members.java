@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apiguardian.api.API;
 
 /** The members of a quorum system, each with its bit position in a bit set. */
@@ -62,5 +64,24 @@ public final class Members {
   /** Returns the bit set of all members. */
   public long all() {
     return -1L >>> (MOST - size());
+  }
+
+  /** Requires that each member is named exactly once, and that no other node is named. */
+  void requireCovered(String what, Collection<NodeId> named) {
+    Set<NodeId> seen = new TreeSet<>();
+    for (NodeId one : named) {
+      if (bit(one) == 0) {
+        throw new IllegalArgumentException(
+            "quorum " + what + " name " + one + ", which is none of " + inOrder);
+      }
+      if (!seen.add(one)) {
+        throw new IllegalArgumentException("quorum " + what + " name " + one + " twice");
+      }
+    }
+    for (NodeId member : inOrder) {
+      if (!seen.contains(member)) {
+        throw new IllegalArgumentException("quorum " + what + " leave out " + member);
+      }
+    }
   }
 }

@@ -82,7 +82,7 @@ public sealed interface Quorum extends Varied {
     @Override
     public QuorumSystem over(List<NodeId> members) {
       Members known = new Members(members);
-      QuorumConfigValidator.requireCovered("weights", weights.keySet(), known);
+      known.requireCovered("weights", weights.keySet());
       return new WeightedQuorumSystem(known, weights);
     }
   }
@@ -139,7 +139,7 @@ public sealed interface Quorum extends Varied {
     public QuorumSystem over(List<NodeId> members) {
       Members known = new Members(members);
       List<NodeId> grouped = groups.stream().flatMap(List::stream).toList();
-      QuorumConfigValidator.requireCovered("groups", grouped, known);
+      known.requireCovered("groups", grouped);
       return new HierarchicalQuorumSystem(known, groups);
     }
   }

@@ -28,9 +28,7 @@ final class QuorumConfigGenerator {
     return List.copyOf(variants.all);
   }
 
-  /**
-   * Adds every flexible quorum whose two phases overlap in exactly one server.
-   */
+  /** Adds every flexible quorum whose two phases overlap in exactly one server. */
   private void addFlexible() {
     for (int prepare = 1; prepare <= servers.size(); prepare++) {
       all.add(new Quorum.Flexible(prepare, servers.size() + 1 - prepare));

@@ -10,7 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the acceptor sets that servers treated as quorums. Invariants use it to check that quorums of different phases intersect ("Flexible Paxos", section 4).
+ * Remembers the acceptor sets that servers treated as quorums. Invariants use it to check that
+ * quorums of different phases intersect ("Flexible Paxos", section 4).
+ *
  * @param <P> what a quorum decides on, such as a key or a log slot
  * @param <A> the type that identifies an acceptor
  */
@@ -21,6 +23,7 @@ public final class TakenQuorums<P, A> {
 
   /**
    * Records that a server treated these acceptors as a quorum.
+   *
    * @return an earlier quorum of the other phase that does not intersect them, or null
    */
   public @Nullable Sighting add(P subject, Phase phase, Set<A> acceptors, Sighting seen) {

@@ -3,6 +3,7 @@ package dev.faultline.protocols.quorum;
 import dev.faultline.values.NodeId;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
 /** A weighted quorum system: both phases need more than half of the total weight. */
 final class WeightedQuorumSystem implements QuorumSystem {
@@ -39,37 +40,27 @@ final class WeightedQuorumSystem implements QuorumSystem {
     return weights[members.inOrder().indexOf(member)];
   }
 
-  /**
-   * Returns the size of the smallest quorum, which consists of the members with the highest
-   * weights.
-   */
   @Override
   public int leastSize(Phase phase) {
+    return heaviestUntil(this::isMajority);
+  }
+
+  /** In the worst case the members with the highest weights fail first. */
+  @Override
+  public int survives() {
+    return heaviestUntil(failed -> !isMajority(total - failed)) - 1;
+  }
+
+  /** Returns how many members, taken by descending weight, it takes to reach a sufficient sum. */
+  private int heaviestUntil(LongPredicate sufficient) {
     int[] ascending = weights.clone();
     Arrays.sort(ascending);
     long sum = 0;
-    int size = 0;
-    while (!isMajority(sum)) {
-      size++;
-      sum += ascending[ascending.length - size];
+    int count = 0;
+    while (!sufficient.test(sum)) {
+      count++;
+      sum += ascending[ascending.length - count];
     }
-    return size;
-  }
-
-  /**
-   * Returns how many arbitrary members may fail while more than half of the weight remains. In the
-   * worst case the members with the highest weights fail first.
-   */
-  @Override
-  public int survives() {
-    int[] ascending = weights.clone();
-    Arrays.sort(ascending);
-    long left = total;
-    int failed = 0;
-    while (isMajority(left)) {
-      failed++;
-      left -= ascending[ascending.length - failed];
-    }
-    return failed - 1;
+    return count;
   }
 }

@@ -91,7 +91,8 @@ public final class Answers<M> {
   }
 
   /**
-   * Redirects the client of a command that this server proposed but did not commit before it stepped down.
+   * Redirects the client of a command that this server proposed but did not commit before it
+   * stepped down.
    */
   public void giveUp(Command unfinished) {
     switch (unfinished) {

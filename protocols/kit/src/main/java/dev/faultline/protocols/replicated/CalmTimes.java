@@ -21,7 +21,8 @@ public final class CalmTimes {
   private static final int SETTLING_ATTEMPTS = 6;
 
   /**
-   * The session registrations to allow for per client; a retried registration may open a second session.
+   * The session registrations to allow for per client; a retried registration may open a second
+   * session.
    */
   private static final int SESSIONS_PER_CLIENT = 2;
 
@@ -75,6 +76,7 @@ public final class CalmTimes {
 
   /**
    * Returns the probability of a split vote in one election attempt.
+   *
    * @param contenders the number of possible candidates
    */
   public double collision(int contenders) {
@@ -110,7 +112,8 @@ public final class CalmTimes {
   }
 
   /**
-   * Returns the extra recovery time per client when the session table is full, because sessions are then registered one at a time.
+   * Returns the extra recovery time per client when the session table is full, because sessions are
+   * then registered one at a time.
    */
   private Duration sessionWait() {
     return sessions == 0 ? Duration.ZERO : request().multipliedBy(SESSIONS_PER_CLIENT);

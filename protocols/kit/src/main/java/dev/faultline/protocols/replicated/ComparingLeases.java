@@ -4,9 +4,7 @@ import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.values.Drift;
 import java.time.Duration;
 
-/**
- * The correct lease rules, which also report each flaw that would have decided differently.
- */
+/** The correct lease rules, which also report each flaw that would have decided differently. */
 public final class ComparingLeases extends LeaseRules {
   private final FlawedVariants<LeaseRules> variants;
 

@@ -2,9 +2,7 @@ package dev.faultline.protocols.replicated;
 
 import dev.faultline.simulation.FlawedVariants;
 
-/**
- * The correct session rules, which also report each flaw that would have decided differently.
- */
+/** The correct session rules, which also report each flaw that would have decided differently. */
 public final class ComparingSessions extends SessionRules {
   private final FlawedVariants<SessionRules> variants;
 

@@ -12,9 +12,7 @@ import dev.faultline.service.KvOperation.Put;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 
-/**
- * Short labels for log entries, with which reports show where two logs differ.
- */
+/** Short labels for log entries, with which reports show where two logs differ. */
 public final class Labels {
   private Labels() {}
 

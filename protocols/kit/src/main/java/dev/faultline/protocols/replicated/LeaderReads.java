@@ -48,6 +48,7 @@ public abstract class LeaderReads<R> {
 
   /**
    * Called before the leader serves a batch of reads.
+   *
    * @param alone true if it has no lease and no other server has confirmed its leadership
    */
   protected abstract void begin(boolean alone);
@@ -81,7 +82,8 @@ public abstract class LeaderReads<R> {
   }
 
   /**
-   * Moves the ready reads into the current confirmation round; returns whether that round has any reads.
+   * Moves the ready reads into the current confirmation round; returns whether that round has any
+   * reads.
    */
   private boolean takeReady() {
     waiting.removeIf(read -> isReady(read) && inRound.add(read));

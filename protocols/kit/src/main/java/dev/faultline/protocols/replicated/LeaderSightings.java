@@ -27,9 +27,7 @@ public final class LeaderSightings<L> {
   private boolean heard;
   private long heardAt;
 
-  /**
-   * Whether this server has heard from an earlier leader, most recently at {@code otherAt}.
-   */
+  /** Whether this server has heard from an earlier leader, most recently at {@code otherAt}. */
   private boolean heardOther;
 
   private long otherAt;

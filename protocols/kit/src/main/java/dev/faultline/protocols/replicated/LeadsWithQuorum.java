@@ -30,7 +30,9 @@ public abstract class LeadsWithQuorum implements Invariant {
 
   /**
    * Records that a leader found no quorum; a second time in the same term is a violation.
-   * @param stayed the end of the violation message, such as "leader of term 3 although no majority answered it"
+   *
+   * @param stayed the end of the violation message, such as "leader of term 3 although no majority
+   *     answered it"
    */
   protected final void lostQuorum(NodeId node, String stayed, Verdicts verdicts) {
     Sighting now = verdicts.sighting();

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogClient<M, O, R> implements Client<M, O, R> {
   /**
-   * How many quick probes an unresponsive server gets before probing slows down. More consecutive message losses are rare.
+   * How many quick probes an unresponsive server gets before probing slows down. More consecutive
+   * message losses are rare.
    */
   private static final int QUICK_PROBES = 5;
 
@@ -49,7 +50,8 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private final Timer retry;
 
   /**
-   * The session with a random, client-generated id. It is used until the log has registered a session.
+   * The session with a random, client-generated id. It is used until the log has registered a
+   * session.
    */
   private Session ownSession;
 
@@ -67,18 +69,15 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   /** True while the client waits for a response to its latest attempt; false during a backoff. */
   private boolean awaitingResponse;
 
-  /**
-   * The unresponsive server that was probed last.
-   */
+  /** The unresponsive server that was probed last. */
   private @Nullable NodeId probed;
 
   private long probedAt;
   private int probes;
 
-  /**
-   * The number of consecutive redirects.
-   */
+  /** The number of consecutive redirects. */
   private int hintsInARow;
+
   private long timeoutNanos;
   private long sequence;
   private @Nullable Request<M, O> open;
@@ -86,6 +85,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
 
   /**
    * The request in progress.
+   *
    * @param message carries the operation, or the session registration that must precede it
    */
   private record Request<M, O>(Session session, long sequence, O operation, M message) {
@@ -227,7 +227,8 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   }
 
   /**
-   * Returns whether to follow a leader hint. The number is limited, because deposed leaders can point at each other in a cycle.
+   * Returns whether to follow a leader hint. The number is limited, because deposed leaders can
+   * point at each other in a cycle.
    */
   private boolean isWorthTrying(NodeId hint) {
     return !hint.equals(server) && hintsInARow < servers.count();

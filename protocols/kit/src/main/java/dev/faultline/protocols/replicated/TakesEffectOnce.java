@@ -35,7 +35,9 @@ public abstract class TakesEffectOnce implements Invariant {
   }
 
   /**
-   * Returns the claim that a command took effect at a log position. For readability it omits the session id, although a restarted client reuses sequence numbers.
+   * Returns the claim that a command took effect at a log position. For readability it omits the
+   * session id, although a restarted client reuses sequence numbers.
+   *
    * @param place the position as text, such as {@code "entry 15"}
    */
   protected static Claim effect(Session session, long sequence, String place) {

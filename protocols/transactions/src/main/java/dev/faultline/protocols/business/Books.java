@@ -14,7 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The ledger of one server: the balances of its services, and an {@linkplain Entry entry} for each state change of a step in an unfinished order.
+ * The ledger of one server: the balances of its services, and an {@linkplain Entry entry} for each
+ * state change of a step in an unfinished order.
  */
 public final class Books {
   private static final SequencedMap<String, List<Entry>> NONE =
@@ -25,9 +26,7 @@ public final class Books {
   /** The current value of each balance that has been used; never iterated. */
   private final Map<String, Long> left = new HashMap<>();
 
-  /**
-   * For each balance, the amount that compensations may still add back; never iterated.
-   */
+  /** For each balance, the amount that compensations may still add back; never iterated. */
   private final Map<String, Long> unsettled = new HashMap<>();
 
   /**
@@ -82,9 +81,7 @@ public final class Books {
       long number, Txid oldest, Txid id, String step, State state, Optional<Shift> shift)
       implements Change {}
 
-  /**
-   * A write-ahead log record: a ledger entry, or the totals at the end of a snapshot.
-   */
+  /** A write-ahead log record: a ledger entry, or the totals at the end of a snapshot. */
   public sealed interface Change {}
 
   private record Totals(
@@ -117,9 +114,7 @@ public final class Books {
     }
   }
 
-  /**
-   * Returns log records that rebuild this ledger: the entries of open orders, then the totals.
-   */
+  /** Returns log records that rebuild this ledger: the entries of open orders, then the totals. */
   public List<Change> snapshot() {
     List<Change> changes = new ArrayList<>(entries());
     changes.add(new Totals(new TreeMap<>(left), new TreeMap<>(unsettled), oldest, count, held));
@@ -207,7 +202,8 @@ public final class Books {
   }
 
   /**
-   * Returns how much the compensations of orders other than {@code own} may still add back to a balance.
+   * Returns how much the compensations of orders other than {@code own} may still add back to a
+   * balance.
    */
   public long unsettled(String shelf, Txid own) {
     long mine =
@@ -220,9 +216,7 @@ public final class Books {
     return unsettled.getOrDefault(shelf, 0L) - mine;
   }
 
-  /**
-   * Returns how much compensations may still add back to all balances.
-   */
+  /** Returns how much compensations may still add back to all balances. */
   public long held() {
     return held;
   }

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A workflow definition, independent of the protocol that runs it. The constants define the default workflow, a shop order.
+ * A workflow definition, independent of the protocol that runs it. The constants define the default
+ * workflow, a shop order.
+ *
  * @param opening the initial balance of every resource
  */
 public record Business(List<String> services, List<Step> steps, long opening) {
@@ -39,7 +41,9 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   public static final List<Countermeasure> ISOLATION = List.of(Countermeasure.values());
 
   /**
-   * Checks that the initial balances cover one order, and that faults can target each service by name.
+   * Checks that the initial balances cover one order, and that faults can target each service by
+   * name.
+   *
    * @param other the group name of the central server, which no service may use
    * @throws IllegalArgumentException if not; the message begins with the path of the setting
    */
@@ -64,7 +68,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   }
 
   /**
-   * Checks that a rolling upgrade keeps the workflow.
+   * Checks that a rolling upgrade keeps the workflow, because orders in flight continue after it.
    *
    * @throws IllegalArgumentException if not; the message begins with the name of the setting
    */

@@ -127,18 +127,14 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /**
-   * A gauge reading at one node: a number of orders, or the amount held for unfinished orders.
-   */
+  /** A gauge reading at one node: a number of orders, or the amount held for unfinished orders. */
   record Count(Gauge gauge, long value) implements BusinessFact, Level {
     @Override
     public String level() {
       return gauge.level();
     }
 
-    /**
-     * Returns true, because orders keep their state while the server that counts them is down.
-     */
+    /** Returns true, because orders keep their state while the server that counts them is down. */
     @Override
     public boolean outlivesCrashes() {
       return true;
@@ -180,9 +176,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /**
-   * Returns the fact that reports a ledger entry; empty for a {@code SETTLED} entry.
-   */
+  /** Returns the fact that reports a ledger entry; empty for a {@code SETTLED} entry. */
   static Optional<BusinessFact> of(Entry entry) {
     return switch (entry.state()) {
       case DONE ->

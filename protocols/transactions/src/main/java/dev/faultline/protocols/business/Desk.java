@@ -29,12 +29,10 @@ public final class Desk {
   private final Context<?> context;
   private final Books books;
   private final StepRules rules;
-  private final Collection<Countermeasure> measures;
+  private final Collection<Countermeasure> countermeasures;
   private final Consumer<Entry> write;
 
-  /**
-   * The steps that wait on a {@linkplain Countermeasure#SEMANTIC_LOCK semantic lock}.
-   */
+  /** The steps that wait on a {@linkplain Countermeasure#SEMANTIC_LOCK semantic lock}. */
   private final SequencedSet<Request> waiting = new LinkedHashSet<>();
 
   private final Runnable onStepFinished;
@@ -42,9 +40,7 @@ public final class Desk {
   /** The steps in progress, by order. A crash aborts them. */
   private final SortedMap<Txid, List<Request>> working = new TreeMap<>();
 
-  /**
-   * The timers of the steps in progress; null until a step has a duration.
-   */
+  /** The timers of the steps in progress; null until a step has a duration. */
   private @Nullable Alarms<Request> workTimers;
 
   private record Request(Txid id, Order order, Step step) {}
@@ -53,9 +49,9 @@ public final class Desk {
       Context<?> context,
       Books books,
       StepRules rules,
-      Collection<Countermeasure> measures,
+      Collection<Countermeasure> countermeasures,
       Consumer<Entry> write) {
-    this(context, books, rules, measures, write, () -> {});
+    this(context, books, rules, countermeasures, write, () -> {});
   }
 
   /**
@@ -66,14 +62,14 @@ public final class Desk {
       Context<?> context,
       Books books,
       StepRules rules,
-      Collection<Countermeasure> measures,
+      Collection<Countermeasure> countermeasures,
       Consumer<Entry> write,
       Runnable onStepFinished) {
     this.onStepFinished = onStepFinished;
     this.context = context;
     this.books = books;
     this.rules = rules;
-    this.measures = List.copyOf(measures);
+    this.countermeasures = List.copyOf(countermeasures);
     this.write = write;
   }
 
@@ -90,7 +86,7 @@ public final class Desk {
   }
 
   private void decide(Request request) {
-    if (drawChance(request.step().refuses())) {
+    if (happensWith(request.step().refuses())) {
       enter(request, State.REFUSED, Optional.empty());
     } else {
       take(request);
@@ -137,7 +133,7 @@ public final class Desk {
     return books.entry(id, step.name()).map(Entry::state);
   }
 
-  private boolean drawChance(Optional<Share> share) {
+  private boolean happensWith(Optional<Share> share) {
     return share.isPresent() && context.random().nextDouble() < share.get().value();
   }
 
@@ -156,7 +152,7 @@ public final class Desk {
   }
 
   private boolean takes(Countermeasure measure) {
-    return rules.takes(measure, measures);
+    return rules.takes(measure, countermeasures);
   }
 
   /** Refuses a step of an abandoned order, unless the step already has an entry. */
@@ -183,7 +179,7 @@ public final class Desk {
     abandon(new Request(id, order, step));
     Optional<Entry> before = books.entry(id, step.name());
     if (rules.givesBack(before.map(Entry::state))) {
-      if (!mended && (isStuck(before) || drawChance(step.sticks()))) {
+      if (!mended && (isStuck(before) || happensWith(step.sticks()))) {
         before
             .filter(entry -> !isStuck(before))
             .ifPresent(entry -> enter(id, step, State.STUCK, entry.shift().map(this::unchanged)));
@@ -233,9 +229,7 @@ public final class Desk {
     retryWaiting();
   }
 
-  /**
-   * Compensates the unsettled steps of all orders with ids below {@code first}.
-   */
+  /** Compensates the unsettled steps of all orders with ids below {@code first}. */
   public void undoBefore(Txid first) {
     waiting.removeIf(request -> request.id().compareTo(first) < 0);
     working.headMap(first).clear();

@@ -22,9 +22,7 @@ public final class OrderGauges {
     this.context = context;
   }
 
-  /**
-   * Reports zero for these gauges, to clear the values from before a restart.
-   */
+  /** Reports zero for these gauges, to clear the values from before a restart. */
   public void begin(Gauge... gauges) {
     for (Gauge gauge : gauges) {
       tell(gauge, 0);
@@ -33,6 +31,7 @@ public final class OrderGauges {
 
   /**
    * Sets the gauges in which an order is counted.
+   *
    * @param now empty for an order that has ended
    */
   public void put(Txid id, Set<Gauge> now) {

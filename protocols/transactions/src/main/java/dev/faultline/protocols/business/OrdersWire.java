@@ -18,7 +18,8 @@ public interface OrdersWire<M> {
   Optional<Answer> answer(M message);
 
   /**
-   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse {@code number}.
+   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse
+   * {@code number}.
    */
   record Request(long life, long number, OrdersOperation operation) {}
 

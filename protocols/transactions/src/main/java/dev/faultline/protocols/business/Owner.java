@@ -8,7 +8,8 @@ public enum Owner {
   CUSTOMER;
 
   /**
-   * Returns the owner of a balance in an order, such as {@code "customer k1"}. The prefix is needed because an item and a customer may have the same key.
+   * Returns the owner of a balance in an order, such as {@code "customer k1"}. The prefix is needed
+   * because an item and a customer may have the same key.
    */
   String in(Order order) {
     return switch (this) {

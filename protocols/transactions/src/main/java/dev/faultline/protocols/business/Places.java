@@ -16,6 +16,7 @@ public record Places(List<String> services, List<NodeId> servers) {
 
   /**
    * Checks that each service has a name by which faults can target it.
+   *
    * @param other the group name of the central server, which no service may use
    * @throws IllegalArgumentException if not; the message begins with the path of the service
    */

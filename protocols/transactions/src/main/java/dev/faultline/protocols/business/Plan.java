@@ -226,7 +226,9 @@ public final class Plan {
   }
 
   /**
-   * Returns the steps that can be compensated now, because none of their successors remains to be compensated.
+   * Returns the steps that can be compensated now, because none of their successors remains to be
+   * compensated.
+   *
    * @param left the steps that remain to be compensated
    */
   public List<Step> undoable(Collection<String> left) {
@@ -260,7 +262,9 @@ public final class Plan {
   }
 
   /**
-   * Returns the timeout of a step: its {@code within} setting, or else the default. The pivot always has the default; it needs a timeout because orders can deadlock there over resources.
+   * Returns the timeout of a step: its {@code within} setting, or else the default. The pivot
+   * always has the default; it needs a timeout because orders can deadlock there over resources.
+   *
    * @param patience the default timeout
    */
   public Duration limit(Step step, Duration patience) {
@@ -268,7 +272,8 @@ public final class Plan {
   }
 
   /**
-   * Returns whether an order is past the point of no return: {@code done} includes the pivot or all steps.
+   * Returns whether an order is past the point of no return: {@code done} includes the pivot or all
+   * steps.
    */
   public boolean isDecided(Collection<String> done) {
     return pivot.filter(step -> done.contains(step.name())).isPresent()

@@ -20,7 +20,9 @@ public class StepRules {
   }
 
   /**
-   * Returns whether a compensation refunds: only for an executed step, and only once. A compensation can arrive for a step that never ran (an "empty rollback" in Apache Seata).
+   * Returns whether a compensation refunds: only for an executed step, and only once. A
+   * compensation can arrive for a step that never ran (an "empty rollback" in Apache Seata).
+   *
    * @param before the state of the step, if it has one
    */
   public boolean givesBack(Optional<State> before) {

@@ -1,12 +1,15 @@
 package dev.faultline.protocols.business;
 
+import dev.faultline.random.Distribution;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.Durations;
 import dev.faultline.values.Share;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Warns about workflow settings that have no effect, and about an initial balance that the workload will exhaust.
+ * Warns about workflow settings that have no effect, steps that are slower than their timeout, and
+ * an initial balance that the workload will exhaust.
  */
 public final class WorkflowConfigWarnings {
   private static final String SAGA = "protocol: saga or saga-by-events";
@@ -72,8 +76,29 @@ public final class WorkflowConfigWarnings {
             i -> InactiveSetting.unless(met.test(steps.get(i)), needs, "steps[" + i + "]." + key));
   }
 
+  /** Warns of each step whose median duration reaches its timeout. */
+  static List<Misfit> ofSlowSteps(Plan plan, Duration defaultTimeout) {
+    List<Misfit> misfits = new ArrayList<>();
+    for (Step step : plan.steps()) {
+      Duration limit = plan.limit(step, defaultTimeout);
+      if (!plan.isBehindPivot(step)
+          && step.duration().filter(times -> median(times).compareTo(limit) >= 0).isPresent()) {
+        String setting =
+            step.within().isPresent() && !plan.isPivot(step) ? "its within" : "patience";
+        String problem =
+            "most orders time out, since '"
+                + step.name()
+                + "' is given up after "
+                + Durations.format(limit);
+        String path = "steps[" + plan.steps().indexOf(step) + "].duration";
+        misfits.add(new Misfit(path, problem + "; raise " + setting, /* refused= */ false));
+      }
+    }
+    return misfits;
+  }
+
   /** Warns if the expected orders for the most popular key exceed the initial balance. */
-  public static List<Misfit> ofOpening(Business business, RunSettings run) {
+  static List<Misfit> ofOpening(Business business, RunSettings run) {
     if (run.workload().isEmpty() || !run.operations().isEmpty()) {
       return List.of();
     }
@@ -149,20 +174,22 @@ public final class WorkflowConfigWarnings {
     return sum + (end - time) * rate;
   }
 
-  /**
-   * Estimates the time between two orders of a closed-loop client, erring on the long side.
-   */
+  /** Estimates the time between two orders of a closed-loop client, erring on the long side. */
   private static Duration cycle(WorkloadSettings load, Business business, RunSettings run) {
     // In a choreographed saga, a step takes two hops through the broker, each with a sync.
     Duration hop =
-        ShopDeployment.median(run.network().link().latency())
+        median(run.network().link().latency())
             .plus(run.network().geography().farthest())
-            .plus(ShopDeployment.median(run.disk().sync()));
+            .plus(median(run.disk().sync()));
     return business.steps().stream()
         .flatMap(step -> step.duration().stream())
-        .map(ShopDeployment::median)
+        .map(WorkflowConfigWarnings::median)
         .reduce(hop.multipliedBy(2L * (business.steps().size() + 1)), Duration::plus)
-        .plus(load.think().map(ShopDeployment::median).orElse(Duration.ZERO));
+        .plus(load.think().map(WorkflowConfigWarnings::median).orElse(Duration.ZERO));
+  }
+
+  private static Duration median(Distribution times) {
+    return Duration.ofNanos(times.sample(Long.MIN_VALUE)); // half of all 64-bit numbers are below
   }
 
   private static double largestShare(WorkloadSettings.Keys keys) {

@@ -4,7 +4,6 @@ import dev.faultline.protocols.business.Books;
 import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersResult;
-import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.List;
 import java.util.Optional;
@@ -34,20 +33,9 @@ sealed interface Change {
     }
   }
 
-  /**
-   * The last record of a snapshot: the ledger, the low-water mark and the order counter.
-   */
+  /** The last record of a snapshot: the ledger, the low-water mark and the order counter. */
   record Totals(List<Books.Change> books, Txid oldest, long count) implements Change {}
 
-  /**
-   * A client request.
-   *
-   * @param number counts the requests of the session
-   * @param result empty while the order is in progress
-   */
-  record ClientRequest(Session session, long number, Optional<OrdersResult> result) {
-    RequestId id() {
-      return new RequestId(session, number);
-    }
-  }
+  /** A client's request, with its result; the result is empty while the order is in progress. */
+  record ClientRequest(RequestId id, Optional<OrdersResult> result) {}
 }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.choreography;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowConfig;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.saga.SagaConfig;
@@ -15,18 +15,10 @@ import java.util.Optional;
 
 /** The configuration of choreographed sagas. */
 public record ChoreographyConfig(
-    @Shared @About("The participating services, assigned round robin to the servers from n2 on.")
-        List<String> services,
+    @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
     @Shared @About("The steps of each order.") List<Step> steps,
-    @Shared
-        @About("The initial balance of every resource: money of each customer, stock of each item.")
-        long opening,
-    @About(
-            "Countermeasures for the lack of isolation: semantic-lock waits for resources that"
-                + " other orders may return, commutative-update compensates by adding the amount"
-                + " instead of restoring the old balance, re-read restores the old balance only if it"
-                + " has not changed.")
-        List<Countermeasure> isolation,
+    @Shared @About(WorkflowConfig.ABOUT_OPENING) long opening,
+    @About(WorkflowConfig.ABOUT_ISOLATION) List<Countermeasure> isolation,
     @About(
             "How long a step may take before the order is abandoned and compensated; above 0."
                 + " On a slow network the default is twelve round trips.")
@@ -36,13 +28,13 @@ public record ChoreographyConfig(
                 + " 0. It doubles with each retry. On a slow network the default begins with three"
                 + " round trips.")
         DurationRange retry,
-    @About("How many times a compensation is attempted before the order is set aside; at least 1.")
-        int attempts,
+    @About(WorkflowConfig.ABOUT_ATTEMPTS) int attempts,
     @About(
             "How long a client waits for a response before it retries; above 0. On a slow"
                 + " network the default is thirty round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery)
+    implements WorkflowConfig {
   public static final ChoreographyConfig DEFAULT = fitting(Duration.ZERO);
 
   public ChoreographyConfig {
@@ -74,10 +66,6 @@ public record ChoreographyConfig(
         Optional.empty());
   }
 
-  public Business business() {
-    return new Business(services, steps, opening);
-  }
-
   /** Returns the defaults for a network with this round-trip time. */
   public static ChoreographyConfig fitting(Duration roundTrip) {
     SagaConfig saga = SagaConfig.DEFAULT;
@@ -87,7 +75,7 @@ public record ChoreographyConfig(
         saga.opening(),
         saga.isolation(),
         Waits.fitting(saga.patience(), 12, roundTrip),
-        SagaConfig.fitting(roundTrip).retry(),
+        WorkflowConfig.defaultRetry(roundTrip),
         saga.attempts(),
         Waits.fitting(saga.clientRetry(), 30, roundTrip));
   }

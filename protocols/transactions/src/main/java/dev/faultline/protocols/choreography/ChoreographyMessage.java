@@ -7,7 +7,8 @@ import java.util.List;
 
 public sealed interface ChoreographyMessage {
   /**
-   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse {@code number}.
+   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse
+   * {@code number}.
    */
   record Submit(long life, long number, OrdersOperation operation) implements ChoreographyMessage {}
 

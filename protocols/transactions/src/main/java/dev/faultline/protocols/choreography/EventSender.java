@@ -31,9 +31,7 @@ final class EventSender {
   private final Alarms<NodeId> alarms;
 
   private final class Channel {
-    /**
-     * The unacknowledged events, each with the time of its {@link #deliver} call.
-     */
+    /** The unacknowledged events, each with the time of its {@link #deliver} call. */
     final SequencedMap<Event, Long> unacknowledged = new LinkedHashMap<>();
 
     /** The events for the next message. */
@@ -41,9 +39,7 @@ final class EventSender {
 
     int messages;
 
-    /**
-     * The retransmission timeout.
-     */
+    /** The retransmission timeout. */
     long timeoutNanos = config.retry().min().toNanos();
   }
 
@@ -116,7 +112,8 @@ final class EventSender {
   }
 
   /**
-   * Returns twice the given response time, clamped between the minimum backoff and the client timeout.
+   * Returns twice the given response time, clamped between the minimum backoff and the client
+   * timeout.
    */
   private long timeoutFor(long nanos) {
     long most = Math.min(2 * nanos, config.clientRetry().toNanos());

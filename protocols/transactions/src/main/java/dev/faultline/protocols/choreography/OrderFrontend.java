@@ -67,13 +67,11 @@ final class OrderFrontend {
   // Clients.
 
   void submit(NodeId client, Submit submit) {
-    Session session = new Session(client, submit.life());
-    RequestId request = new RequestId(session, submit.number());
+    RequestId request = new RequestId(new Session(client, submit.life()), submit.number());
     if (service.replies().begin(request)) {
       switch (submit.operation()) {
-        case Order order ->
-            place(new ClientRequest(session, submit.number(), Optional.empty()), order);
-        case Resume(String customer) -> resume(session, submit.number(), customer);
+        case Order order -> place(request, order);
+        case Resume(String customer) -> resume(request, customer);
       }
     } else {
       service
@@ -84,45 +82,40 @@ final class OrderFrontend {
     }
   }
 
-  private void place(ClientRequest clientRequest, Order order) {
+  private void place(RequestId request, Order order) {
     Txid id = service.next();
-    context.report(new Attempted(clientRequest.session(), clientRequest.number(), id));
-    log.append(new Change.Accepted(id, clientRequest));
+    context.report(new Attempted(request.session(), request.number(), id));
+    log.append(new Change.Accepted(id, new ClientRequest(request, Optional.empty())));
     log.emit(new Placed(id, order));
   }
 
-  private void resume(Session session, long number, String customer) {
+  private void resume(RequestId request, String customer) {
     List<OrderState> aside =
         service.orderStates().stream()
             .filter(state -> !state.stuck().isEmpty())
             .filter(state -> state.order().filter(it -> it.customer().equals(customer)).isPresent())
             .toList();
     aside.forEach(state -> log.emit(new Resumed(state.id())));
-    answer(session, number, new OrdersResult.Resumed(aside.size()));
+    answer(request, new OrdersResult.Resumed(aside.size()));
   }
 
-  private void answer(Session session, long number, OrdersResult result) {
-    log.append(new Change.Answered(new ClientRequest(session, number, Optional.of(result))));
+  private void answer(RequestId request, OrdersResult result) {
+    log.append(new Change.Answered(new ClientRequest(request, Optional.of(result))));
   }
 
-  /**
-   * Responds to the client of an order, if that client is still waiting.
-   */
+  /** Responds to the client of an order, if that client is still waiting. */
   private void answer(Txid id, OrdersResult result) {
-    service
-        .clientRequest(id)
-        .ifPresent(
-            clientRequest -> answer(clientRequest.session(), clientRequest.number(), result));
+    service.clientRequest(id).ifPresent(waiting -> answer(waiting.id(), result));
   }
 
   /** Sends the result of a request, if it has one. */
   void send(ClientRequest clientRequest) {
-    Session session = clientRequest.session();
+    RequestId request = clientRequest.id();
+    Session session = request.session();
     clientRequest
         .result()
-        .ifPresent(result ->
-            context.send(
-                session.client(), new Answer(session.life(), clientRequest.number(), result)));
+        .map(result -> new Answer(session.life(), request.number(), result))
+        .ifPresent(answer -> context.send(session.client(), answer));
   }
 
   // Orders.
@@ -152,7 +145,8 @@ final class OrderFrontend {
   }
 
   /**
-   * Returns the result of a failed order. A timeout takes precedence over a refusal, because steps time out only while no refusal is known.
+   * Returns the result of a failed order. A timeout takes precedence over a refusal, because steps
+   * time out only while no refusal is known.
    */
   private OrdersResult failure(OrderState state, String step) {
     return state.late().isPresent() && OrderTimeoutReporting.areReported(context)

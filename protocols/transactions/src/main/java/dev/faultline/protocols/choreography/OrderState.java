@@ -114,7 +114,8 @@ final class OrderState {
   }
 
   /**
-   * Returns the steps of a failed order that still need a compensation, which also blocks a late execution. Steps after a refused one never started, and need none.
+   * Returns the steps of a failed order that still need a compensation, which also blocks a late
+   * execution. Steps after a refused one never started, and need none.
    */
   List<String> toCompensate() {
     List<String> undone = steps(Undone.class);

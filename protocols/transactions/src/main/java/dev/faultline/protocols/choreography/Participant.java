@@ -103,7 +103,8 @@ final class Participant implements Role<ChoreographyMessage> {
   }
 
   /**
-   * Recovers the state, then reports the facts and resends the events that a crash may have cut off.
+   * Recovers the state, then reports the facts and resends the events that a crash may have cut
+   * off.
    */
   @Override
   public void start() throws LostWriteException {

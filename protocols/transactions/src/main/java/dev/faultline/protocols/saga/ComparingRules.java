@@ -9,9 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The correct rules, which also report each flaw that would have decided differently.
- */
+/** The correct rules, which also report each flaw that would have decided differently. */
 public final class ComparingRules extends SagaRules {
   private final FlawedVariants<SagaRules> variants;
 
@@ -37,7 +35,8 @@ public final class ComparingRules extends SagaRules {
   }
 
   /**
-   * Always reports that the flaw may change the run, because a crash could lose the record of a completed step.
+   * Always reports that the flaw may change the run, because a crash could lose the record of a
+   * completed step.
    */
   @Override
   protected void whenWritten(StableLog<?> log, Runnable next) {

@@ -21,6 +21,7 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.saga.SagaLog.Change;
 import dev.faultline.protocols.saga.SagaMessage.Answer;
 import dev.faultline.protocols.saga.SagaMessage.Do;
 import dev.faultline.protocols.saga.SagaMessage.Done;
@@ -104,7 +105,8 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   /**
-   * Continues a saga that was recovered from the log. An ended saga is answered again, because the crash may have lost the response.
+   * Continues a saga that was recovered from the log. An ended saga is answered again, because the
+   * crash may have lost the response.
    */
   private void recover(Saga saga) {
     context.report(new Recorded(saga.id()));
@@ -171,9 +173,7 @@ final class Orchestrator implements Role<SagaMessage> {
         });
   }
 
-  /**
-   * Responds to the client, unless it already got a response or has sent a later request.
-   */
+  /** Responds to the client, unless it already got a response or has sent a later request. */
   private void answer(Saga saga, OrdersResult result) {
     if (log.replies().reply(saga.request()).filter(Optional::isEmpty).isPresent()) {
       log.answer(saga.request(), result);
@@ -207,7 +207,7 @@ final class Orchestrator implements Role<SagaMessage> {
     Optional<Saga> saga = log.find(id).filter(Saga::isForward);
     if (saga.isPresent() && calls.isAsking(call)) {
       stop(call);
-      log.advance(saga.get(), step);
+      log.append(new Change.StepDone(id, step));
       if (isAllDone(saga.get())) {
         end(saga.get(), new OrdersResult.Completed());
       } else {
@@ -249,12 +249,13 @@ final class Orchestrator implements Role<SagaMessage> {
 
   private void recordTimeout(Saga saga, String step) {
     if (OrderTimeoutReporting.areReported(context) && !saga.isTimedOut(step)) {
-      log.timeOut(saga, step);
+      log.append(new Change.TimedOut(saga.id(), step));
     }
   }
 
   /**
-   * Asks the pivot's service to refuse, once the timeout is durable. Otherwise a restarted orchestrator would mistake that refusal for the service's own.
+   * Asks the pivot's service to refuse, once the timeout is durable. Otherwise a restarted
+   * orchestrator would mistake that refusal for the service's own.
    */
   private void askToRefuse(Saga saga, String pivot) {
     Runnable ask =
@@ -286,7 +287,7 @@ final class Orchestrator implements Role<SagaMessage> {
         timeouts.cancel(call);
       }
     }
-    log.startCompensation(saga, by, rules.toUndo(plan, asked));
+    log.append(new Change.CompensationStarted(saga.id(), by, rules.toUndo(plan, asked)));
     log.wal().sync(() -> compensate(saga));
   }
 
@@ -311,7 +312,7 @@ final class Orchestrator implements Role<SagaMessage> {
     if (saga.isPresent() && calls.isAsking(call)) {
       calls.stop(call);
       failures.remove(call);
-      log.undo(saga.get(), step);
+      log.append(new Change.StepUndone(id, step));
       compensate(saga.get());
     }
   }
@@ -325,7 +326,7 @@ final class Orchestrator implements Role<SagaMessage> {
         && failures.merge(call, 1, Integer::sum) >= config.attempts()) {
       calls.stop(call);
       failures.remove(call);
-      log.setAside(saga.get(), step);
+      log.append(new Change.SetAside(id, step));
       answer(saga.get(), new OrdersResult.SetAside(step));
       log.wal().whenDurable(() -> context.report(new SetAside(id, step)));
     }
@@ -337,7 +338,7 @@ final class Orchestrator implements Role<SagaMessage> {
             .filter(
                 saga -> saga.order().customer().equals(customer) && !saga.deadLettered().isEmpty())
             .toList();
-    deadLettered.forEach(log::resume);
+    deadLettered.forEach(saga -> log.append(new Change.Resumed(saga.id())));
     log.answer(request, new OrdersResult.Resumed(deadLettered.size()));
     send(request, new OrdersResult.Resumed(deadLettered.size()));
     log.wal()
@@ -350,7 +351,7 @@ final class Orchestrator implements Role<SagaMessage> {
   // Completion.
 
   private void end(Saga saga, OrdersResult result) {
-    log.end(saga, result);
+    log.append(new Change.Ended(saga.id(), result));
     answer(saga, result);
     log.wal().whenDurable(() -> finish(saga));
   }

@@ -127,7 +127,8 @@ final class Participant implements Role<SagaMessage> {
   }
 
   /**
-   * Resends the reply if a request changed nothing. A reply that still waits for its sync is not repeated, because on a slow disk many duplicates can arrive meanwhile.
+   * Resends the reply if a request changed nothing. A reply that still waits for its sync is not
+   * repeated, because on a slow disk many duplicates can arrive meanwhile.
    */
   private void repeat(
       Optional<Entry> before, Optional<Entry> now, Function<Entry, SagaMessage> answer) {

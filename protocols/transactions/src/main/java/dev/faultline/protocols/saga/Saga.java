@@ -3,6 +3,7 @@ package dev.faultline.protocols.saga;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
+import dev.faultline.protocols.saga.SagaLog.Change;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +17,7 @@ final class Saga {
   private final Txid id;
   private final RequestId request;
   private final Order order;
-  private final List<SagaLog.Change> history = new ArrayList<>();
+  private final List<Change> history = new ArrayList<>();
   private final SequencedSet<String> done = new LinkedHashSet<>();
   private final SequencedSet<String> toCompensate = new LinkedHashSet<>();
   private final SequencedSet<String> deadLettered = new LinkedHashSet<>();
@@ -31,34 +32,24 @@ final class Saga {
     this.order = order;
   }
 
-  void advance(String step) {
-    done.add(step);
-  }
-
-  void timeOut(String step) {
-    timedOut.add(step);
-  }
-
-  void startCompensation(String by, List<String> toUndo) {
-    failedStep = Optional.of(by);
-    toCompensate.addAll(toUndo);
-  }
-
-  void undo(String step) {
-    toCompensate.remove(step);
-  }
-
-  void setAside(String step) {
-    deadLettered.add(step);
-  }
-
-  void resume() {
-    deadLettered.clear();
-    resumed = true;
-  }
-
-  void end(OrdersResult how) {
-    result = Optional.of(how);
+  void apply(Change.OfSaga change) {
+    history.add(change);
+    switch (change) {
+      case Change.Begun begun -> {} // the constructor has read it
+      case Change.StepDone logged -> done.add(logged.step());
+      case Change.TimedOut logged -> timedOut.add(logged.step());
+      case Change.CompensationStarted logged -> {
+        failedStep = Optional.of(logged.by());
+        toCompensate.addAll(logged.toUndo());
+      }
+      case Change.StepUndone logged -> toCompensate.remove(logged.step());
+      case Change.SetAside logged -> deadLettered.add(logged.step());
+      case Change.Resumed logged -> {
+        deadLettered.clear();
+        resumed = true;
+      }
+      case Change.Ended logged -> result = Optional.of(logged.result());
+    }
   }
 
   Txid id() {
@@ -70,7 +61,7 @@ final class Saga {
   }
 
   /** Returns the log records of this saga, which a snapshot keeps. */
-  List<SagaLog.Change> history() {
+  List<Change> history() {
     return history;
   }
 

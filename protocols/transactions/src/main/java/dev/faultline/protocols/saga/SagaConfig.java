@@ -3,6 +3,7 @@ package dev.faultline.protocols.saga;
 import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowConfig;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
@@ -15,18 +16,10 @@ import java.util.Optional;
 
 /** The configuration of orchestrated sagas. */
 public record SagaConfig(
-    @Shared @About("The participating services, assigned round robin to the servers from n2 on.")
-        List<String> services,
+    @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
     @Shared @About("The steps of each order.") List<Step> steps,
-    @Shared
-        @About("The initial balance of every resource: money of each customer, stock of each item.")
-        long opening,
-    @About(
-            "Countermeasures for the lack of isolation: semantic-lock waits for resources that"
-                + " other orders may return, commutative-update compensates by adding the amount"
-                + " instead of restoring the old balance, re-read restores the old balance only if it"
-                + " has not changed.")
-        List<Countermeasure> isolation,
+    @Shared @About(WorkflowConfig.ABOUT_OPENING) long opening,
+    @About(WorkflowConfig.ABOUT_ISOLATION) List<Countermeasure> isolation,
     @About(
             "How long a step may take before the order is abandoned and compensated; above 0."
                 + " On a slow network the default is eight round trips.")
@@ -36,23 +29,14 @@ public record SagaConfig(
                 + " It doubles with each retry. On a slow network the default begins with three round"
                 + " trips.")
         DurationRange retry,
-    @About("How many times a compensation is attempted before the order is set aside; at least 1.")
-        int attempts,
+    @About(WorkflowConfig.ABOUT_ATTEMPTS) int attempts,
     @About(
             "How long a client waits for a response before it retries; above 0. On a slow"
                 + " network the default is twenty round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
-  public static final SagaConfig DEFAULT =
-      new SagaConfig(
-          Business.SERVICES,
-          Business.STEPS,
-          Business.OPENING,
-          Business.ISOLATION,
-          Duration.ofSeconds(1),
-          DurationRange.parse("50ms..400ms"),
-          3,
-          Duration.ofSeconds(1));
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery)
+    implements WorkflowConfig {
+  public static final SagaConfig DEFAULT = fitting(Duration.ZERO);
 
   public SagaConfig {
     services = List.copyOf(services);
@@ -93,22 +77,16 @@ public record SagaConfig(
         Optional.empty());
   }
 
-  public Business business() {
-    return new Business(services, steps, opening);
-  }
-
   /** Returns the defaults for a network with this round-trip time. */
   public static SagaConfig fitting(Duration roundTrip) {
-    Duration first = Waits.fitting(DEFAULT.retry.min(), 3, roundTrip);
-    Duration longest = Waits.fitting(DEFAULT.retry.max(), 6, roundTrip);
     return new SagaConfig(
-        DEFAULT.services,
-        DEFAULT.steps,
-        DEFAULT.opening,
-        DEFAULT.isolation,
-        Waits.fitting(DEFAULT.patience, 8, roundTrip),
-        new DurationRange(first, longest),
-        DEFAULT.attempts,
-        Waits.fitting(DEFAULT.clientRetry, 20, roundTrip));
+        Business.SERVICES,
+        Business.STEPS,
+        Business.OPENING,
+        Business.ISOLATION,
+        Waits.fitting(Duration.ofSeconds(1), 8, roundTrip),
+        WorkflowConfig.defaultRetry(roundTrip),
+        /* attempts= */ 3,
+        Waits.fitting(Duration.ofSeconds(1), 20, roundTrip));
   }
 }

@@ -29,25 +29,30 @@ final class SagaLog {
   sealed interface Change {
     record Started(long incarnation, long orders) implements Change {}
 
-    record Begun(Txid id, RequestId request, Order order) implements Change {}
+    /** A change to one open saga. */
+    sealed interface OfSaga extends Change {
+      Txid id();
+    }
 
-    record StepDone(Txid id, String step) implements Change {}
+    record Begun(Txid id, RequestId request, Order order) implements OfSaga {}
 
-    record TimedOut(Txid id, String step) implements Change {}
+    record StepDone(Txid id, String step) implements OfSaga {}
 
-    record CompensationStarted(Txid id, String by, List<String> toUndo) implements Change {
+    record TimedOut(Txid id, String step) implements OfSaga {}
+
+    record CompensationStarted(Txid id, String by, List<String> toUndo) implements OfSaga {
       public CompensationStarted {
         toUndo = List.copyOf(toUndo);
       }
     }
 
-    record StepUndone(Txid id, String step) implements Change {}
+    record StepUndone(Txid id, String step) implements OfSaga {}
 
-    record SetAside(Txid id, String step) implements Change {}
+    record SetAside(Txid id, String step) implements OfSaga {}
 
-    record Resumed(Txid id) implements Change {}
+    record Resumed(Txid id) implements OfSaga {}
 
-    record Ended(Txid id, OrdersResult result) implements Change {}
+    record Ended(Txid id, OrdersResult result) implements OfSaga {}
 
     record Answered(RequestId request, Optional<OrdersResult> result) implements Change {}
 
@@ -74,31 +79,18 @@ final class SagaLog {
         life = incarnation;
         count = orders;
       }
-      case Change.Begun(Txid id, RequestId request, Order order) -> {
-        count = id.number();
-        open.put(id, new Saga(id, request, order));
-        updated(id, change);
-        replies.complete(request, Optional.empty());
+      case Change.Begun begun -> {
+        Saga saga = new Saga(begun.id(), begun.request(), begun.order());
+        saga.apply(begun);
+        open.put(begun.id(), saga);
+        count = begun.id().number();
+        replies.complete(begun.request(), Optional.empty());
       }
-      case Change.StepDone(Txid id, String step) -> updated(id, change).advance(step);
-      case Change.TimedOut(Txid id, String step) -> updated(id, change).timeOut(step);
-      case Change.CompensationStarted(Txid id, String by, List<String> toUndo) ->
-          updated(id, change).startCompensation(by, toUndo);
-      case Change.StepUndone(Txid id, String step) -> updated(id, change).undo(step);
-      case Change.SetAside(Txid id, String step) -> updated(id, change).setAside(step);
-      case Change.Resumed(Txid id) -> updated(id, change).resume();
-      case Change.Ended(Txid id, OrdersResult result) -> updated(id, change).end(result);
+      case Change.OfSaga update -> find(update.id()).orElseThrow().apply(update);
       case Change.Answered(RequestId request, Optional<OrdersResult> result) ->
           replies.complete(request, result);
       case Change.Forgotten(Txid id) -> open.remove(id);
     }
-  }
-
-  /** Adds a change to the history of a saga, and returns the saga. */
-  private Saga updated(Txid id, Change change) {
-    Saga saga = find(id).orElseThrow();
-    saga.history().add(change);
-    return saga;
   }
 
   /**
@@ -140,32 +132,8 @@ final class SagaLog {
     return find(id).orElseThrow();
   }
 
-  void advance(Saga saga, String step) {
-    wal.append(new Change.StepDone(saga.id(), step));
-  }
-
-  void timeOut(Saga saga, String step) {
-    wal.append(new Change.TimedOut(saga.id(), step));
-  }
-
-  void startCompensation(Saga saga, String by, List<String> toUndo) {
-    wal.append(new Change.CompensationStarted(saga.id(), by, toUndo));
-  }
-
-  void undo(Saga saga, String step) {
-    wal.append(new Change.StepUndone(saga.id(), step));
-  }
-
-  void setAside(Saga saga, String step) {
-    wal.append(new Change.SetAside(saga.id(), step));
-  }
-
-  void resume(Saga saga) {
-    wal.append(new Change.Resumed(saga.id()));
-  }
-
-  void end(Saga saga, OrdersResult result) {
-    wal.append(new Change.Ended(saga.id(), result));
+  void append(Change.OfSaga change) {
+    wal.append(change);
   }
 
   /** Records the response to a client request. Retries of the request get the same response. */

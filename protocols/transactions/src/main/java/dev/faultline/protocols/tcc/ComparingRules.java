@@ -4,9 +4,7 @@ import dev.faultline.protocols.business.Books.State;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Optional;
 
-/**
- * The correct rules, which also report each flaw that would have decided differently.
- */
+/** The correct rules, which also report each flaw that would have decided differently. */
 public final class ComparingRules extends TccRules {
   private final FlawedVariants<TccRules> variants;
 

@@ -16,6 +16,7 @@ import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.RequestId;
+import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -55,7 +56,8 @@ final class Coordinator implements Role<TccMessage> {
   private final Alarms<Call> timeouts;
 
   /**
-   * Orders in the try or cancel phase. They are not logged, so a crash cancels them (presumed abort).
+   * Orders in the try or cancel phase. They are not logged, so a crash cancels them (presumed
+   * abort).
    */
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
@@ -76,19 +78,7 @@ final class Coordinator implements Role<TccMessage> {
    *
    * @param result the response to the client: completed, unless a step has failed
    */
-  private record Attempt(Session session, long number, Order order, OrdersResult result) {
-    Attempt failed(OrdersResult failure) {
-      return new Attempt(session, number, order, failure);
-    }
-
-    RequestId request() {
-      return new RequestId(session, number);
-    }
-
-    Answer answer() {
-      return new Answer(session.life(), number, result);
-    }
-  }
+  private record Attempt(RequestId request, Order order, OrdersResult result) {}
 
   Coordinator(Context<TccMessage> context, TccConfig config, Plan plan, Places places) {
     this.context = context;
@@ -125,7 +115,8 @@ final class Coordinator implements Role<TccMessage> {
   public void receive(NodeId from, TccMessage message) {
     if (ready) {
       switch (message) {
-        case Submit submit -> submit(new Session(from, submit.life()), submit);
+        case Submit(long life, long number, OrdersOperation operation) ->
+            submit(new RequestId(new Session(from, life), number), operation);
         case Reserved(Txid id, String step) -> {
           reserved(id, step);
           replyIfUnknown(from, id); // an earlier incarnation may have sent the try
@@ -141,35 +132,31 @@ final class Coordinator implements Role<TccMessage> {
     }
   }
 
-  private void submit(Session session, Submit submit) {
-    switch (submit.operation()) {
-      case Order order -> submit(session, submit.number(), order);
+  private void submit(RequestId request, OrdersOperation operation) {
+    switch (operation) {
+      case Order order when log.replies().begin(request) -> begin(request, order);
+      case Order duplicate ->
+          log.replies().reply(request).ifPresent(result -> answer(request, result));
       // A reservation can always be cancelled, so no order is ever set aside.
-      case Resume resume ->
-          send(session, new Answer(submit.life(), submit.number(), new OrdersResult.Resumed(0)));
+      case Resume resume -> answer(request, new OrdersResult.Resumed(0));
     }
   }
 
-  private void submit(Session session, long number, Order order) {
-    RequestId request = new RequestId(session, number);
-    Optional<OrdersResult> result = log.replies().reply(request);
-    if (result.isPresent()) {
-      send(session, new Answer(session.life(), number, result.get()));
-    } else if (log.replies().begin(request)) {
-      begin(new Attempt(session, number, order, new OrdersResult.Completed()));
-    }
+  private void answer(RequestId request, OrdersResult result) {
+    log.wal().whenDurable(() -> send(request, result));
   }
 
-  private void send(Session session, Answer answer) {
-    log.wal().whenDurable(() -> context.send(session.client(), answer));
+  private void send(RequestId request, OrdersResult result) {
+    Session session = request.session();
+    context.send(session.client(), new Answer(session.life(), request.number(), result));
   }
 
   // Try.
 
-  private void begin(Attempt attempt) {
+  private void begin(RequestId request, Order order) {
     Txid id = new Txid(log.life(), ++count);
-    context.report(new Attempted(attempt.session(), attempt.number(), id));
-    open.put(id, attempt);
+    context.report(new Attempted(request.session(), request.number(), id));
+    open.put(id, new Attempt(request, order, new OrdersResult.Completed()));
     gauges.put(id, Set.of(Gauge.IN_FLIGHT));
     for (Step step : plan.steps()) {
       Call call = new Call(Phase.TRY, id, step.name());
@@ -194,7 +181,7 @@ final class Coordinator implements Role<TccMessage> {
     log.wal()
         .sync(() -> {
           confirm(id);
-          context.send(attempt.session().client(), attempt.answer());
+          send(attempt.request(), attempt.result());
         });
   }
 
@@ -226,9 +213,7 @@ final class Coordinator implements Role<TccMessage> {
 
   // Cancel.
 
-  /**
-   * Handles a service's reply that it holds no reservation, because it refused or cancelled.
-   */
+  /** Handles a service's reply that it holds no reservation, because it refused or cancelled. */
   private void notReserved(Txid id, String step, OrdersResult failure) {
     if (stop(Phase.TRY, id, step)) {
       cancel(id, failure);
@@ -244,7 +229,8 @@ final class Coordinator implements Role<TccMessage> {
   }
 
   private void cancel(Txid id, OrdersResult failure) {
-    open.put(id, attempt(id).failed(failure));
+    Attempt attempt = attempt(id);
+    open.put(id, new Attempt(attempt.request(), attempt.order(), failure));
     gauges.put(id, Set.of(Gauge.COMPENSATING));
     for (Step step : plan.steps()) {
       Call tried = new Call(Phase.TRY, id, step.name());
@@ -261,7 +247,7 @@ final class Coordinator implements Role<TccMessage> {
     open.remove(id);
     end(id, false);
     log.refuse(attempt.request(), attempt.result());
-    send(attempt.session(), attempt.answer());
+    answer(attempt.request(), attempt.result());
   }
 
   /**

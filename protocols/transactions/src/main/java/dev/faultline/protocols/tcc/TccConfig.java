@@ -2,6 +2,7 @@ package dev.faultline.protocols.tcc;
 
 import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowConfig;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
@@ -14,16 +15,13 @@ import java.util.Optional;
 
 /** The configuration of try-confirm-cancel. */
 public record TccConfig(
-    @Shared @About("The participating services, assigned round robin to the servers from n2 on.")
-        List<String> services,
+    @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
     @Shared
         @About(
             "The steps of each order, which are reserved in parallel and then confirmed or"
                 + " cancelled; after, pivot and undoFails have no effect here.")
         List<Step> steps,
-    @Shared
-        @About("The initial balance of every resource: money of each customer, stock of each item.")
-        long opening,
+    @Shared @About(WorkflowConfig.ABOUT_OPENING) long opening,
     @About(
             "How long a service may take to reserve before the order is cancelled; above 0. On"
                 + " a slow network the default is eight round trips.")
@@ -42,16 +40,9 @@ public record TccConfig(
             "How long a client waits for a response before it retries; above 0. On a slow"
                 + " network the default is twelve round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
-  public static final TccConfig DEFAULT =
-      new TccConfig(
-          Business.SERVICES,
-          Business.AT_ONCE,
-          Business.OPENING,
-          Duration.ofSeconds(1),
-          DurationRange.parse("50ms..400ms"),
-          Duration.ofSeconds(2),
-          Duration.ofSeconds(1));
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery)
+    implements WorkflowConfig {
+  public static final TccConfig DEFAULT = fitting(Duration.ZERO);
 
   public TccConfig {
     services = List.copyOf(services);
@@ -75,21 +66,15 @@ public record TccConfig(
     this(services, steps, opening, patience, retry, expires, clientRetry, Optional.empty());
   }
 
-  public Business business() {
-    return new Business(services, steps, opening);
-  }
-
   /** Returns the defaults for a network with this round-trip time. */
   public static TccConfig fitting(Duration roundTrip) {
-    Duration first = Waits.fitting(DEFAULT.retry.min(), 3, roundTrip);
-    Duration longest = Waits.fitting(DEFAULT.retry.max(), 6, roundTrip);
     return new TccConfig(
-        DEFAULT.services,
-        DEFAULT.steps,
-        DEFAULT.opening,
-        Waits.fitting(DEFAULT.patience, 8, roundTrip),
-        new DurationRange(first, longest),
-        Waits.fitting(DEFAULT.expires, 12, roundTrip),
-        Waits.fitting(DEFAULT.clientRetry, 12, roundTrip));
+        Business.SERVICES,
+        Business.AT_ONCE,
+        Business.OPENING,
+        Waits.fitting(Duration.ofSeconds(1), 8, roundTrip),
+        WorkflowConfig.defaultRetry(roundTrip),
+        Waits.fitting(Duration.ofSeconds(2), 12, roundTrip),
+        Waits.fitting(Duration.ofSeconds(1), 12, roundTrip));
   }
 }

@@ -26,7 +26,8 @@ final class TccLog {
     record Started(long incarnation) implements Change {}
 
     /**
-     * The decision to confirm an order, with the client's reply. With two records, a crash between them would let a retry run the order twice.
+     * The decision to confirm an order, with the client's reply. With two records, a crash between
+     * them would let a retry run the order twice.
      */
     record Decided(Txid id, RequestId request, OrdersResult result) implements Change {}
 

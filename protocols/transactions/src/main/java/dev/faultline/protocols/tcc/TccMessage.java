@@ -8,7 +8,8 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 
 public sealed interface TccMessage {
   /**
-   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse {@code number}.
+   * A client's request; {@code life} is a random id of the client's incarnation, and retries reuse
+   * {@code number}.
    */
   record Submit(long life, long number, OrdersOperation operation) implements TccMessage {}
 

@@ -3,7 +3,9 @@ package dev.faultline.protocols.tcc;
 import dev.faultline.protocols.business.StepRules;
 
 /**
- * The rules of a try-confirm-cancel participant; a flawed variant overrides the one that it breaks. Two are inherited: a cancel without a try releases nothing ("empty rollback" in Apache Seata), and a try after its cancel reserves nothing ("hanging").
+ * The rules of a try-confirm-cancel participant; a flawed variant overrides the one that it breaks.
+ * Two are inherited: a cancel without a try releases nothing ("empty rollback" in Apache Seata),
+ * and a try after its cancel reserves nothing ("hanging").
  */
 public class TccRules extends StepRules {
   /**

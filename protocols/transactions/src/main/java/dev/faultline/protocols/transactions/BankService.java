@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class BankService implements Service {
   public static final String NAME = "bank";
 
-  private static final long MOST = 2 * BankOperation.OPENING / 3;
+  private static final long MAX_AMOUNT = 2 * BankOperation.OPENING / 3;
 
   private static final List<Kind> KINDS =
       List.of(
@@ -20,7 +20,7 @@ public final class BankService implements Service {
               "transfer",
               Transfer.class,
               new Share(0.7),
-              choose -> new Transfer(choose.key(), choose.otherKey(), choose.number(MOST))),
+              choose -> new Transfer(choose.key(), choose.otherKey(), choose.number(MAX_AMOUNT))),
           Kind.reading(
               "audit",
               Audit.class,

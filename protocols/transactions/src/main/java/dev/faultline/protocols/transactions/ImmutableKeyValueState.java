@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * An immutable map for the states of a model. A linearizability search creates and compares many similar states, so they share key arrays and cache their hash. The hash mixes each key with its value, because a plain sum would not change in a transfer.
+ * An immutable map for the states of a model. A linearizability search creates and compares many
+ * similar states, so they share key arrays and cache their hash. The hash mixes each key with its
+ * value, because a plain sum would not change in a transfer.
+ *
  * @param <V> the values, with {@code equals} and {@code hashCode}
  */
 final class ImmutableKeyValueState<V> {
@@ -37,7 +40,7 @@ final class ImmutableKeyValueState<V> {
     Object[] after = values.clone();
     after[place] = value;
     return new ImmutableKeyValueState<>(
-        keys, after, hash - share(key, values[place]) + share(key, value));
+        keys, after, hash - entryHash(key, values[place]) + entryHash(key, value));
   }
 
   private ImmutableKeyValueState<V> withNew(String key, V value, int place) {
@@ -47,10 +50,10 @@ final class ImmutableKeyValueState<V> {
     System.arraycopy(values, place, moreValues, place + 1, keys.length - place);
     moreKeys[place] = key;
     moreValues[place] = value;
-    return new ImmutableKeyValueState<>(moreKeys, moreValues, hash + share(key, value));
+    return new ImmutableKeyValueState<>(moreKeys, moreValues, hash + entryHash(key, value));
   }
 
-  private static long share(String key, Object value) {
+  private static long entryHash(String key, Object value) {
     return Hash.combine(Hash.of(key), value.hashCode());
   }
 

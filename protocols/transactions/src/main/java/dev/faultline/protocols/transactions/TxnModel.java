@@ -27,11 +27,7 @@ final class TxnModel implements Model<ImmutableKeyValueState<String>, TxnOperati
   @Override
   public Optional<ImmutableKeyValueState<String>> step(
       ImmutableKeyValueState<String> state, TxnOperation operation, Found found) {
-    List<String> read =
-        switch (operation) {
-          case Read(List<String> keys) -> keys;
-          case Update update -> update.read();
-        };
+    List<String> read = TxnTranslation.reads(operation);
     return matches(state, read, found.values())
         ? Optional.of(stepUnseen(state, operation))
         : Optional.empty();
@@ -77,7 +73,8 @@ final class TxnModel implements Model<ImmutableKeyValueState<String>, TxnOperati
   }
 
   /**
-   * Selects the updates whose value no transaction read. Updates are unconditional, so these can be treated as never executed.
+   * Selects the updates whose value no transaction read. Updates are unconditional, so these can be
+   * treated as never executed.
    */
   @Override
   public Predicate<TxnOperation> unnoticed(List<Seen<TxnOperation, Found>> history) {

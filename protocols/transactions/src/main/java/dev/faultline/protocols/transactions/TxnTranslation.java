@@ -22,7 +22,7 @@ public final class TxnTranslation implements Translation<TxnOperation, Found> {
     return List.copyOf(items);
   }
 
-  private static List<String> reads(TxnOperation operation) {
+  static List<String> reads(TxnOperation operation) {
     return switch (operation) {
       case Read(List<String> keys) -> keys;
       case Update update -> update.read();

@@ -6,9 +6,7 @@ import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;
 import java.util.Set;
 
-/**
- * The correct rules, which also report each flaw that would have decided differently.
- */
+/** The correct rules, which also report each flaw that would have decided differently. */
 public final class ComparingRules extends TwoPhaseRules {
   private final FlawedVariants<TwoPhaseRules> variants;
 
@@ -25,7 +23,8 @@ public final class ComparingRules extends TwoPhaseRules {
   }
 
   /**
-   * Always reports that the flaw may change the run, because a crash could lose a decision that was announced early.
+   * Always reports that the flaw may change the run, because a crash could lose a decision that was
+   * announced early.
    */
   @Override
   protected void whenDecided(StableLog<?> log, Runnable announce) {
@@ -34,7 +33,8 @@ public final class ComparingRules extends TwoPhaseRules {
   }
 
   /**
-   * Always reports that the flaw may change the run, because a crash could lose a vote that was sent early.
+   * Always reports that the flaw may change the run, because a crash could lose a vote that was
+   * sent early.
    */
   @Override
   protected void whenPrepared(StableLog<?> log, Runnable vote) {

@@ -275,7 +275,8 @@ final class Coordinator {
   }
 
   /**
-   * Responds to an inquiry or a late vote. It ignores transactions of a later term, for which abort cannot be presumed.
+   * Responds to an inquiry or a late vote. It ignores transactions of a later term, for which abort
+   * cannot be presumed.
    */
   private void sendOutcome(NodeId participant, Txid id) {
     if (!open.containsKey(id) && id.life() <= decisions.life()) {

@@ -57,6 +57,7 @@ public record DecisionLog<M>(
 
   /**
    * Checks that a rolling upgrade keeps the coordinators and their log compatible.
+   *
    * @throws IllegalArgumentException if it does not
    */
   public static void checkUpgrade(TwoPhaseConfig before, TwoPhaseConfig after) {

@@ -35,9 +35,7 @@ final class Participant implements Role<TwoPhaseMessage> {
   private final Reminders inquiries;
   private final LevelsTold gauges;
 
-  /**
-   * The coordinator with the highest term seen; earlier ones can no longer decide.
-   */
+  /** The coordinator with the highest term seen; earlier ones can no longer decide. */
   private NodeId coordinator;
 
   private long coordinatorTerm;

@@ -37,15 +37,14 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   private final CoordinatorDurableState decisions = new CoordinatorDurableState();
 
   /**
-   * A random id of this server's proposal to take over as coordinator; 0 while it is not the leader.
+   * A random id of this server's proposal to take over as coordinator; 0 while it is not the
+   * leader.
    */
   private long claim;
 
   private @Nullable Term term;
 
-  /**
-   * The components that exist only while this server is the coordinator.
-   */
+  /** The components that exist only while this server is the coordinator. */
   private record Term(Coordinator coordinator, ReplicatedDecisionLog decrees) {}
 
   ReplicatedCoordinator(
@@ -133,7 +132,8 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   }
 
   /**
-   * Returns whether this entry is this server's latest takeover proposal; an older one may still commit.
+   * Returns whether this entry is this server's latest takeover proposal; an older one may still
+   * commit.
    */
   private boolean isLatest(Change.NewLife begun) {
     return begun.coordinator().equals(context.self()) && begun.claim() == claim;

@@ -47,9 +47,7 @@ final class ReplicatedDecisionLog implements StableLog<Change> {
     }
   }
 
-  /**
-   * Records that this server has applied its oldest pending proposal.
-   */
+  /** Records that this server has applied its oldest pending proposal. */
   void executed() {
     executed++;
     while (!waiting.isEmpty() && waiting.element().decrees() <= executed) {

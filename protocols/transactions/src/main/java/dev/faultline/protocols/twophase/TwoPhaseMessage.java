@@ -12,7 +12,8 @@ import java.util.Optional;
 
 public sealed interface TwoPhaseMessage {
   /**
-   * A client's request for a transaction; see {@link dev.faultline.protocols.transactions.commitment.TransactionWire.Request}.
+   * A client's request for a transaction; see {@link
+   * dev.faultline.protocols.transactions.commitment.TransactionWire.Request}.
    */
   record Submit(long life, long number, Optional<Txid> age, List<Item> items)
       implements TwoPhaseMessage {

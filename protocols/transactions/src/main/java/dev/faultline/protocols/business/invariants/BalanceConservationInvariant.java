@@ -23,20 +23,21 @@ import java.util.stream.Stream;
  * taken or returned twice, and no update is lost.
  */
 final class BalanceConservationInvariant extends NamedInvariant {
-
   private final long opening;
-  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+  private final LatestStepReportIndex reports;
 
-  private final SortedMap<String, Shelf> shelves = new TreeMap<>();
+  private final SortedMap<String, Balance> balances = new TreeMap<>();
 
   /**
    * The expected value of one balance.
-   * @param wrong the first and the latest report since the balance deviated; empty while it is correct
+   *
+   * @param wrong the first and the latest report since the balance deviated; empty while it is
+   *     correct
    */
-  private record Shelf(long expected, List<Sighting> wrong) {
-    Shelf after(Shift shift, long taken, Sighting seen) {
+  private record Balance(long expected, List<Sighting> wrong) {
+    Balance after(Shift shift, long taken, Sighting seen) {
       long left = expected - taken;
-      return new Shelf(
+      return new Balance(
           left,
           shift.left() == left
               ? List.of()
@@ -44,13 +45,14 @@ final class BalanceConservationInvariant extends NamedInvariant {
     }
   }
 
-  BalanceConservationInvariant(String protocol, long opening) {
+  BalanceConservationInvariant(String protocol, long opening, LatestStepReportIndex reports) {
     super(
         protocol + "/conserved",
         "Money and goods are only transferred. If a balance differs from what the orders"
             + " account for, some has been created or lost.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
     this.opening = opening;
+    this.reports = reports;
   }
 
   @Override
@@ -61,27 +63,19 @@ final class BalanceConservationInvariant extends NamedInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     OfService report = (OfService) fact;
-    long before = taken(report);
-    if (reports.add(report, verdicts.sighting())) {
-      long more = taken(report) - before;
-      report
-          .shift()
-          .ifPresent(shift ->
-              shelves.compute(
-                  shift.shelf(),
-                  (name, shelf) ->
-                      (shelf == null ? new Shelf(opening, List.of()) : shelf)
-                          .after(shift, more, verdicts.sighting())));
+    if (reports.add(report, verdicts.sighting()) && report.shift().isPresent()) {
+      Shift shift = report.shift().get();
+      long more = held(report) - reports.replaced().map(seen -> held(seen.fact())).orElse(0L);
+      Balance before = balances.getOrDefault(shift.shelf(), new Balance(opening, List.of()));
+      balances.put(shift.shelf(), before.after(shift, more, verdicts.sighting()));
     }
   }
 
-  /** Returns the amount that a step took and has not returned. */
-  private long taken(OfService step) {
-    return reports
-        .done(step.id(), step.step())
-        .flatMap(seen -> ((OfService) seen.fact()).shift())
-        .map(Shift::taken)
-        .orElse(0L);
+  /** Returns the amount that a step holds according to a report. */
+  private static long held(Fact report) {
+    return LatestStepReportIndex.isDone(report)
+        ? ((OfService) report).shift().map(Shift::taken).orElse(0L)
+        : 0;
   }
 
   @Override
@@ -91,16 +85,16 @@ final class BalanceConservationInvariant extends NamedInvariant {
 
   @Override
   public void atRest(Verdicts verdicts) {
-    shelves.forEach((name, shelf) -> {
-      if (!shelf.wrong().isEmpty()) {
-        Sighting last = shelf.wrong().getLast();
+    balances.forEach((name, balance) -> {
+      if (!balance.wrong().isEmpty()) {
+        Sighting last = balance.wrong().getLast();
         verdicts.violated(
-            shelf.wrong(),
+            balance.wrong(),
             "%s has %d left for %s, where all orders together leave %d",
             last.node(),
             ((OfService) last.fact()).shift().orElseThrow().left(),
             name,
-            shelf.expected());
+            balance.expected());
       }
     });
   }

@@ -18,16 +18,17 @@ public final class BusinessInvariants {
   private BusinessInvariants() {}
 
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
+    LatestStepReportIndex reports = new LatestStepReportIndex();
     return List.of(
-        new ExactlyOnceStepInvariant(protocol),
-        new CompensationOrderInvariant(protocol, plan),
+        new ExactlyOnceStepInvariant(protocol, reports),
+        new CompensationOrderInvariant(protocol, plan, reports),
         new NoSpuriousCompensationInvariant(protocol),
         recordedFirst(protocol),
-        new OrderAtomicityInvariant(protocol, plan),
-        new NoDirtyReadRefusalInvariant(protocol, plan),
+        new OrderAtomicityInvariant(protocol, plan, reports),
+        new NoDirtyReadRefusalInvariant(protocol, plan, reports),
         new OrderTerminationInvariant(protocol),
-        new BalanceConservationInvariant(protocol, opening),
-        new NoLeakedResourcesInvariant(protocol),
+        new BalanceConservationInvariant(protocol, opening, reports),
+        new NoLeakedResourcesInvariant(protocol, reports),
         new RequestIdempotencyInvariant(
             protocol, List.of(Recorded.class, Ended.class), BusinessInvariants::progress));
   }

@@ -9,28 +9,28 @@ import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.Step;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Steps are compensated in reverse order, because later steps may depend on earlier ones
  * (Garcia-Molina and Salem 1987, section 1; section 8 for branches).
  */
 final class CompensationOrderInvariant extends NamedInvariant {
-
   private final Plan plan;
-  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+  private final LatestStepReportIndex reports;
 
-  CompensationOrderInvariant(String protocol, Plan plan) {
+  CompensationOrderInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
     super(
         protocol + "/reverse-order",
         "A later step depends on the earlier ones. If those are compensated first, it is"
             + " left without its preconditions.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
     this.plan = plan;
+    this.reports = reports;
   }
 
   @Override
@@ -42,8 +42,9 @@ final class CompensationOrderInvariant extends NamedInvariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     OfService report = (OfService) fact;
     if (reports.add(report, verdicts.sighting()) && report instanceof Undone) {
+      Set<String> successors = plan.after(report.step());
       plan.steps().stream()
-          .filter(step -> step.undo().isPresent() && isAfter(step, report.step()))
+          .filter(step -> step.undo().isPresent() && successors.contains(step.name()))
           .flatMap(step -> reports.done(report.id(), step.name()).stream())
           .findFirst()
           .ifPresent(later ->
@@ -56,9 +57,5 @@ final class CompensationOrderInvariant extends NamedInvariant {
                   later.node(),
                   ((OfService) later.fact()).step()));
     }
-  }
-
-  private boolean isAfter(Step step, String earlier) {
-    return plan.after(earlier).contains(step.name());
   }
 }

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
  * taken, and a compensation is final (Richardson 2018, section 3.3.6).
  */
 final class ExactlyOnceStepInvariant extends NamedInvariant {
+  private final LatestStepReportIndex reports;
 
-  private final LatestStepReportIndex reports = new LatestStepReportIndex();
-
-  ExactlyOnceStepInvariant(String protocol) {
+  ExactlyOnceStepInvariant(String protocol, LatestStepReportIndex reports) {
     super(
         protocol + "/exactly-once",
         "Messages can be duplicated or late. A service that is not idempotent charges"
             + " twice, or refunds what was never paid.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
+    this.reports = reports;
   }
 
   @Override
@@ -39,8 +39,8 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     OfService report = (OfService) fact;
-    Optional<Sighting> before = reports.latest(report.id(), report.step());
     if (reports.add(report, verdicts.sighting())) {
+      Optional<Sighting> before = reports.replaced();
       violation(before.map(Sighting::fact), report)
           .ifPresent(violation ->
               verdicts.violated(

@@ -12,8 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The latest report about each step of each order. */
+/**
+ * The latest report about each step of each order. The invariants of a run share one index. Each of
+ * them adds every report, because any of the others may be disabled.
+ */
 final class LatestStepReportIndex {
   /** The number of the latest entry that each server reported; never iterated. */
   private final Map<NodeId, Long> lastEntries = new HashMap<>();
@@ -21,24 +25,37 @@ final class LatestStepReportIndex {
   /** One report for each step, in the order of their first reports; never iterated. */
   private final Map<Txid, List<Sighting>> orders = new HashMap<>();
 
+  private @Nullable Sighting current;
+  private boolean currentIsNew;
+  private @Nullable Sighting replaced;
+
   /** Adds a report, and returns false if it only repeats one from before a restart. */
   boolean add(OfService report, Sighting seen) {
-    if (report.line() <= lastEntries.getOrDefault(seen.node(), 0L)) {
-      return false;
+    if (!seen.equals(current)) {
+      current = seen;
+      currentIsNew = report.line() > lastEntries.getOrDefault(seen.node(), 0L);
+      if (currentIsNew) {
+        lastEntries.put(seen.node(), report.line());
+        store(report, seen);
+      }
     }
-    lastEntries.put(seen.node(), report.line());
-    List<Sighting> steps = orders.get(report.id());
-    if (steps == null) {
-      steps = new ArrayList<>(4);
-      orders.put(report.id(), steps);
-    }
+    return currentIsNew;
+  }
+
+  private void store(OfService report, Sighting seen) {
+    List<Sighting> steps = orders.computeIfAbsent(report.id(), id -> new ArrayList<>(4));
     int place = indexOf(report.step(), steps);
     if (place < 0) {
       steps.add(seen);
+      replaced = null;
     } else {
-      steps.set(place, seen);
+      replaced = steps.set(place, seen);
     }
-    return true;
+  }
+
+  /** Returns the previous report about the step whose report was just added. */
+  Optional<Sighting> replaced() {
+    return Optional.ofNullable(replaced);
   }
 
   private static int indexOf(String step, List<Sighting> steps) {

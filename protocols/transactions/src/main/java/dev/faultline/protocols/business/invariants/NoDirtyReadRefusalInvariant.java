@@ -28,12 +28,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * An order must not be refused for lack of a resource that other orders hold and later refund. Such a refusal is a dirty read (Richardson 2018, section 4.3.1).
+ * An order must not be refused for lack of a resource that other orders hold and later refund. Such
+ * a refusal is a dirty read (Richardson 2018, section 4.3.1).
  */
 final class NoDirtyReadRefusalInvariant extends NamedInvariant {
-
   private final Plan plan;
-  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+  private final LatestStepReportIndex reports;
 
   /** The unfinished orders with an executed step. */
   private final SortedSet<Txid> unfinished = new TreeSet<>();
@@ -50,6 +50,7 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
 
   /**
    * A refusal that later refunds may prove to be a dirty read.
+   *
    * @param others the steps that held the resource and are still undecided
    * @param evidence the refusal, and the execution and compensation of each step that has refunded
    */
@@ -57,11 +58,6 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
       Declined fact, Amount wanted, Map<Taker, Sighting> others, List<Sighting> evidence) {
     boolean isAbout(Shift shift) {
       return fact.shift().filter(it -> it.shelf().equals(shift.shelf())).isPresent();
-    }
-
-    void add(Sighting taking, Sighting back) {
-      evidence.add(taking);
-      evidence.add(back);
     }
 
     boolean wasDirtyRead() {
@@ -74,13 +70,14 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
     }
   }
 
-  NoDirtyReadRefusalInvariant(String protocol, Plan plan) {
+  NoDirtyReadRefusalInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
     super(
         protocol + "/refused-in-vain",
         "A customer is told that an item is sold out while it is only held by an order that"
             + " is later compensated.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
     this.plan = plan;
+    this.reports = reports;
   }
 
   @Override
@@ -131,7 +128,7 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
     for (Refusal refusal : refusals) {
       Sighting taking = refusal.others().get(taker);
       if (taking != null && refusal.isAbout(shift)) {
-        refusal.add(taking, verdicts.sighting());
+        refusal.evidence().addAll(List.of(taking, verdicts.sighting()));
         if (refusal.wasDirtyRead()) {
           verdicts.violated(
               refusal.evidence().stream()

@@ -26,15 +26,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Once the system is quiescent, only orders that are set aside (dead-lettered) still hold resources.
+ * Once the system is quiescent, only orders that are set aside (dead-lettered) still hold
+ * resources.
  */
 final class NoLeakedResourcesInvariant extends NamedInvariant {
-
-  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+  private final LatestStepReportIndex reports;
   private final SortedSet<Txid> aside = new TreeSet<>();
   private final SortedMap<NodeId, Sighting> held = new TreeMap<>();
 
-  NoLeakedResourcesInvariant(String protocol) {
+  NoLeakedResourcesInvariant(String protocol, LatestStepReportIndex reports) {
     super(
         protocol + "/nothing-held",
         "A resource that is held for one order is unavailable to others. If the service"
@@ -47,6 +47,7 @@ final class NoLeakedResourcesInvariant extends NamedInvariant {
             SetAside.class,
             Resumed.class,
             Count.class));
+    this.reports = reports;
   }
 
   @Override

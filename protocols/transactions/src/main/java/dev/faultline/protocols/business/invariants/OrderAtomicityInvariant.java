@@ -28,20 +28,20 @@ import java.util.stream.Stream;
  * compensation are compensated (Garcia-Molina and Salem 1987, section 1).
  */
 final class OrderAtomicityInvariant extends NamedInvariant {
-
   private final Plan plan;
-  private final LatestStepReportIndex reports = new LatestStepReportIndex();
+  private final LatestStepReportIndex reports;
 
   /** The first report of each order's end; never iterated. */
   private final Map<Txid, Sighting> ends = new HashMap<>();
 
-  OrderAtomicityInvariant(String protocol, Plan plan) {
+  OrderAtomicityInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
     super(
         protocol + "/all-or-nothing",
         "A customer either pays and gets the goods, or keeps the money. A partial order"
             + " causes a loss for one side.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
     this.plan = plan;
+    this.reports = reports;
   }
 
   @Override
@@ -54,16 +54,16 @@ final class OrderAtomicityInvariant extends NamedInvariant {
     switch ((BusinessFact) fact) {
       case Ended(Txid id, boolean completed) -> {
         if (ends.putIfAbsent(id, verdicts.sighting()) == null) {
-          plan.steps().forEach(step -> judge(id, step, verdicts));
+          plan.steps().forEach(step -> check(id, step, verdicts));
         }
       }
       case OfService report when reports.add(report, verdicts.sighting()) ->
-          judge(report.id(), plan.step(report.step()), verdicts);
+          check(report.id(), plan.step(report.step()), verdicts);
       default -> {}
     }
   }
 
-  private void judge(Txid id, Step step, Verdicts verdicts) {
+  private void check(Txid id, Step step, Verdicts verdicts) {
     Sighting end = ends.get(id);
     if (end != null) {
       boolean completed = ((Ended) end.fact()).completed();

@@ -24,9 +24,9 @@ import java.util.TreeMap;
  * 1987, section 6).
  */
 final class OrderTerminationInvariant extends NamedInvariant {
-
   /** The orders that have ended; never iterated. */
   private final Set<Txid> ended = new HashSet<>();
+
   private final SortedMap<Txid, Sighting> open = new TreeMap<>();
 
   OrderTerminationInvariant(String protocol) {

@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A service's reply about a step must match a durable entry of its ledger. Any other reply is premature or wrong.
+ * A service's reply about a step must match a durable entry of its ledger. Any other reply is
+ * premature or wrong.
+ *
  * @param <R> the replies of services
  */
 public final class ReplyMatchesLedgerInvariant<R> extends RootCauseInvariant {

@@ -20,7 +20,8 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * Converts saga facts to {@link Claim}s, the subject-value pairs with which reports show a contradiction.
+ * Converts saga facts to {@link Claim}s, the subject-value pairs with which reports show a
+ * contradiction.
  */
 final class SagaClaimExtractor {
   private SagaClaimExtractor() {}

@@ -18,7 +18,8 @@ public final class ChoreographyInvariants {
   private ChoreographyInvariants() {}
 
   /**
-   * Returns new invariants for one run. Those that check step requests are omitted, because choreography sends none.
+   * Returns new invariants for one run. Those that check step requests are omitted, because
+   * choreography sends none.
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));

@@ -39,7 +39,8 @@ public final class SagaInvariants {
   }
 
   /**
-   * Returns the sync-before-acknowledge invariant. It checks only an order's first compensation request, which depends on the logged decision to compensate.
+   * Returns the sync-before-acknowledge invariant. It checks only an order's first compensation
+   * request, which depends on the logged decision to compensate.
    */
   private static Invariant durableFirst(String protocol) {
     Set<Txid> compensating = new HashSet<>();

@@ -1,20 +1,14 @@
 package dev.faultline.protocols.saga.system;
 
-import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.WorkflowConfigWarnings;
-import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.business.WorkflowProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.saga.ComparingRules;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
-import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code saga}. */
-public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
+public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
     implements Protocol<SagaConfig> {
   static final String NAME = "saga";
 
@@ -33,7 +27,6 @@ public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
                 "Long-running transactions whose steps are compensated when a later one fails: n1"
                     + " orchestrates, and the other servers run the services (Garcia-Molina and Salem,"
                     + " SIGMOD 1987).")
-            .services(OrdersService.NAME)
             .flaws(SagaFlaw.values(), SagaFlaw::flaw, SagaFlaw::rules));
   }
 
@@ -48,23 +41,13 @@ public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
   }
 
   @Override
-  public List<InactiveSetting> inactiveSettings(SagaConfig config, RunSettings run) {
-    return WorkflowConfigWarnings.inactiveInSaga(config.business());
-  }
-
-  @Override
-  public List<Misfit> unsuitableDefaults(SagaConfig config, RunSettings run) {
-    return WorkflowConfigWarnings.ofOpening(config.business(), run);
-  }
-
-  @Override
   public void checkUpgrade(SagaConfig config, SagaConfig upgraded) {
     config.business().requireSame(upgraded.business());
   }
 
   @Override
   public Deployment<?> deploy(SagaConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, rules(flaw, SagaRules::new));
+    return new SagaDeployment(config, nodes, rules(flaw, SagaRules::new));
   }
 
   @Override
@@ -73,15 +56,6 @@ public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
     SagaRules rules =
         new ComparingRules(
             KnownFlaw.variants(SagaRules.class, List.of(SagaFlaw.values()), differs));
-    return Optional.of(deploy(config, nodes, rules));
-  }
-
-  private static Deployment<?> deploy(SagaConfig config, List<NodeId> nodes, SagaRules rules) {
-    if (nodes.size() < 2) {
-      throw new IllegalArgumentException(
-          NAME + " takes an orchestrator and a server for the services at least, got 1 server");
-    }
-    config.business().requirePossible(SagaDeployment.ORCHESTRATOR);
-    return new SagaDeployment(config, new Plan(config.steps(), config.services()), nodes, rules);
+    return Optional.of(new SagaDeployment(config, nodes, rules));
   }
 }

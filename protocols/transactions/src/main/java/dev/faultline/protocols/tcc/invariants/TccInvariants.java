@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 /** The invariants of try-confirm-cancel. */
 public final class TccInvariants {
   /**
-   * The saga invariants that do not apply here, because steps are reserved and cancelled in parallel, before anything is logged.
+   * The saga invariants that do not apply here, because steps are reserved and cancelled in
+   * parallel, before anything is logged.
    */
   private static final Set<String> SEQUENTIAL_ONLY = Set.of("recorded-first", "reverse-order");
 

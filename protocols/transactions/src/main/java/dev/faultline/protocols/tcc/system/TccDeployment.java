@@ -9,16 +9,13 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.OrdersRpc;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.business.ShopDeployment;
+import dev.faultline.protocols.business.WorkflowDeployment;
 import dev.faultline.protocols.tcc.TccConfig;
 import dev.faultline.protocols.tcc.TccMessage;
 import dev.faultline.protocols.tcc.TccNode;
 import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.invariants.TccInvariants;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
-import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
@@ -26,18 +23,11 @@ import java.time.Duration;
 import java.util.List;
 
 /** Deploys the coordinator and the servers of the services. */
-final class TccDeployment extends ShopDeployment<TccMessage> {
-  static final String COORDINATOR = "coordinator";
-  private static final Duration BACKLOG = Duration.ofSeconds(10);
-
-  private final TccConfig config;
-  private final Plan plan;
+final class TccDeployment extends WorkflowDeployment<TccMessage, TccConfig> {
   private final TccRules rules;
 
-  TccDeployment(TccConfig config, Plan plan, List<NodeId> servers, TccRules rules) {
-    super(COORDINATOR, servers, config.services(), config.clientRetry(), config.retry());
-    this.config = config;
-    this.plan = plan;
+  TccDeployment(TccConfig config, List<NodeId> servers, TccRules rules) {
+    super(TccProtocol.NAME, "coordinator", config, servers, Plan::atOnce);
     this.rules = rules;
   }
 
@@ -66,21 +56,6 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
             TccProtocol.NAME + "/empty-cancel", false, Undone.class, it -> it.shift().isEmpty()));
   }
 
-  @Override
-  public List<Timeout> timeouts() {
-    return withStepLimits(super.timeouts(), plan, config.patience(), first());
-  }
-
-  @Override
-  public List<Misfit> misfits(RunSettings run) {
-    return run.replayed() ? List.of() : slowSteps(plan, config.patience());
-  }
-
-  @Override
-  public Recovery recovery() {
-    return recovery(Semantics.CURRENT);
-  }
-
   /**
    * Returns the recovery phase. Its time limit assumes that every request is retried within the
    * maximum backoff. An order that waits for other reservations times out, and orphaned
@@ -89,11 +64,9 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
    */
   @Override
   public Recovery recovery(Semantics semantics) {
-    Duration step = longestStep(plan, config.patience(), semantics);
-    Duration retry = config.retry().max();
-    Duration usual =
-        config.clientRetry().plus(step).plus(retry).multipliedBy(2).plus(Duration.ofMillis(200));
-    return withDurations(
-        recovery(usual.plus(BACKLOG), usual.plus(config.expires().multipliedBy(2))), plan);
+    Duration waits = config.clientRetry().plus(longestStep(semantics)).plus(config.retry().max());
+    Duration usual = waits.multipliedBy(2).plusMillis(200);
+    Duration rest = usual.plus(config.expires().multipliedBy(2));
+    return withDurations(usual.plus(BACKLOG), rest, Duration.ZERO);
   }
 }

@@ -1,10 +1,8 @@
 package dev.faultline.protocols.tcc.system;
 
-import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
-import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.business.WorkflowProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.tcc.ComparingRules;
 import dev.faultline.protocols.tcc.TccConfig;
 import dev.faultline.protocols.tcc.TccRules;
@@ -12,7 +10,6 @@ import dev.faultline.protocols.tcc.flawed.TccFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -22,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The protocol {@code try-confirm-cancel}. */
-public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Protocol<TccConfig> {
+public final class TccProtocol extends WorkflowProtocol<TccConfig> implements Protocol<TccConfig> {
   static final String NAME = "try-confirm-cancel";
 
   public TccProtocol() {
@@ -32,7 +29,6 @@ public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Pr
                 "Long-running transactions that first reserve at all services, and are then"
                     + " confirmed or cancelled: n1 coordinates, and the other servers run the services"
                     + " (Pardon and Pautasso, WS-REST 2014).")
-            .services(OrdersService.NAME)
             .flaws(TccFlaw.values(), TccFlaw::flaw, TccFlaw::rules));
   }
 
@@ -52,18 +48,13 @@ public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Pr
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(TccConfig config, RunSettings run) {
-    return WorkflowConfigWarnings.ofOpening(config.business(), run);
-  }
-
-  @Override
   public void checkUpgrade(TccConfig config, TccConfig upgraded) {
     config.business().requireSame(upgraded.business());
   }
 
   @Override
   public Deployment<?> deploy(TccConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, rules(flaw, TccRules::new));
+    return new TccDeployment(config, nodes, rules(flaw, TccRules::new));
   }
 
   @Override
@@ -71,15 +62,6 @@ public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Pr
       TccConfig config, List<NodeId> nodes, Consumer<String> differs) {
     TccRules rules =
         new ComparingRules(KnownFlaw.variants(TccRules.class, List.of(TccFlaw.values()), differs));
-    return Optional.of(deploy(config, nodes, rules));
-  }
-
-  private static Deployment<?> deploy(TccConfig config, List<NodeId> nodes, TccRules rules) {
-    if (nodes.size() < 2) {
-      throw new IllegalArgumentException(
-          NAME + " takes a coordinator and a server for the services at least, got 1 server");
-    }
-    config.business().requirePossible(TccDeployment.COORDINATOR);
-    return new TccDeployment(config, Plan.atOnce(config.steps(), config.services()), nodes, rules);
+    return Optional.of(new TccDeployment(config, nodes, rules));
   }
 }

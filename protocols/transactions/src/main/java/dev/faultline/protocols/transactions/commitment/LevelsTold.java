@@ -8,9 +8,7 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.LockLevel;
 public final class LevelsTold {
   private final Context<?> context;
 
-  /**
-   * The last reported value; -1 at first, so that each incarnation reports its initial value.
-   */
+  /** The last reported value; -1 at first, so that each incarnation reports its initial value. */
   private long inDoubt = -1;
 
   private long locks = -1;

@@ -2,9 +2,7 @@ package dev.faultline.protocols.transactions.commitment;
 
 import dev.faultline.trace.Fact;
 
-/**
- * A fact in which a server votes for, decides or applies the outcome of a transaction.
- */
+/** A fact in which a server votes for, decides or applies the outcome of a transaction. */
 public interface Stance extends Fact {
   Txid id();
 

@@ -100,7 +100,7 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
             .accept(new Outcome.Ok<>(translation.result(current.operation(), done.seen())));
       }
       case Busy busy -> {
-        Request again = current.request().agedAtLeast(busy.age());
+        Request again = current.request().withAgeIfAbsent(busy.age());
         open = new Open<>(current.operation(), again, current.done());
         asking.askAgain(from, wire.request(again), backOff());
       }

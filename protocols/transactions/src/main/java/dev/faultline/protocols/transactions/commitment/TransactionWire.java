@@ -17,6 +17,7 @@ public interface TransactionWire<M> {
 
   /**
    * A client's request. Retries reuse {@code number}, which counts from 1.
+   *
    * @param life a random id of the client's incarnation
    * @param age the id of the first attempt, if this is a retry after an abort
    */
@@ -25,10 +26,8 @@ public interface TransactionWire<M> {
       items = List.copyOf(items);
     }
 
-    /**
-     * Returns a copy with this wait-die age, unless the request already has one.
-     */
-    Request agedAtLeast(Txid first) {
+    /** Returns a copy with this wait-die age, unless the request already has one. */
+    Request withAgeIfAbsent(Txid first) {
       return new Request(life, number, Optional.of(age.orElse(first)), items);
     }
   }

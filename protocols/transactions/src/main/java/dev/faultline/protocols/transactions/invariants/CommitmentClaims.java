@@ -12,7 +12,8 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * Converts atomic commit facts to {@link Claim}s, the subject-value pairs with which reports show a contradiction.
+ * Converts atomic commit facts to {@link Claim}s, the subject-value pairs with which reports show a
+ * contradiction.
  */
 public final class CommitmentClaims {
   private CommitmentClaims() {}

@@ -4,9 +4,9 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
-import dev.faultline.protocols.transactions.commitment.CommitmentFact;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
+import dev.faultline.protocols.transactions.commitment.Stance;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -22,13 +22,10 @@ import java.util.Set;
  * Goodman 1987, chapter 7, AC1 and AC2).
  */
 final class DecisionAgreementInvariant extends NamedInvariant {
-
-  private final Map<Txid, End> ends = new HashMap<>();
+  private final Map<Txid, Sighting> firstOutcomes = new HashMap<>();
 
   /** The transactions with conflicting outcomes, so that each is reported once. */
   private final Set<Txid> split = new HashSet<>();
-
-  private record End(boolean commit, NodeId node, Sighting sighting) {}
 
   DecisionAgreementInvariant(String protocol) {
     super(
@@ -45,25 +42,18 @@ final class DecisionAgreementInvariant extends NamedInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    switch ((CommitmentFact) fact) {
-      case Decided(Txid id, boolean commit, List<NodeId> all, List<NodeId> votes) ->
-          end(id, commit, node, verdicts);
-      case Finished(Txid id, boolean commit, long money) -> end(id, commit, node, verdicts);
-      default -> {}
-    }
-  }
-
-  private void end(Txid id, boolean commit, NodeId node, Verdicts verdicts) {
-    End end = new End(commit, node, verdicts.sighting());
-    End first = ends.putIfAbsent(id, end);
-    if (first != null && first.commit() != commit && split.add(id)) {
+    Stance outcome = (Stance) fact;
+    Sighting first = firstOutcomes.putIfAbsent(outcome.id(), verdicts.sighting());
+    if (first != null
+        && ((Stance) first.fact()).commit() != outcome.commit()
+        && split.add(outcome.id())) {
       verdicts.violated(
-          List.of(first.sighting(), end.sighting()),
+          List.of(first, verdicts.sighting()),
           "%s was %s at %s and %s at %s",
-          id,
-          words(first.commit()),
+          outcome.id(),
+          words(!outcome.commit()),
           first.node(),
-          words(commit),
+          words(outcome.commit()),
           node);
     }
   }

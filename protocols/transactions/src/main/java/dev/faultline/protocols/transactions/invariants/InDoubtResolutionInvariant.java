@@ -24,9 +24,9 @@ import java.util.TreeMap;
  * Goodman 1987, chapter 7, AC5). Until then, a prepared participant holds its locks.
  */
 final class InDoubtResolutionInvariant extends NamedInvariant {
-
   /**
-   * All yes votes that were sent. An in-doubt participant is checked only if it voted, because otherwise a crash may still lose its prepare record.
+   * All yes votes that were sent. An in-doubt participant is checked only if it voted, because
+   * otherwise a crash may still lose its prepare record.
    */
   private final Set<Vote> votes = new HashSet<>();
 

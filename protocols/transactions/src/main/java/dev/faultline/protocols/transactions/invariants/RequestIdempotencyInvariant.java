@@ -42,9 +42,7 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     UNDONE
   }
 
-  /**
-   * The stage that an attempt has reached, according to one fact.
-   */
+  /** The stage that an attempt has reached, according to one fact. */
   public record Progress(Txid id, Stage stage) {}
 
   private record Key(Session session, long number) {
@@ -57,9 +55,7 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
   private static final class Request {
     private final Key key;
 
-    /**
-     * The attempt that takes effect; {@code begun} and {@code ended} are its facts.
-     */
+    /** The attempt that takes effect; {@code begun} and {@code ended} are its facts. */
     private @Nullable Txid id;
 
     private @Nullable Sighting begun;

@@ -46,7 +46,7 @@ record TwoPhaseDeployment(
     Shards shards = new Shards(servers.subList(config.coordinators(), servers.size()));
     Function<Context<TwoPhaseMessage>, Node<TwoPhaseMessage>> node =
         context -> new TwoPhaseNode(context, coordinators, shards, config, rules);
-    int mayStop = log.map(kept -> kept.system().budget().stopped()).orElse(0);
+    int mayStop = log.map(replicated -> replicated.system().budget().stopped()).orElse(0);
     DeploymentSpec<TwoPhaseMessage> spec =
         new DeploymentSpec<TwoPhaseMessage>(TwoPhaseProtocol.NAME)
             .role("coordinators", coordinators, mayStop, node)
@@ -63,15 +63,15 @@ record TwoPhaseDeployment(
             .timeouts(
                 List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.patience())))
             .recovery(() -> recovery(config, log, servers.size() - mayStop));
-    log.ifPresent(kept ->
-        spec.invariants(() -> kept.system().rulesInside())
+    log.ifPresent(replicated ->
+        spec.invariants(() -> replicated.system().rulesInside())
             .timeouts(
-                kept.system().timeouts().stream()
+                replicated.system().timeouts().stream()
                     .filter(timeout -> timeout.waiting() == Timeout.Waiting.SERVERS)
                     .toList())
             .format((server, disk) -> {
               if (coordinators.contains(server)) {
-                kept.system().format(server, kept.disk(disk));
+                replicated.system().format(server, replicated.disk(disk));
               }
             }));
     return new TwoPhaseDeployment(spec, config, coordinators);
@@ -95,8 +95,9 @@ record TwoPhaseDeployment(
   private static Recovery recovery(
       TwoPhaseConfig config, Optional<DecisionLog<?>> log, int required) {
     Duration wait = config.patience().plus(config.inquiry()).plus(config.clientRetry());
-    Duration turn = Duration.ofNanos(config.backOff().max().toNanos()).plus(config.patience());
-    Duration election = log.map(kept -> kept.system().recovery().bound()).orElse(Duration.ZERO);
+    Duration turn = config.backOff().max().plus(config.patience());
+    Duration election =
+        log.map(replicated -> replicated.system().recovery().bound()).orElse(Duration.ZERO);
     Recovery recovery =
         new Recovery(
             new Distribution.Constant(LATENCY),

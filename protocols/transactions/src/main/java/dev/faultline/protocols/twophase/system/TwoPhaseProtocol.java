@@ -64,12 +64,10 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
   @Override
   public Optional<Deployment<?>> deployComparing(
       TwoPhaseConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    return Optional.of(
-        deploy(
-            config,
-            nodes,
-            new ComparingRules(
-                KnownFlaw.variants(TwoPhaseRules.class, List.of(TwoPhaseFlaw.values()), differs))));
+    TwoPhaseRules rules =
+        new ComparingRules(
+            KnownFlaw.variants(TwoPhaseRules.class, List.of(TwoPhaseFlaw.values()), differs));
+    return Optional.of(deploy(config, nodes, rules));
   }
 
   @Override

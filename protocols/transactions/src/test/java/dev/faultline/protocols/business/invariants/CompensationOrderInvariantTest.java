@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class CompensationOrderInvariantTest {
   private final InvariantHarness court =
-      new InvariantHarness(new CompensationOrderInvariant("saga", PLAN));
+      new InvariantHarness(
+          new CompensationOrderInvariant("saga", PLAN, new LatestStepReportIndex()));
 
   @Test
   @DisplayName("a step that is undone before a later one breaks the rule")

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ExactlyOnceStepInvariantTest {
-  private final InvariantHarness court = new InvariantHarness(new ExactlyOnceStepInvariant("saga"));
+  private final InvariantHarness court =
+      new InvariantHarness(new ExactlyOnceStepInvariant("saga", new LatestStepReportIndex()));
 
   @Test
   @DisplayName("a step that is done again breaks the rule")

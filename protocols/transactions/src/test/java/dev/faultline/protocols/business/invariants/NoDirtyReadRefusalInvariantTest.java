@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class NoDirtyReadRefusalInvariantTest {
   private final InvariantHarness court =
-      new InvariantHarness(new NoDirtyReadRefusalInvariant("saga", PLAN));
+      new InvariantHarness(
+          new NoDirtyReadRefusalInvariant("saga", PLAN, new LatestStepReportIndex()));
 
   @Test
   @DisplayName("whoever is refused for want of what another gives back was refused in vain")

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class NoLeakedResourcesInvariantTest {
-  private final NoLeakedResourcesInvariant invariant = new NoLeakedResourcesInvariant("saga");
+  private final NoLeakedResourcesInvariant invariant =
+      new NoLeakedResourcesInvariant("saga", new LatestStepReportIndex());
   private final InvariantHarness court = new InvariantHarness(invariant);
 
   private static Count held(long value) {

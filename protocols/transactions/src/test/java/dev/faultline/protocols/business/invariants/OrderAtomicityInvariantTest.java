@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class OrderAtomicityInvariantTest {
   private final InvariantHarness court =
-      new InvariantHarness(new OrderAtomicityInvariant("saga", PLAN));
+      new InvariantHarness(new OrderAtomicityInvariant("saga", PLAN, new LatestStepReportIndex()));
 
   private void doesAllBut(String missing) {
     PLAN.steps().stream()

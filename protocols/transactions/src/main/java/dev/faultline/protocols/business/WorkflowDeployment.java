@@ -1,0 +1,142 @@
+package dev.faultline.protocols.business;
+
+import dev.faultline.check.Sign;
+import dev.faultline.check.Sometimes;
+import dev.faultline.protocols.business.BusinessFact.CannotUndo;
+import dev.faultline.protocols.business.BusinessFact.Ended;
+import dev.faultline.protocols.business.BusinessFact.Resumed;
+import dev.faultline.protocols.client.Waits;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Timeout;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The deployment of a workflow: its validation, timeouts, warnings and the parts of its recovery
+ * bound that depend on the steps.
+ *
+ * @param <M> the protocol's messages
+ * @param <C> its configuration
+ */
+public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends ShopDeployment<M> {
+  /** The time that a new order may wait until slow services have cleared their backlog. */
+  protected static final Duration BACKLOG = Duration.ofSeconds(10);
+
+  protected final C config;
+  protected final Plan plan;
+  private final String protocol;
+
+  /**
+   * @param role the group name of the first server
+   * @param planner builds the plan from the steps and services
+   * @throws IllegalArgumentException if the workflow cannot run on these servers
+   */
+  protected WorkflowDeployment(
+      String protocol,
+      String role,
+      C config,
+      List<NodeId> servers,
+      BiFunction<List<Step>, List<String>, Plan> planner) {
+    super(role, servers, config.services(), config.clientRetry(), config.retry());
+    if (servers.size() < 2) {
+      String first = (role.matches("[aeiou].*") ? "an " : "a ") + role;
+      throw new IllegalArgumentException(
+          protocol + " takes " + first + " and a server for the services at least, got 1 server");
+    }
+    config.business().requirePossible(role);
+    this.protocol = protocol;
+    this.config = config;
+    this.plan = planner.apply(config.steps(), config.services());
+  }
+
+  /** Returns the server that accepts orders and waits for their steps. */
+  protected NodeId frontend() {
+    return first();
+  }
+
+  /** Returns the coverage goals of a saga. */
+  @Override
+  public List<Sometimes> sometimes() {
+    return List.of(
+        new Sign<>(protocol + "/completed", true, Ended.class, Ended::completed),
+        new Sign<>(protocol + "/undone", false, Ended.class, it -> !it.completed()),
+        new Sign<>(protocol + "/set-aside", CannotUndo.class),
+        new Sign<>(protocol + "/resumed", Resumed.class));
+  }
+
+  /** Adds the timeouts of the steps before the pivot, except steps that run on the frontend. */
+  @Override
+  public final List<Timeout> timeouts() {
+    Stream<Timeout> ofSteps =
+        plan.steps().stream()
+            .filter(step -> !plan.isPivot(step) && !plan.isBehindPivot(step))
+            .filter(step -> !places().of(step.at()).equals(frontend()))
+            .map(this::timeoutOf);
+    return Stream.concat(super.timeouts().stream(), ofSteps).distinct().toList();
+  }
+
+  private Timeout timeoutOf(Step step) {
+    String setting =
+        step.within().isPresent() ? "steps[" + plan.steps().indexOf(step) + "].within" : "patience";
+    return Waits.ofPeer(
+        setting, plan.limit(step, config.patience()), "orders time out before a step can be done");
+  }
+
+  @Override
+  public final List<Misfit> misfits(RunSettings run) {
+    return run.replayed() ? List.of() : WorkflowConfigWarnings.ofSlowSteps(plan, config.patience());
+  }
+
+  @Override
+  public final Recovery recovery() {
+    return recovery(Semantics.CURRENT);
+  }
+
+  @Override
+  public abstract Recovery recovery(Semantics semantics);
+
+  /** Returns the longest timeout of any step; {@code within} can exceed the default. */
+  protected final Duration longestStep(Semantics semantics) {
+    return semantics.isAtLeast(Semantics.V2)
+        ? plan.steps().stream()
+            .map(step -> plan.limit(step, config.patience()))
+            .reduce(config.patience(), BinaryOperator.maxBy(Comparator.<Duration>naturalOrder()))
+        : config.patience();
+  }
+
+  /**
+   * Returns how long an order with failing compensations can delay the others. It uses up all its
+   * attempts, and a server whose retries all fail makes only one per maximum backoff.
+   */
+  protected final Duration failingToUndo(int attempts, Semantics semantics) {
+    long failing = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
+    return semantics.isAtLeast(Semantics.V2)
+        ? config.retry().max().multipliedBy(failing * attempts)
+        : Duration.ZERO;
+  }
+
+  /**
+   * Returns a recovery phase that is extended by the step durations of two orders: one in flight
+   * and the next. Requests for steps in progress use up retries, so each such step may also wait
+   * for the maximum backoff.
+   */
+  protected final Recovery withDurations(Duration bound, Duration rest, Duration perOrder) {
+    List<Duration> longest =
+        plan.steps().stream()
+            .flatMap(step -> step.duration().stream())
+            .map(Distribution::longest)
+            .toList();
+    Duration work = longest.stream().reduce(Duration.ZERO, Duration::plus).multipliedBy(2);
+    Duration retries = config.retry().max().multipliedBy(longest.size());
+    return recovery(bound.plus(work), rest.plus(work), perOrder.plus(retries));
+  }
+}
