@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A proposer's channel to a group. It sends to one member and fails over to the next after a
- * timeout. Each consecutive timeout doubles the next one, because the group may be overloaded
- * rather than down. Only the newest request for each key is kept pending.
+ * A proposer's channel to a group of acceptors. It sends to one member, and fails over to the next
+ * after a timeout. The timeout doubles with each consecutive failover, because the group may be
+ * overloaded rather than down. Only the newest request for each key is resent.
  */
 final class AcceptorGroupChannel {
   private final Context<ConsensusMessage> context;
@@ -24,7 +24,6 @@ final class AcceptorGroupChannel {
   private final Map<String, PendingRequest> pending = new LinkedHashMap<>();
   private NodeId leader;
 
-  /** The number of consecutive members that timed out. */
   private int consecutiveTimeouts;
 
   /**
@@ -46,15 +45,11 @@ final class AcceptorGroupChannel {
     timer = context.timer("silence of group " + group.number(), this::failOver);
   }
 
-  Group group() {
-    return group;
-  }
-
   void send(ToGroup message) {
     pending.put(message.content().key(), new PendingRequest(message, group.members().size()));
     context.send(leader, message);
     if (!timer.isRunning()) {
-      restart();
+      restartTimer();
     }
   }
 
@@ -66,19 +61,18 @@ final class AcceptorGroupChannel {
     if (request != null && request.message().content().equals(content)) {
       pending.remove(content.key());
     }
-    restart();
+    restartTimer();
   }
 
-  /** Cancels the pending vote request for a key. */
   void cancelVote(String key) {
     PendingRequest request = pending.get(key);
     if (request != null && request.message() instanceof AskGroup) {
       pending.remove(key);
-      restart();
+      restartTimer();
     }
   }
 
-  private void restart() {
+  private void restartTimer() {
     if (pending.isEmpty()) {
       timer.cancel();
     } else {
@@ -93,6 +87,6 @@ final class AcceptorGroupChannel {
     pending.values().removeIf(request -> request.tries() == 1);
     pending.replaceAll((key, request) -> request.next(silent));
     pending.values().forEach(request -> context.send(leader, request.message()));
-    restart();
+    restartTimer();
   }
 }

@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The group leader role: it collects the members' votes and forwards decisions. Any member may play
- * it at any time, even two at once, because a leader decides nothing: it only counts votes that are
- * durable on the voters' disks. Its state is volatile.
+ * The leader of an acceptor group: it collects the members' votes and forwards decisions to them.
+ * Any member may lead at any time, even two at once, because a leader only counts votes that are
+ * already durable. Its state is volatile.
  */
 final class AcceptorGroupLeader {
   private final Context<ConsensusMessage> context;

@@ -12,17 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A Paxos client that talks to the servers of the group consensus protocol. */
+/** A {@link PaxosClient} that wraps its messages for the protocol {@code consensus}. */
 public final class ConsensusClient
     implements Client<ConsensusMessage, DecisionOperation, DecisionResult> {
   private final PaxosClient client;
 
-  /**
-   * @param patience how long the client waits for a response before it tries another server
-   */
   public ConsensusClient(
-      Context<ConsensusMessage> context, List<NodeId> servers, Duration patience) {
-    client = new PaxosClient(context.embed(WithClient::new), servers, patience);
+      Context<ConsensusMessage> context, List<NodeId> servers, Duration timeout) {
+    client = new PaxosClient(context.embed(WithClient::new), servers, timeout);
   }
 
   @Override

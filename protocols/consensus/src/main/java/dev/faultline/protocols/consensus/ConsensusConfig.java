@@ -9,19 +9,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/**
- * The settings of group consensus.
- *
- * @param quorum the groups; any other quorum system makes one group of all servers
- * @param groupPatience how long a proposer waits for a group's leader before it tries the next
- *     member, doubled by each of the first three consecutive timeouts; at least {@link Pace#LEAST}
- *     and below {@code patience}
- * @param patience how long a proposer waits for enough groups before its next ballot, doubled by
- *     each of the first three timeouts; at least 5ms
- * @param backOff how long a proposer waits after its first refusal, randomized each time and
- *     doubled at each of the next three; at least 5ms wide
- * @param clientRetry how long a client waits for a response before it tries another server; above 0
- */
+/** The settings of the protocol {@code consensus}: Paxos with hierarchical quorums. */
 public record ConsensusConfig(
     @About("The quorum system: groups, or any other kind, which makes one group of all servers.")
         Quorum quorum,
@@ -60,8 +48,8 @@ public record ConsensusConfig(
   }
 
   /**
-   * Returns the defaults for a network with this round-trip time. Each phase takes two round trips,
-   * one of them within the groups, and a client learns the decision after five.
+   * Returns the default settings, with timeouts scaled to a network's round-trip time. Each Paxos
+   * phase takes two round trips, one of them within the groups; a client request takes five.
    */
   public static ConsensusConfig fitting(Duration roundTrip) {
     Pace pace = DEFAULT.pace().fitting(roundTrip.multipliedBy(2));
@@ -74,9 +62,9 @@ public record ConsensusConfig(
   }
 
   /**
-   * Validates the combination of settings.
+   * Checks that the timeout for a group leader is at least 5ms and below the timeout of a ballot.
    *
-   * @throws IllegalArgumentException naming the constraint that is violated
+   * @throws IllegalArgumentException if it is not
    */
   public void check() {
     if (groupPatience.compareTo(Pace.LEAST) < 0 || groupPatience.compareTo(patience) >= 0) {
@@ -91,7 +79,6 @@ public record ConsensusConfig(
     }
   }
 
-  /** Returns the timeout and back-off of proposers. */
   public Pace pace() {
     return new Pace(patience, backOff);
   }

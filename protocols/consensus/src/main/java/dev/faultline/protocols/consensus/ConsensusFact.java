@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The facts that servers report about groups. As group members they report {@link
+ * The facts about votes of whole groups. The votes of single members are reported as {@link
  * dev.faultline.protocols.paxos.PaxosFact}s.
  */
 public sealed interface ConsensusFact extends Fact {
@@ -46,7 +46,7 @@ public sealed interface ConsensusFact extends Fact {
     }
   }
 
-  /** A proposer has the votes of enough groups. */
+  /** A proposer has acceptances from a quorum of groups, so its value is chosen. */
   record Decided(String key, Proposal proposal) implements ConsensusFact {
     @Override
     public String inWords() {

@@ -12,10 +12,9 @@ import java.util.Optional;
 public sealed interface ConsensusMessage {
   /** A message from a proposer to the presumed leader of a group. */
   sealed interface ToGroup extends ConsensusMessage {
-    /** Returns the Paxos message for the group. */
     PaxosMessage content();
 
-    /** Returns the member that was tried before the recipient and timed out, if any. */
+    /** Returns the group member that the proposer tried last and that timed out, if any. */
     Optional<NodeId> silent();
 
     /** Returns a copy for the member that takes over from {@code silentMember}. */
@@ -51,7 +50,6 @@ public sealed interface ConsensusMessage {
     }
   }
 
-  /** A vote and the member that cast it. */
   record MemberVote(NodeId member, FromAcceptor vote) {}
 
   /** A group leader forwards a decision to its members. */

@@ -27,26 +27,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A server that votes inside its group, leads its group when it is asked to, and proposes for
- * clients.
+ * A server of the protocol {@code consensus}: an acceptor in one group, the group's leader on
+ * demand, and a proposer for clients.
  *
- * <p><b>Message flow.</b> The server that a client asks begins a ballot. It asks each group through
- * the group's presumed leader ({@link AskGroup}). The leader calls its members to vote ({@link
- * CallVote}); each writes its vote to its disk before it answers ({@link Vote}). When more than
- * half of a group have voted, the leader forwards their votes ({@link GroupVote}). When more than
- * half of the groups have, the ballot has its promises, and a second vote of the same kind accepts
- * a value. Then it is decided, and group leaders pass it on ({@link TellGroup}, {@link Tell}).
+ * <p><b>Message flow.</b> The server that receives a client request starts a ballot and sends
+ * {@link AskGroup} to each group's presumed leader. The leader sends {@link CallVote} to its
+ * members, which persist their votes and reply with {@link Vote}. Once a majority of the group has
+ * voted, the leader forwards the votes in a {@link GroupVote}. Votes from a majority of groups
+ * complete phase 1, and phase 2 repeats the exchange to choose a value. The decision then reaches
+ * the members through their leaders ({@link TellGroup}, {@link Tell}).
  *
- * <p><b>Safety.</b> Each vote is a promise or an acceptance of Paxos. Majorities in majorities of
- * groups intersect: two majorities of groups have a group in common, and two majorities of that
- * group a member (Kumar 1991). So this is Paxos over another quorum system, and what a proposer
- * counts is still the votes of members. Leading a group is a service that gathers and forwards; it
- * takes no decision, its state is soft, and it does not matter who does it or how many do.
+ * <p><b>Safety.</b> This is Paxos with hierarchical quorums (Kumar 1991): any two majorities of
+ * groups share a group, and any two majorities of that group share a member. A proposer still
+ * counts the promises and acceptances of single members. A group leader only relays them, so it
+ * does not matter which member leads, or how many do.
  *
- * <p><b>Liveness.</b> A leader that crashes loses the votes it has gathered, but they are on the
- * members' disks. The proposer tries the next member of a group that does not respond, which calls
- * for the same votes, and members answer again as before. What is decided reaches a group in the
- * same way. A member that misses it anyway learns it when a client asks it.
+ * <p><b>Liveness.</b> A group leader that crashes loses only its tally; the votes are on the
+ * members' disks. The proposer fails over to the next member, which collects the same votes again.
+ * Decisions fail over in the same way. A member that still misses a decision learns it when a
+ * client asks for that key.
  */
 public final class ConsensusNode implements Node<ConsensusMessage> {
   private final Context<ConsensusMessage> context;
@@ -107,8 +106,8 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
   }
 
   /**
-   * Casts this member's vote. The reply goes to the group leader that asked last, since the
-   * proposer has given up on earlier ones.
+   * Casts this member's vote. The vote goes to the group leader that asked last, because the
+   * proposer has failed over from earlier ones.
    */
   private void vote(NodeId caller, NodeId proposer, ToAcceptor request) {
     voteRequesters.put(request, caller);

@@ -8,6 +8,6 @@ import dev.faultline.values.NodeId;
  *
  * @param group the number of its group
  * @param leader the presumed leader of its group
- * @param synod what it knows as a proposer and as a voter
+ * @param synod its state as a Paxos proposer, acceptor and learner
  */
 public record ConsensusView(int group, NodeId leader, SynodView synod) {}

@@ -5,10 +5,10 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * A group of servers that casts one joint vote.
+ * A group of acceptors that counts as one vote in a hierarchical quorum.
  *
- * @param number from 1
- * @param quorums the sets of members whose votes count as the group's vote
+ * @param number the group's position in the configuration, from 1
+ * @param quorums the sets of members that suffice for the group's vote
  */
 public record Group(int number, QuorumSystem quorums) {
   /** Returns the members; the first is the initial group leader. */

@@ -1,12 +1,9 @@
 package dev.faultline.protocols.consensus;
 
 import dev.faultline.protocols.consensus.ConsensusMessage.MemberVote;
-import dev.faultline.protocols.paxos.PaxosMessage.Accept;
 import dev.faultline.protocols.paxos.PaxosMessage.FromAcceptor;
-import dev.faultline.protocols.paxos.PaxosMessage.Prepare;
 import dev.faultline.protocols.paxos.PaxosMessage.Refused;
 import dev.faultline.protocols.paxos.PaxosMessage.ToAcceptor;
-import dev.faultline.protocols.quorum.Phase;
 import dev.faultline.protocols.quorum.Votes;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -21,19 +18,13 @@ final class GroupVoteTally {
 
   GroupVoteTally(NodeId proposer, Group group, ToAcceptor request) {
     this.proposer = proposer;
-    Phase phase =
-        switch (request) {
-          case Prepare prepare -> Phase.PREPARE;
-          case Accept accept -> Phase.ACCEPT;
-        };
-    voted = new Votes(group.quorums(), phase);
+    voted = new Votes(group.quorums(), request.phase());
   }
 
   NodeId proposer() {
     return proposer;
   }
 
-  /** Counts a vote, ignoring duplicates. */
   void add(NodeId member, FromAcceptor vote) {
     if (voted.has(member)) {
       return;

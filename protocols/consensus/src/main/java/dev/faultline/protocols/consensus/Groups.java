@@ -18,10 +18,10 @@ public record Groups(List<Group> groups, QuorumSystem quorums) {
   }
 
   /**
-   * Returns the groups that a hierarchical quorum setting lists, each with majority quorums. Any
-   * other kind of quorum yields one group of all servers.
+   * Creates the groups that a hierarchical quorum setting lists; each votes by majority. Any other
+   * quorum setting yields one group of all servers.
    *
-   * @throws IllegalArgumentException when the quorum system does not fit the servers
+   * @throws IllegalArgumentException if the setting does not fit the servers
    */
   public static Groups of(Quorum quorum, List<NodeId> servers) {
     QuorumSystem all = quorum.over(servers);
@@ -35,7 +35,6 @@ public record Groups(List<Group> groups, QuorumSystem quorums) {
     return new Groups(groups, all);
   }
 
-  /** Returns the group that a server belongs to. */
   Group of(NodeId server) {
     return groups.stream()
         .filter(group -> group.members().contains(server))
@@ -48,7 +47,6 @@ public record Groups(List<Group> groups, QuorumSystem quorums) {
     return groups.stream().flatMap(group -> group.members().stream()).toList();
   }
 
-  /** Returns the size of the largest group. */
   public int largest() {
     return groups.stream().mapToInt(group -> group.members().size()).max().orElseThrow();
   }

@@ -1,9 +1,9 @@
 /**
- * Consensus by groups and votes: servers vote inside their groups, groups vote between each other,
- * and enough groups decide.
+ * Paxos with hierarchical quorums: a value is chosen by a majority of groups, each of which votes
+ * by a majority of its members.
  *
- * <p>Sources: Kumar, "Hierarchical Quorum Consensus" (IEEE Transactions on Computers 40, 9, 1991)
- * for the votes; Lamport, "Paxos Made Simple" (2001) for what is voted on.
+ * <p>Sources: Kumar, "Hierarchical Quorum Consensus" (IEEE Transactions on Computers 40, 9, 1991);
+ * Lamport, "Paxos Made Simple" (2001).
  *
  * <p>Read {@link dev.faultline.protocols.consensus.ConsensusNode} first: it explains the message
  * flow and why it is safe.

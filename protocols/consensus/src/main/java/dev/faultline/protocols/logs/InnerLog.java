@@ -43,15 +43,11 @@ public final class InnerLog {
   private final List<NodeId> servers;
   private final Binding<?> binding;
 
-  /** Creates the client request message for an operation. */
   private interface Requests<M> {
     M of(Session session, long sequence, Object operation);
   }
 
-  /**
-   * The parts of the embedded log whose types depend on whether it uses Raft or Multi-Paxos
-   * messages.
-   */
+  /** The deployment and the message codec of one protocol, Raft or Multi-Paxos. */
   private record Binding<M>(
       ReplicatedLog<M> system,
       Class<M> messages,
@@ -143,7 +139,7 @@ public final class InnerLog {
     return binding.system();
   }
 
-  /** Prepares the log's part of a server's disk. */
+  /** Formats the part of a server's disk that the embedded log uses. */
   public void format(NodeId server, Disk whole) {
     system().format(server, new NamedDisk(NAME, whole));
   }
@@ -155,7 +151,8 @@ public final class InnerLog {
   }
 
   /**
-   * Creates a client. Sessions never expire, so an operation returns its result or stays pending.
+   * Creates a client of the log. Its session never expires, so each operation either completes or
+   * stays pending.
    */
   public <O, R> LogClient<LogMessage, O, R> client(Context<LogMessage> context, Class<R> results) {
     return new LogClient<>(

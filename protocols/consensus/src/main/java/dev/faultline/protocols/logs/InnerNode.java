@@ -7,12 +7,10 @@ import dev.faultline.node.Termination;
 import dev.faultline.values.NodeId;
 
 /**
- * An adapter that runs a node of an embedded system, such as a Raft server, as a node of the
- * enclosing system.
+ * Runs a node of an embedded protocol, such as a Raft server, as a node of the enclosing system.
  *
- * @param <M> the message type of the enclosing system, whose {@link Envelope}s wrap the inner
- *     messages
- * @param <N> the message type of the embedded system
+ * @param <M> the enclosing system's messages, whose {@link Envelope}s wrap the embedded ones
+ * @param <N> the embedded protocol's messages
  */
 public record InnerNode<M, N>(Node<N> program, Class<N> messages) implements Node<M> {
   @Override

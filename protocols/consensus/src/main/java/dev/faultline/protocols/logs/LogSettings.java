@@ -8,17 +8,16 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 
 /**
- * The settings that a system exposes for its embedded log. The log's other settings are fixed as is
- * usual in production: check-quorum, pre-vote and pipelining are on.
+ * The settings of an embedded Raft or Multi-Paxos log that users can change. Check-quorum, pre-vote
+ * and pipelining are always on, as is usual in production.
  *
- * @param electionTimeout the range of the election timeout; the heartbeat interval is a third of
- *     its minimum
- * @param snapshotEvery the number of commands from one snapshot to the next; 0 for no snapshots
+ * @param electionTimeout its minimum is three heartbeat intervals
+ * @param snapshotEvery the number of commands between snapshots; 0 for no snapshots
  */
 public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Duration clientRetry) {
   /**
-   * The help text of the setting that selects the log's protocol. Systems with an embedded log
-   * share this text and the following ones.
+   * The help text of the setting that selects Raft or Multi-Paxos. All systems with an embedded log
+   * share the help texts of this class.
    */
   public static final String LOG = "Which protocol keeps the replicated log.";
 
@@ -44,20 +43,18 @@ public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Dura
   }
 
   /**
-   * Checks that servers with these settings can run alongside upgraded ones.
+   * Checks that servers with these settings can run alongside servers with the upgraded settings.
    *
-   * @throws IllegalArgumentException naming the constraint that is violated
+   * @throws IllegalArgumentException if they cannot
    */
   public void checkUpgrade(LogSettings upgraded) {
     ElectionUpgrade.check(raft().elections(), upgraded.raft().elections());
   }
 
-  /** Returns the heartbeat interval. */
   Duration heartbeat() {
     return electionTimeout.min().dividedBy(3);
   }
 
-  /** Returns the equivalent Raft configuration. */
   public RaftConfig raft() {
     return new RaftConfig(
             electionTimeout, heartbeat(), RaftConfig.DEFAULT.entriesPerAppend(), clientRetry)
@@ -67,7 +64,6 @@ public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Dura
         .withSnapshots(snapshotEvery, SNAPSHOT_CHUNK);
   }
 
-  /** Returns the equivalent Multi-Paxos configuration. */
   public MultiPaxosConfig multiPaxos() {
     RaftConfig same = raft();
     MultiPaxosConfig usual = MultiPaxosConfig.DEFAULT;

@@ -9,22 +9,11 @@ import dev.faultline.protocols.replicated.Command;
 import dev.faultline.values.NodeId;
 
 /** The acceptor role (Paxos Made Simple, section 2.2), for many slots at once (section 3). */
-final class Acceptor {
-  private final Context<MultiPaxosMessage> context;
-  private final MultiPaxosRules rules;
-  private final Storage storage;
-  private final int slotsPerMessage;
-
-  Acceptor(
-      Context<MultiPaxosMessage> context,
-      MultiPaxosRules rules,
-      Storage storage,
-      int slotsPerMessage) {
-    this.context = context;
-    this.rules = rules;
-    this.storage = storage;
-    this.slotsPerMessage = slotsPerMessage;
-  }
+record Acceptor(
+    Context<MultiPaxosMessage> context,
+    MultiPaxosRules rules,
+    Storage storage,
+    int slotsPerMessage) {
 
   /** Returns whether the acceptor may promise this ballot; if not, sends a rejection. */
   boolean permits(NodeId from, Prepare request) {
@@ -78,9 +67,9 @@ final class Acceptor {
   }
 
   /**
-   * Returns the part of a batch that the acceptor can acknowledge. It skips compacted slots and
-   * stops at the first slot where another value was chosen, since a later leader has then
-   * superseded the sender.
+   * Returns the part of a batch that the acceptor can acknowledge. Compacted slots are skipped. The
+   * part ends before the first slot in which a different value was chosen, because the sender is
+   * then a deposed leader.
    */
   SlotBatch acceptable(SlotBatch proposed) {
     SlotLog slots = storage.slots();
@@ -96,10 +85,10 @@ final class Acceptor {
   }
 
   /**
-   * Accepts a batch of values, and runs {@code durable} once they and the promise are on disk.
+   * Accepts a batch of values, and runs {@code durable} once the values and the promise are on
+   * disk.
    *
-   * @param batch must be entirely {@linkplain #acceptable acceptable}
-   * @param durable sends the response, or counts the leader's own acceptance
+   * @param batch a result of {@link #acceptable}, or the leader's own proposals
    */
   void accept(Ballot ballot, SlotBatch batch, Runnable durable) {
     adopt(ballot);

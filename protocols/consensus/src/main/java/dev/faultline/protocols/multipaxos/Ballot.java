@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
  * A proposal number (Paxos Made Simple, section 2.2). It includes the server's name, which keeps
  * the ballots of different servers disjoint and breaks ties between equal rounds.
  *
- * @param round from 1; 0 before the first
+ * @param round from 1; 0 only in {@link #NONE}
  * @param server the server that owns the ballot
  */
 @API(status = API.Status.STABLE)

@@ -17,31 +17,14 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.replicated.Sessions;
 
 /** Applies chosen values to the state machine in slot order (Paxos Made Simple, section 3). */
-final class ChosenValueApplier {
-  private final Context<MultiPaxosMessage> context;
-  private final Storage storage;
-  private final Configurations configurations;
-  private final Sessions machine;
-  private final ServerState state;
-  private final Answers<MultiPaxosMessage> answers;
-  private final int snapshotEvery;
-
-  ChosenValueApplier(
-      Context<MultiPaxosMessage> context,
-      Storage storage,
-      Configurations configurations,
-      Sessions machine,
-      ServerState state,
-      Answers<MultiPaxosMessage> answers,
-      int snapshotEvery) {
-    this.context = context;
-    this.storage = storage;
-    this.configurations = configurations;
-    this.machine = machine;
-    this.state = state;
-    this.answers = answers;
-    this.snapshotEvery = snapshotEvery;
-  }
+record ChosenValueApplier(
+    Context<MultiPaxosMessage> context,
+    Storage storage,
+    Configurations configurations,
+    Sessions machine,
+    ServerState state,
+    Answers<MultiPaxosMessage> answers,
+    int snapshotEvery) {
 
   /** Rebuilds the state machine after a restart, from the snapshot and the chosen slots on disk. */
   void recover() {
@@ -76,14 +59,14 @@ final class ChosenValueApplier {
       case NoOp noOp -> {}
       case OpenSession opening -> {
         Session session = machine.open(slot, opening);
-        if (isOwn(slot)) {
+        if (isOwnProposal(slot)) {
           answers.opened(opening, session);
         }
       }
       case Own own -> machine.execute(own.operation());
       case Write write -> {
         Sessions.Executed executed = machine.apply(slot, write);
-        if (isOwn(slot)) {
+        if (isOwnProposal(slot)) {
           answers.executed(write, executed);
         }
       }
@@ -107,8 +90,7 @@ final class ChosenValueApplier {
     }
   }
 
-  /** Returns whether this server leads and proposed the slot's value, so must answer the client. */
-  private boolean isOwn(long slot) {
+  private boolean isOwnProposal(long slot) {
     Acceptance held = storage.slots().at(slot);
     return held != null && state.leadsUnder(held.ballot());
   }

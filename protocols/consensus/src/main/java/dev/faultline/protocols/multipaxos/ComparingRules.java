@@ -3,11 +3,10 @@ package dev.faultline.protocols.multipaxos;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.NavigableMap;
 
-/** The correct rules, instrumented to detect when a flawed variant would decide differently. */
+/** The correct Multi-Paxos rules, instrumented to report each flaw that would change a decision. */
 public final class ComparingRules extends MultiPaxosRules {
   private final FlawedVariants<MultiPaxosRules> variants;
 
-  /** Creates rules that compare their decisions with these variants. */
   public ComparingRules(FlawedVariants<MultiPaxosRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }

@@ -23,11 +23,11 @@ public final class Configurations {
   private final NavigableMap<Long, Electorate> byFirstSlot = new TreeMap<>();
 
   /**
-   * Starts with the initial cluster configuration.
+   * Creates a tracker that knows only the initial configuration.
    *
+   * @param shape the kind of quorum, such as majority or grid
    * @param window the delay in slots before a chosen configuration takes effect; at least 1
-   * @throws IllegalArgumentException when the kind of quorum, {@code shape}, does not fit the
-   *     members
+   * @throws IllegalArgumentException if {@code shape} does not fit the members
    */
   public Configurations(Quorum shape, int window, Configuration initial) {
     this.shape = shape;
@@ -59,7 +59,7 @@ public final class Configurations {
     return byFirstSlot.lastKey();
   }
 
-  /** Returns the distinct known members, including learners, for this slot and later ones. */
+  /** Returns the members, including learners, of all configurations from this slot on. */
   List<Member> membersFrom(long slot) {
     return from(slot).stream()
         .flatMap(each -> each.configuration().members().stream())
@@ -67,7 +67,7 @@ public final class Configurations {
         .toList();
   }
 
-  /** Returns the distinct known voting servers for this slot and later ones. */
+  /** Returns the voting servers of all configurations from this slot on. */
   List<NodeId> serversFrom(long slot) {
     return from(slot).stream()
         .flatMap(each -> each.configuration().servers().stream())
@@ -76,8 +76,8 @@ public final class Configurations {
   }
 
   /**
-   * Returns how many of the servers in {@link #serversFrom} must be up so that, whichever they are,
-   * both Paxos phases have a quorum for this slot and all later ones.
+   * Returns the smallest n such that any n of {@link #serversFrom} hold a quorum for both Paxos
+   * phases, in every configuration from this slot on.
    */
   int quorumCoverFrom(long slot) {
     int survives = from(slot).stream().mapToInt(each -> each.quorums().survives()).min().orElse(0);
@@ -109,10 +109,7 @@ public final class Configurations {
     return window;
   }
 
-  /**
-   * Returns the known configurations, each with its quorum system, that apply to this slot and
-   * later ones.
-   */
+  /** Returns the configuration of this slot and all later known ones, with their quorum systems. */
   List<Electorate> from(long slot) {
     return List.copyOf(byFirstSlot.tailMap(byFirstSlot.floorKey(slot), true).values());
   }

@@ -17,31 +17,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leader election: a server campaigns when its election timeout expires (Paxos Made Simple, section
- * 3). With pre-vote it first asks whether a quorum would promise. With pre-vote, check-quorum or
- * leases, a server ignores candidates if it heard from a leader within the minimum election timeout
- * (as in Raft: Ongaro's dissertation, sections 9.6 and 6.2).
+ * Leader election: a server starts phase 1 when its election timeout expires (Paxos Made Simple,
+ * section 3). With pre-vote it first asks whether a quorum would promise. With pre-vote,
+ * check-quorum or leases, a server ignores candidates for the minimum election timeout after it
+ * heard from a leader (as in Raft: Ongaro's dissertation, sections 9.6 and 6.2).
  */
 final class Election {
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
   private final DurationRange timeout;
-  private final boolean asksFirst;
-  private final boolean heedsLeader;
+  private final boolean usesPreVote;
+  private final boolean stickyLeader;
   private final Storage storage;
   private final ServerState state;
   private final Configurations configurations;
   private final PhaseOne phaseOne;
   private final LeaderSightings<Ballot> sightings;
-  private final Runnable promised;
+  private final Runnable onOwnPromise;
   private final Timer timer;
   private @Nullable PreVoteRound preVoteRound;
 
   private record PreVoteRound(Ballot ballot, Tally tally) {}
 
-  /**
-   * @param promised called when this server has promised its own ballot
-   */
   Election(
       Context<MultiPaxosMessage> context,
       MultiPaxosRules rules,
@@ -50,22 +47,22 @@ final class Election {
       ServerState state,
       Configurations configurations,
       PhaseOne phaseOne,
-      Runnable promised) {
+      Runnable onOwnPromise) {
     this.context = context;
     this.rules = rules;
     this.timeout = config.electionTimeout();
-    this.asksFirst = rules.asksFirst(config);
-    this.heedsLeader = config.elections().heedsLeader();
+    this.usesPreVote = rules.asksFirst(config);
+    this.stickyLeader = config.elections().heedsLeader();
     this.storage = storage;
     this.state = state;
     this.configurations = configurations;
     this.phaseOne = phaseOne;
     this.sightings = new LeaderSightings<>(context, rules.leases(), config.elections().leases());
-    this.promised = promised;
+    this.onOwnPromise = onOwnPromise;
     this.timer = context.timer("election timeout", this::onElectionTimeout);
   }
 
-  /** Starts the election timer of a new incarnation. */
+  /** Starts the election timer after a server start or restart. */
   void start() {
     sightings.start();
     resetTimer();
@@ -93,7 +90,7 @@ final class Election {
     resetTimer();
     if (!state.isVoter()) {
       notifyVoters();
-    } else if (asksFirst) {
+    } else if (usesPreVote) {
       startPreVote();
     } else {
       campaign(Ballot.NONE);
@@ -101,8 +98,9 @@ final class Election {
   }
 
   /**
-   * Tells the voters the last chosen slot, when this server is not a voter and sees no leader. They
-   * may not know that they are voters, if the leader that added them crashed before notifying them.
+   * Sends this server's last chosen slot to the voters, so that they catch up. A non-voter does
+   * this when it has no leader: the voters may not know that they were added, if the leader crashed
+   * before it told them.
    */
   private void notifyVoters() {
     long chosen = storage.slots().chosen();
@@ -113,7 +111,7 @@ final class Election {
     }
   }
 
-  /** Campaigns at once, because the leader of this ballot is transferring leadership. */
+  /** Starts an election at once, for a leadership transfer from the leader of this ballot. */
   void campaignNow(Ballot handedOver) {
     if (state.isVoter() && !ignores(state.self(), handedOver)) {
       resetTimer();
@@ -135,7 +133,6 @@ final class Election {
     }
   }
 
-  /** Handles a pre-vote response. */
   void receive(Member voter, Encouraged answer) {
     state.observeBallot(answer.promised());
     if (preVoteRound != null && answer.granted() && answer.ballot().equals(preVoteRound.ballot())) {
@@ -150,12 +147,9 @@ final class Election {
     }
   }
 
-  /**
-   * @param handedOver the ballot of the leader that is transferring, or {@link Ballot#NONE}
-   */
   private void campaign(Ballot handedOver) {
     preVoteRound = null;
-    phaseOne.forget();
+    phaseOne.reset();
     Ballot ballot = state.next();
     storage.promise(ballot);
     state.become(Role.CANDIDATE, ballot, null);
@@ -166,16 +160,17 @@ final class Election {
   private void begin(Ballot ballot, Ballot handedOver) {
     if (state.isCandidateUnder(ballot)) {
       phaseOne.begin(ballot, handedOver);
-      promised.run();
+      onOwnPromise.run();
     }
   }
 
   // Voter side.
 
   /**
-   * Returns whether to ignore a candidate, and its ballot, because a leader is active.
+   * Returns whether to ignore a candidate's request because this server has a live leader.
    *
-   * @param endorsedBy the ballot of the leader that endorses the candidate, or {@link Ballot#NONE}
+   * @param endorsedBy the ballot of the leader that transfers leadership to the candidate, or
+   *     {@link Ballot#NONE}
    */
   boolean ignores(NodeId candidate, Ballot endorsedBy) {
     boolean hearsOther = hearsOtherLeader(candidate, endorsedBy);
@@ -187,15 +182,15 @@ final class Election {
   }
 
   /**
-   * Returns whether this server should ignore the candidate because it leads or recently heard a
-   * leader, and that leader does not endorse the candidate. For a candidate that is a voter, the
-   * settings must enable this; a non-voter, such as a removed server, never disrupts a leader.
+   * Returns whether this server is, or recently heard from, a leader other than {@code endorsedBy}.
+   * Against a candidate that is a voter this counts only with sticky leaders. Against a non-voter,
+   * such as a removed server, it always counts.
    */
   private boolean hearsOtherLeader(NodeId candidate, Ballot endorsedBy) {
     long next = storage.slots().chosen() + 1;
-    boolean counts = heedsLeader || !configurations.hasVoterFrom(next, candidate);
+    boolean isSticky = stickyLeader || !configurations.hasVoterFrom(next, candidate);
     boolean leads = state.leads() && !state.ballot().equals(endorsedBy);
-    return counts && (leads || sightings.areRecentOfOthers(endorsedBy));
+    return isSticky && (leads || sightings.areRecentOfOthers(endorsedBy));
   }
 
   /**

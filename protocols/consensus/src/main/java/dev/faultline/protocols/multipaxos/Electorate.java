@@ -8,7 +8,7 @@ import dev.faultline.protocols.replicated.Member;
 import org.apiguardian.api.API;
 
 /**
- * A configuration together with its quorum system.
+ * A cluster configuration together with the quorum system of its voters.
  *
  * @param quorums the quorum system over the voters' servers
  */
@@ -21,7 +21,7 @@ public record Electorate(Configuration configuration, QuorumSystem quorums) {
 
   /** Counts the votes of a configuration's voters. */
   public record Tally(Configuration configuration, Votes votes) {
-    /** Counts a voter once. Ignores all others, including a server that lost its disk. */
+    /** Counts a voter's vote once. Ignores non-voters, including a former voter with a new disk. */
     public void add(Member voter) {
       if (configuration.voters().contains(voter)) {
         votes.add(voter.server());

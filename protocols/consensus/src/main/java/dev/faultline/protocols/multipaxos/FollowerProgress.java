@@ -7,8 +7,8 @@ import java.util.TreeSet;
 /** The leader's view of one follower's replication progress. */
 final class FollowerProgress {
   /**
-   * How many later batches must be acknowledged before a batch counts as lost. It is the threshold
-   * of TCP's fast retransmit (RFC 5681, section 3.2).
+   * A batch counts as lost once this many later batches are acknowledged before it, as in TCP's
+   * fast retransmit (RFC 5681, section 3.2).
    */
   private static final int LOST_AFTER = 3;
 
@@ -24,9 +24,6 @@ final class FollowerProgress {
   private int overtaken;
   private boolean recentActive;
 
-  /**
-   * @param chosen the last chosen slot; replication starts after it
-   */
   FollowerProgress(Member member, long chosen) {
     this.member = member;
     this.accepted = chosen;
@@ -53,7 +50,6 @@ final class FollowerProgress {
     return chosen;
   }
 
-  /** Returns whether the follower has ever responded. */
   boolean hasResponded() {
     return hasResponded;
   }

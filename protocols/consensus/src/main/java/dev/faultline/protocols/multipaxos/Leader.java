@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase 2 of a leader: it proposes a value for each slot in turn and counts who accepted it (Paxos
- * Made Simple, section 3).
+ * The leader's side of phase 2: it proposes a value for each slot in turn and counts the
+ * acceptances (Paxos Made Simple, section 3).
  */
 final class Leader {
   private final Context<MultiPaxosMessage> context;
@@ -32,21 +32,18 @@ final class Leader {
   private final Acceptor acceptor;
   private final Learner learner;
   private final Replication replication;
-  private final Runnable progressed;
+  private final Runnable onProgress;
 
   /** Commands that wait for a slot. It is a set, so that client retries are deduplicated. */
   private final Set<Command> queue = new LinkedHashSet<>();
 
-  /** The slots that this leader proposed and that are not yet learned, in order. */
-  private final Deque<Open> open = new ArrayDeque<>();
+  /** The slots that this leader has proposed but not yet learned to be chosen, in order. */
+  private final Deque<InFlightSlot> inFlight = new ArrayDeque<>();
 
   private long next = 1;
 
-  private record Open(long slot, Tally tally) {}
+  private record InFlightSlot(long slot, Tally tally) {}
 
-  /**
-   * @param progressed called when more slots may have been chosen
-   */
   Leader(
       Context<MultiPaxosMessage> context,
       MultiPaxosRules rules,
@@ -57,7 +54,7 @@ final class Leader {
       Acceptor acceptor,
       Learner learner,
       Replication replication,
-      Runnable progressed) {
+      Runnable onProgress) {
     this.context = context;
     this.rules = rules;
     this.storage = storage;
@@ -67,13 +64,13 @@ final class Leader {
     this.acceptor = acceptor;
     this.learner = learner;
     this.replication = replication;
-    this.progressed = progressed;
+    this.onProgress = onProgress;
   }
 
   /** Starts leading at the first slot that is not known to be chosen. */
   void start() {
     queue.clear();
-    open.clear();
+    inFlight.clear();
     next = storage.slots().chosen() + 1;
     replication.start();
     proceed();
@@ -100,7 +97,6 @@ final class Leader {
     proceed();
   }
 
-  /** Returns whether a command is queued for a slot. */
   boolean isWaiting(Command value) {
     return queue.contains(value);
   }
@@ -119,16 +115,18 @@ final class Leader {
   }
 
   /**
-   * Returns whether this leader has executed every write that earlier leaders may have
-   * acknowledged. During a reconfiguration it also needs promises from the voters of the next slot,
-   * because until then it does not know which values they chose.
+   * Returns whether this leader has executed every write that an earlier leader may have
+   * acknowledged. During a reconfiguration it first needs promises from the next slot's voters, to
+   * learn which values they chose.
    */
-  boolean knowsAcknowledged() {
+  boolean hasExecutedEarlierWrites() {
     return phaseOne.isComplete()
         && rules.knowsAcknowledged(storage.slots().chosen(), phaseOne.lastAccepted());
   }
 
-  /** Proposes values for all available slots. Call when a slot is chosen or a promise arrives. */
+  /**
+   * Proposes as many slots as the window allows. Call when a slot is chosen or a promise arrives.
+   */
   void proceed() {
     dropLearnedSlots();
     phaseOne.askOthers();
@@ -171,14 +169,14 @@ final class Leader {
   private boolean mayProposeFor(long slot) {
     return rules.isWithinWindow(slot, storage.slots().chosen(), configurations.window())
         && slot == rules.nextSlot(slot, phaseOne.accepted())
-        && phaseOne.covers(slot);
+        && phaseOne.hasQuorumFor(slot);
   }
 
   private void propose(List<Command> values) {
     Ballot ballot = state.ballot();
     long first = next;
     for (Command value : values) {
-      open.add(new Open(next, configurations.at(next).tally(Phase.ACCEPT)));
+      inFlight.add(new InFlightSlot(next, configurations.at(next).tally(Phase.ACCEPT)));
       context.report(new Proposed(next, ballot, value));
       next++;
     }
@@ -196,7 +194,6 @@ final class Leader {
     }
   }
 
-  /** Handles a follower's acknowledgement of a batch. */
   void receive(Member from, Accepted answer) {
     if (rules.counts(answer.ballot(), state.ballot())) {
       learner.catchUpWith(from.server(), answer.chosen());
@@ -207,7 +204,7 @@ final class Leader {
   }
 
   private void count(Member acceptor, long first, int count) {
-    for (Open each : open) {
+    for (InFlightSlot each : inFlight) {
       boolean isInBatch = each.slot() >= first && each.slot() < first + count;
       if (isInBatch && !rules.decide(each.tally())) {
         each.tally().add(acceptor);
@@ -229,28 +226,25 @@ final class Leader {
   private void learn() {
     dropLearnedSlots();
     while (isNextChosen()) {
-      open.removeFirst();
+      inFlight.removeFirst();
       learner.chosenNext();
     }
     proceed();
-    progressed.run();
+    onProgress.run();
   }
 
   private boolean isNextChosen() {
-    Open first = open.peekFirst();
+    InFlightSlot first = inFlight.peekFirst();
     return first != null
         && first.slot() == storage.slots().chosen() + 1
         && rules.decide(first.tally());
   }
 
-  /**
-   * Stops tracking the proposed slots whose chosen values this leader has meanwhile learned from
-   * another server.
-   */
+  /** Stops counting acceptances for slots whose chosen values arrived from another server. */
   private void dropLearnedSlots() {
     long chosen = storage.slots().chosen();
-    while (!open.isEmpty() && open.getFirst().slot() <= chosen) {
-      open.removeFirst();
+    while (!inFlight.isEmpty() && inFlight.getFirst().slot() <= chosen) {
+      inFlight.removeFirst();
     }
     next = Math.max(next, chosen + 1);
   }

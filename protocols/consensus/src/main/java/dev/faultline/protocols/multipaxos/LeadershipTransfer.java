@@ -23,7 +23,9 @@ final class LeadershipTransfer {
   /** The latest transfer request, kept until this server hears from a new leader. */
   private @Nullable TransferRequest latest;
 
-  /** The heartbeat round whose confirmation proves that no other server took over; 0 for none. */
+  /**
+   * After a timeout, the heartbeat round that must confirm that this server still leads; else 0.
+   */
   private long confirmationRound;
 
   private record TransferRequest(NodeId operator, long number, NodeId to) {}
@@ -33,10 +35,10 @@ final class LeadershipTransfer {
     this.context = context;
     this.replication = replication;
     this.timeout = config.electionTimeout().max();
-    this.timer = context.timer("leadership transfer", this::giveUp);
+    this.timer = context.timer("leadership transfer", this::onTimeout);
   }
 
-  /** Starts a transfer. A repeated request only asks for the outcome of the earlier attempt. */
+  /** Starts a transfer. A retry of the same request does not restart it, but gets its outcome. */
   void ask(NodeId operator, long number, NodeId to) {
     TransferRequest request = new TransferRequest(operator, number, to);
     if (!request.equals(latest)) {
@@ -45,16 +47,18 @@ final class LeadershipTransfer {
       replication.transferTo(to);
       timer.restart(timeout);
     } else if (!timer.isRunning()) {
-      giveUp();
+      onTimeout();
     }
   }
 
-  private void giveUp() {
+  private void onTimeout() {
     confirmationRound = replication.startRound();
     proceed();
   }
 
-  /** Reports a failed transfer once the failure is certain. Call after any state change. */
+  /**
+   * Refuses a timed-out transfer once a quorum confirms this leader. Call after any state change.
+   */
   void proceed() {
     if (latest != null && confirmationRound > 0 && replication.isConfirmed(confirmationRound)) {
       confirmationRound = 0;

@@ -11,58 +11,56 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The learner role. It learns chosen values in slot order: by counting acceptances as leader, from
- * the leader's last chosen slot for values that it accepted itself, or by fetching the values
- * (Paxos Made Moderately Complex, section 4.4).
+ * The learner role: it learns chosen values in slot order. A leader counts acceptances. A follower
+ * uses the leader's last chosen slot for the values that it accepted itself, and fetches the other
+ * values (Paxos Made Moderately Complex, section 4.4).
  */
 final class Learner {
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
   private final Storage storage;
-  private final ChosenValueApplier execution;
+  private final ChosenValueApplier applier;
   private final int slotsPerMessage;
   private final Duration retryTimeout;
   private final SnapshotTransfer transfer;
-  private final Timer askAgain;
+  private final Timer retryTimer;
   private @Nullable NodeId source;
-  private long known;
-  private boolean asked;
+  private long remoteChosen;
+  private boolean requestPending;
 
-  /** The ID of the pending catch-up request, or else of the next one. */
-  private long number = MultiPaxosMessage.Learned.UNASKED + 1;
+  private long requestId = MultiPaxosMessage.Learned.UNASKED + 1;
 
   Learner(
       Context<MultiPaxosMessage> context,
       MultiPaxosRules rules,
       Storage storage,
-      ChosenValueApplier execution,
+      ChosenValueApplier applier,
       MultiPaxosConfig config) {
     this.context = context;
     this.rules = rules;
     this.storage = storage;
-    this.execution = execution;
+    this.applier = applier;
     this.slotsPerMessage = config.entriesPerAppend();
     this.retryTimeout = config.heartbeat();
     this.transfer = new SnapshotTransfer(config.snapshotChunk());
-    this.askAgain = context.timer("learn", this::askAgain);
+    this.retryTimer = context.timer("learn", this::askAgain);
   }
 
-  /** Forgets the last chosen slot that other servers reported, since those servers may be gone. */
-  void forgetOthers() {
-    known = storage.slots().chosen();
+  /** Forgets the chosen slots that other servers reported, since those servers may be gone. */
+  void resetRemoteChosen() {
+    remoteChosen = storage.slots().chosen();
   }
 
-  /** Returns whether another server has reported chosen slots that this one lacks. */
   private boolean isBehind() {
-    return storage.slots().chosen() < known;
+    return storage.slots().chosen() < remoteChosen;
   }
 
-  /** Marks the next slot as chosen with the value stored there, and executes it. */
+  /** Marks the next slot as chosen and executes the value that this server accepted in it. */
   void chosenNext() {
     SlotLog slots = storage.slots();
     long slot = slots.chosen() + 1;
     slots.chosenTo(slot);
-    execution.execute(slot, slots.chosenAt(slot));
+    applier.execute(slot, slots.chosenAt(slot));
   }
 
   /** Handles the last chosen slot that the leader announced. */
@@ -80,25 +78,25 @@ final class Learner {
 
   /** Records another server's last chosen slot, and requests any missing values from it. */
   void catchUpWith(NodeId other, long chosen) {
-    if (chosen >= known) {
-      known = chosen;
+    if (chosen >= remoteChosen) {
+      remoteChosen = chosen;
       source = other;
     }
-    if (isBehind() && !asked) {
+    if (isBehind() && !requestPending) {
       ask();
     }
   }
 
   private void ask() {
     if (source != null) {
-      asked = true;
-      context.send(source, new Learn(number, storage.slots().chosen() + 1, transfer.next()));
-      askAgain.restart(retryTimeout);
+      requestPending = true;
+      context.send(source, new Learn(requestId, storage.slots().chosen() + 1, transfer.next()));
+      retryTimer.restart(retryTimeout);
     }
   }
 
   private void askAgain() {
-    asked = false;
+    requestPending = false;
     if (isBehind()) {
       ask();
     }
@@ -128,21 +126,21 @@ final class Learner {
   /** Handles a snapshot chunk from a server that has compacted the missing slots. */
   void receive(NodeId from, MultiPaxosMessage.SnapshotPart answer) {
     if (completesRequest(answer.number()) && answer.part().slot() > storage.slots().chosen()) {
-      transfer.receive(answer).ifPresent(execution::install);
+      transfer.receive(answer).ifPresent(applier::install);
     }
     catchUpWith(from, answer.chosen());
   }
 
   /**
-   * Completes the pending request if this response matches it. Each response triggers the next
-   * request, so duplicates must be ignored or the requests would multiply.
+   * Returns whether a response matches the pending request, and if so completes the request.
+   * Duplicates must not match: each completion sends a new request, so requests would multiply.
    */
   private boolean completesRequest(long answered) {
-    boolean isAnswer = asked && answered == number;
+    boolean isAnswer = requestPending && answered == requestId;
     if (isAnswer) {
-      asked = false;
-      number++;
-      askAgain.cancel();
+      requestPending = false;
+      requestId++;
+      retryTimer.cancel();
     }
     return isAnswer;
   }
@@ -153,7 +151,7 @@ final class Learner {
     for (int i = 0; i < values.size(); i++) {
       if (rules.isNext(firstSlot + i, slots.chosen())) {
         storage.learn(values.get(i));
-        execution.execute(firstSlot + i, values.get(i));
+        applier.execute(firstSlot + i, values.get(i));
       }
     }
   }

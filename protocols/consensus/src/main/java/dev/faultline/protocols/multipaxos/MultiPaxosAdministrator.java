@@ -5,6 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.order.Administrator;
 import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
+import dev.faultline.protocols.consensus.common.LeaderSearch;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Ask;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.AskElsewhere;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Carried;
@@ -12,7 +13,6 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Operators;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Refused;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,23 +27,15 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
   private final Duration timeout;
   private final Timer retry;
 
-  /** The possible leaders: every server that this node has heard of. */
-  private final List<NodeId> servers;
-
-  private NodeId server;
+  private final LeaderSearch leader;
   private long number;
-  private boolean followsHints;
   private @Nullable Ask pending;
   private Consumer<OrderOutcome> done = outcome -> {};
 
-  /**
-   * @param servers the initial members
-   */
   public MultiPaxosAdministrator(
-      Context<MultiPaxosMessage> context, List<NodeId> servers, MultiPaxosConfig config) {
+      Context<MultiPaxosMessage> context, List<NodeId> initialMembers, MultiPaxosConfig config) {
     this.context = context;
-    this.servers = new ArrayList<>(servers);
-    this.server = servers.get(0);
+    this.leader = new LeaderSearch(initialMembers);
     this.timeout = config.clientRetry();
     this.retry = context.timer("retry", this::retry);
   }
@@ -66,15 +58,18 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
   }
 
   private void ask(Ask order) {
-    context.send(server, order);
-    followsHints = true;
+    context.send(leader.target(), order);
+    leader.startAttempt();
     retry.restart(timeout);
   }
 
-  /** Resends the command to the next server in turn; the leader may still be working on it. */
+  /**
+   * Resends the command to the next server, round robin. It does not give up, because the leader
+   * may still be working on the command.
+   */
   private void retry() {
     if (pending != null) {
-      server = servers.get((servers.indexOf(server) + 1) % servers.size());
+      leader.retryAfter(leader.target());
       ask(pending);
     }
   }
@@ -91,22 +86,12 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
       case Carried(long about) when about == order.number() -> finish(new OrderOutcome.Done());
       case Refused(long about, String why) when about == order.number() ->
           finish(new OrderOutcome.Refused(why));
-      case AskElsewhere(long about, Optional<NodeId> hint)
-          when about == order.number() && from.equals(server) && hint.isPresent() ->
-          follow(order, hint.get());
-      case Operators other -> {} // stale, or meant for servers
-    }
-  }
-
-  /** Follows at most one redirect per attempt, so that two servers cannot cause a loop. */
-  private void follow(Ask order, NodeId leader) {
-    if (followsHints) {
-      followsHints = false;
-      if (!servers.contains(leader)) {
-        servers.add(leader);
+      case AskElsewhere(long about, Optional<NodeId> hint) when about == order.number() -> {
+        if (leader.redirect(from, hint)) {
+          context.send(leader.target(), order);
+        }
       }
-      server = leader;
-      context.send(server, order);
+      case Operators other -> {} // stale, or meant for servers
     }
   }
 
@@ -117,7 +102,7 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
 
   @Override
   public View view() {
-    return new View(Optional.ofNullable(pending).map(Ask::order), server);
+    return new View(Optional.ofNullable(pending).map(Ask::order), leader.target());
   }
 
   /**

@@ -6,12 +6,12 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 
 /**
- * Diagnostic facts about how servers treat clients and each other. Most are rare, and some are
- * reported only by a server that breaks a rule.
+ * Diagnostic facts about reads and elections, for invariants that detect root causes. Most are
+ * rare, and some are reported only by a server with a flaw.
  */
 public interface MultiPaxosConduct extends Fact {
   /**
-   * A leader serves its first read, or read slot request, under its ballot.
+   * A leader serves its first read or ReadIndex request under its ballot.
    *
    * @param executed the last slot that it has executed
    * @param alone whether it has neither a lease nor a response from any other server
@@ -28,9 +28,10 @@ public interface MultiPaxosConduct extends Fact {
   }
 
   /**
-   * A leader serves reads under a lease that it has given up or that is about to expire.
+   * A leader serves lease reads in the last tenth of its lease, or after it started a leadership
+   * transfer.
    *
-   * @param age of the lease on the leader's clock, in nanoseconds
+   * @param age the age of the lease on the leader's clock, in nanoseconds
    * @param handedOver whether it has started a leadership transfer
    */
   record ReadByLateLease(Ballot ballot, long age, boolean handedOver) implements MultiPaxosConduct {
@@ -46,8 +47,8 @@ public interface MultiPaxosConduct extends Fact {
   }
 
   /**
-   * A server handled a candidate's request instead of ignoring it, although the server leads or
-   * hears from a leader that is not transferring leadership.
+   * A server handled a candidate's request although it has a live leader, and no leadership
+   * transfer is in progress.
    */
   record HeededRival(Ballot ballot, NodeId candidate) implements MultiPaxosConduct {
     @Override

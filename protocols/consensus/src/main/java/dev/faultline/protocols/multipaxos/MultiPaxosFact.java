@@ -12,7 +12,7 @@ import dev.faultline.trace.Membership;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** The facts that Multi-Paxos servers report. The trace records which server reported each. */
+/** The facts (trace events) that Multi-Paxos servers report. */
 public sealed interface MultiPaxosFact extends Fact {
   /**
    * A server started and recovered its state from disk.
@@ -32,10 +32,7 @@ public sealed interface MultiPaxosFact extends Fact {
       return disk == Member.FORMATTED ? "started" : "started with a blank disk";
     }
 
-    /**
-     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
-     * builds, which did not mention a blank disk.
-     */
+    /** Also matches the text that earlier Faultline builds stored, which omitted a blank disk. */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (promised.round() == 0 && words.equals("started"));
@@ -43,10 +40,9 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A server found that its disk lost a synced record. It halts, because continuing without the
-   * record could break a promise.
+   * A server halted because its disk lost a synced record, without which it could break a promise.
    *
-   * @param position of the record in the server's write-ahead log
+   * @param position the record's position in the write-ahead log
    */
   record FoundDamage(long position) implements MultiPaxosFact {
     @Override
@@ -129,8 +125,8 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A server has learned the values of all slots that precede the newest configuration, so the
-   * members of earlier configurations are no longer needed.
+   * The newest configuration has taken effect on a server: it has learned all earlier slots, so it
+   * no longer needs the old members.
    *
    * @param position the last slot of the previous configuration
    */
@@ -167,11 +163,12 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A server learned a new configuration. The old voters are needed until it takes effect.
+   * A server learned that a new configuration was chosen. The old voters are needed until it takes
+   * effect.
    *
    * @param position the slot in which it was chosen
    * @param from the slot at which it takes effect
-   * @param members the voters of all slots that are not yet known to be chosen
+   * @param members the old and the new voters
    */
   record MembersChosen(
       long position, long from, Configuration configuration, List<NodeId> members, int core)

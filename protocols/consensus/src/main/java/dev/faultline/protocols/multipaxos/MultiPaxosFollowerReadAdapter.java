@@ -10,32 +10,15 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Connects {@link FollowerReads} to a Multi-Paxos server (as in Raft: Ongaro's dissertation,
- * section 6.4, end).
- */
-final class MultiPaxosFollowerReadAdapter implements FollowerReads.Host<Ballot, ClientRequest> {
-  private final Context<MultiPaxosMessage> context;
-  private final MultiPaxosRules rules;
-  private final Storage storage;
-  private final ServerState state;
-  private final Configurations configurations;
-  private final Answers<MultiPaxosMessage> answers;
-
-  MultiPaxosFollowerReadAdapter(
-      Context<MultiPaxosMessage> context,
-      MultiPaxosRules rules,
-      Storage storage,
-      ServerState state,
-      Configurations configurations,
-      Answers<MultiPaxosMessage> answers) {
-    this.context = context;
-    this.rules = rules;
-    this.storage = storage;
-    this.state = state;
-    this.configurations = configurations;
-    this.answers = answers;
-  }
+/** Connects {@link FollowerReads} to a Multi-Paxos server (Ongaro's dissertation, section 6.4). */
+record MultiPaxosFollowerReadAdapter(
+    Context<MultiPaxosMessage> context,
+    MultiPaxosRules rules,
+    Storage storage,
+    ServerState state,
+    Configurations configurations,
+    Answers<MultiPaxosMessage> answers)
+    implements FollowerReads.Host<Ballot, ClientRequest> {
 
   @Override
   public boolean isMember() {

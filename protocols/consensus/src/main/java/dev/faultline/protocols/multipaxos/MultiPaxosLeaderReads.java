@@ -9,8 +9,8 @@ import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.values.NodeId;
 
 /**
- * Serves a leader's reads without using a slot, once the leader has executed all that earlier
- * leaders may have acknowledged.
+ * Serves reads on the leader without proposing them. Reads wait until the leader has executed every
+ * write that an earlier leader may have acknowledged.
  */
 final class MultiPaxosLeaderReads extends LeaderReads<MultiPaxosLeaderReads.Read> {
   private final Context<MultiPaxosMessage> context;
@@ -19,15 +19,12 @@ final class MultiPaxosLeaderReads extends LeaderReads<MultiPaxosLeaderReads.Read
   private final Leader leader;
   private final Answers<MultiPaxosMessage> answers;
 
-  /** The last ballot under which this server, as leader, answered reads. */
-  private Ballot begunUnder = Ballot.NONE;
+  private Ballot lastBallotWithReads = Ballot.NONE;
 
-  /** A pending read request. */
   sealed interface Read {
-    /** A client's read. */
     record OfClient(ClientRequest request) implements Read {}
 
-    /** Another server's request for a read slot; the response echoes {@code number}. */
+    /** A follower's ReadIndex request; the response echoes {@code number}. */
     record OfServer(NodeId server, long number) implements Read {}
   }
 
@@ -48,14 +45,14 @@ final class MultiPaxosLeaderReads extends LeaderReads<MultiPaxosLeaderReads.Read
 
   @Override
   protected boolean isReady() {
-    return leader.knowsAcknowledged();
+    return leader.hasExecutedEarlierWrites();
   }
 
   @Override
   protected void begin(boolean alone) {
-    if (state.ballot().isAbove(begunUnder)) {
-      begunUnder = state.ballot();
-      context.report(new ReadsBegan(begunUnder, storage.slots().chosen(), alone));
+    if (state.ballot().isAbove(lastBallotWithReads)) {
+      lastBallotWithReads = state.ballot();
+      context.report(new ReadsBegan(lastBallotWithReads, storage.slots().chosen(), alone));
     }
   }
 

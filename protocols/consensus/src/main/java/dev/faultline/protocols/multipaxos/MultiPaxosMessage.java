@@ -80,9 +80,9 @@ public sealed interface MultiPaxosMessage {
   record InSlot(long slot, Acceptance acceptance) {}
 
   /**
-   * Phase 2a for a batch of slots, or a heartbeat when it is empty.
+   * Phase 2a for a batch of slots, or a heartbeat when the batch is empty.
    *
-   * @param values of {@code firstSlot} and those after it
+   * @param values the values of consecutive slots, starting at {@code firstSlot}
    * @param chosen the last slot that the leader knows to be chosen
    * @param round the leader's heartbeat round; echoed in the response
    */
@@ -106,10 +106,10 @@ public sealed interface MultiPaxosMessage {
       implements Answer {}
 
   /**
-   * The sender has promised a higher ballot (Paxos Made Simple, section 2.2; not needed for
-   * safety).
+   * Rejects a request because the sender has promised a higher ballot. It is an optimization, not
+   * needed for safety (Paxos Made Simple, section 2.2).
    *
-   * @param promised the ballot that it promised
+   * @param promised the ballot that the sender promised
    */
   record Rejected(long disk, Ballot promised) implements Answer {}
 
@@ -122,10 +122,10 @@ public sealed interface MultiPaxosMessage {
   record Learn(long number, long firstSlot, Piece from) implements Internal {}
 
   /**
-   * A position in a snapshot.
+   * The position of a chunk in a snapshot.
    *
    * @param slot the last slot that the snapshot covers
-   * @param offset in its items
+   * @param offset the index of the chunk's first item
    */
   record Piece(long slot, int offset) {}
 
@@ -143,7 +143,7 @@ public sealed interface MultiPaxosMessage {
    * A catch-up response with chosen values.
    *
    * @param number the request ID, or {@link #UNASKED}
-   * @param values of {@code firstSlot} and those after it
+   * @param values the values of consecutive slots, starting at {@code firstSlot}
    * @param chosen the last slot that the sender knows to be chosen
    */
   record Learned(long number, long firstSlot, List<Command> values, long chosen)
@@ -157,10 +157,10 @@ public sealed interface MultiPaxosMessage {
   }
 
   /**
-   * A ReadIndex request: a server asks the leader which slot it must execute before it serves its
+   * A ReadIndex request: a follower asks the leader which slot it must execute before it serves its
    * pending reads (as in Raft: Ongaro's dissertation, section 6.4).
    *
-   * @param ballot of the leader
+   * @param ballot the leader's ballot
    * @param number the request ID, echoed in the response
    */
   record AskReadSlot(Ballot ballot, long number) implements Internal {}
@@ -168,11 +168,11 @@ public sealed interface MultiPaxosMessage {
   /**
    * The leader's response to {@link AskReadSlot}.
    *
-   * @param slot the last that the server must have executed
+   * @param slot the slot that the follower must execute before it serves the reads
    */
   record ReadSlot(Ballot ballot, long number, long slot) implements Internal {}
 
-  /** A message that carries an admin command, its response, or a query that the command needs. */
+  /** A message about an admin command: the command, its response, or a disk ID query. */
   sealed interface Operators extends MultiPaxosMessage {}
 
   /**
@@ -206,10 +206,10 @@ public sealed interface MultiPaxosMessage {
       implements MultiPaxosMessage {}
 
   /**
-   * A client asks for a session.
+   * A client asks the leader to register a session.
    *
    * @param session the client's provisional session, echoed in the response
-   * @param sequence the number of the waiting operation, also echoed
+   * @param sequence the sequence number of the operation that waits for the session, also echoed
    */
   record SessionRequest(Session session, long sequence) implements MultiPaxosMessage {}
 

@@ -54,10 +54,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Multi-Paxos server: proposer, acceptor and learner in one. This class tracks the role and
- * dispatches messages; {@link Election}, {@link PhaseOne}, {@link Leader}, {@link Replication},
- * {@link Acceptor}, {@link Learner}, {@link ChosenValueApplier}, {@link MultiPaxosLeaderReads},
- * {@link FollowerReads}, {@link Answers}, {@link QuorumCheck} and {@link Reconfiguration} do the
- * work, all under the same {@link MultiPaxosRules}.
+ * dispatches each message to a component, such as {@link Election}, {@link PhaseOne}, {@link
+ * Leader}, {@link Acceptor} or {@link Learner}. All components share one {@link MultiPaxosRules}.
  */
 public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Context<MultiPaxosMessage> context;
@@ -65,7 +63,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Storage storage;
   private final Configurations configurations;
   private final ServerState state;
-  private final ChosenValueApplier execution;
+  private final ChosenValueApplier applier;
   private final Acceptor acceptor;
   private final Learner learner;
   private final PhaseOne phaseOne;
@@ -76,37 +74,26 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final MultiPaxosLeaderReads reads;
   private final FollowerReads<Ballot, ClientRequest> followerReads;
   private final QuorumCheck quorumCheck;
-  private final LeadershipTransfer handover;
+  private final LeadershipTransfer transfer;
   private final Reconfiguration reconfiguration;
   private final LeaderProgram program;
 
-  /**
-   * The number of commands that the {@link LeaderProgram} has proposed since this server last
-   * started.
-   */
+  /** The number of commands that the {@link LeaderProgram} has proposed in this incarnation. */
   private long ownCommands;
 
-  /**
-   * Creates a server with a key-value store.
-   *
-   * @param servers the initial members
-   */
+  /** Creates a server whose state machine is a key-value store. */
   public MultiPaxosNode(
       Context<MultiPaxosMessage> context,
-      List<NodeId> servers,
+      List<NodeId> initialMembers,
       MultiPaxosConfig config,
       MultiPaxosRules rules) {
-    this(context, servers, config, rules, new KvStore(), LeaderProgram.NONE);
+    this(context, initialMembers, config, rules, new KvStore(), LeaderProgram.NONE);
   }
 
-  /**
-   * @param servers the initial members
-   * @param stateMachine executes what was chosen, slot by slot
-   * @param program runs while this server is leader
-   */
+  /** Creates a server with any state machine; {@code program} runs while it is leader. */
   public MultiPaxosNode(
       Context<MultiPaxosMessage> context,
-      List<NodeId> servers,
+      List<NodeId> initialMembers,
       MultiPaxosConfig config,
       MultiPaxosRules rules,
       StateMachine<?, ?> stateMachine,
@@ -116,7 +103,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     this.program = program;
     storage = new Storage(context.disk());
     configurations =
-        new Configurations(config.quorum(), config.window(), Configuration.initial(servers));
+        new Configurations(config.quorum(), config.window(), Configuration.initial(initialMembers));
     state = new ServerState(context.self(), rules, storage, configurations);
     Sessions machine = new Sessions(rules, stateMachine);
     openings = new Openings(context, config.sessions(), config.clientRetry(), machine);
@@ -128,11 +115,11 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             MultiPaxosWire::message,
             () -> state.hint(context.random()),
             Acknowledged::new);
-    execution =
+    applier =
         new ChosenValueApplier(
             context, storage, configurations, machine, state, answers, config.snapshotEvery());
     acceptor = new Acceptor(context, rules, storage, config.entriesPerAppend());
-    learner = new Learner(context, rules, storage, execution, config);
+    learner = new Learner(context, rules, storage, applier, config);
     phaseOne = new PhaseOne(context, rules, storage, state, configurations, learner);
     election =
         new Election(
@@ -168,10 +155,10 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             config.electionTimeout(),
             replication::mayStayLeader,
             this::stepDown);
-    handover = new LeadershipTransfer(context, config, replication);
+    transfer = new LeadershipTransfer(context, config, replication);
     reconfiguration =
         new Reconfiguration(
-            context, rules, storage, state, configurations, replication, leader, handover);
+            context, rules, storage, state, configurations, replication, leader, transfer);
   }
 
   @Override
@@ -194,7 +181,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             storage.snapshot().slot(),
             slots.chosen(),
             slots.last()));
-    execution.recover();
+    applier.recover();
     election.start();
     followerReads.start();
   }
@@ -271,8 +258,8 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   }
 
   /**
-   * Returns whether to handle a prepare request rather than ignore it. The current leader also
-   * sends such requests, to new configurations, and then counts as endorsing itself.
+   * Returns whether to handle a prepare request. Requests from the current leader, which runs phase
+   * 1 with new members, are not ignored because of that same leader.
    */
   private boolean considersCandidate(NodeId from, Prepare prepare) {
     boolean leads = prepare.ballot().equals(state.ballot());
@@ -290,7 +277,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private void accept(NodeId from, Accept accept) {
     if (!state.follows(accept.ballot())) {
       follow(accept.ballot(), from);
-      handover.follow(from);
+      transfer.follow(from);
     }
     election.recordLeaderContact();
     long chosen = storage.slots().chosen();
@@ -302,7 +289,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   /**
    * Acknowledges a batch once it is durable.
    *
-   * @param chosen the last chosen slot before the write; later progress may not be durable yet
+   * @param chosen the last chosen slot before the batch was written; a later one may not be durable
    */
   private void accepted(NodeId from, Accept accept, SlotBatch batch, long chosen) {
     context.send(
@@ -353,7 +340,6 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** Becomes leader once phase 1 is complete. */
   private void leadIfPromised() {
     if (state.role() == Role.CANDIDATE && phaseOne.isComplete()) {
       state.become(Role.LEADER, state.ballot(), context.self());
@@ -387,16 +373,16 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
     if (before == Role.LEADER) {
       quorumCheck.stop();
-      reconfiguration.giveUp();
-      handover.stop();
-      giveUp(leader.stop());
+      reconfiguration.dropCommand();
+      transfer.stop();
+      redirectClients(leader.stop());
       election.resetTimer();
       program.end();
     }
   }
 
   /** Redirects the clients of unfinished reads and commands. */
-  private void giveUp(List<Command> unfinished) {
+  private void redirectClients(List<Command> unfinished) {
     reads.giveUp();
     unfinished.forEach(answers::giveUp);
   }
@@ -426,10 +412,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /**
-   * Proposes a client's session registration, unless it is already queued: a duplicate must not be
-   * counted as another session.
-   */
+  /** Proposes a session registration, unless a duplicate of it is already queued. */
   private void open(OpenSession opening) {
     if (!leader.isWaiting(opening)) {
       openings.proposed();
@@ -442,11 +425,11 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     if (state.leads()) {
       reads.proceed();
       reconfiguration.proceed();
-      handover.proceed();
+      transfer.proceed();
     }
   }
 
-  /** Steps down because this leader has lost its quorum, so another server may lead. */
+  /** Steps down because this leader lost its quorum, or was removed and has no successor. */
   private void stepDown() {
     follow(state.ballot(), null);
   }

@@ -10,8 +10,8 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The safety rules of Multi-Paxos: each method is one rule and cites its source. All parts of a
- * server share one instance. A flaw is a subclass that overrides the one rule that it breaks.
+ * The rules of Multi-Paxos, one method for each, with its source. A flaw (an injected bug) is a
+ * subclass that overrides the rule that it breaks. All components of a server share one instance.
  */
 public class MultiPaxosRules extends SessionRules {
   /**
@@ -24,21 +24,18 @@ public class MultiPaxosRules extends SessionRules {
     storage.whenDurable(action);
   }
 
-  /**
-   * An acceptor recovers its promise after a restart (Paxos Made Simple, section 2.5).
-   *
-   * @param stored the highest ballot that it had answered
-   */
+  /** An acceptor recovers its promised ballot after a restart (Paxos Made Simple, section 2.5). */
   protected Ballot recoverPromise(Ballot stored) {
     return stored;
   }
 
   /**
-   * Recovery may truncate only the unsynced tail of the write-ahead log, because other servers rely
-   * on synced records (Paxos Made Simple, section 2.5; Alagappan et al., FAST 2018).
+   * Returns whether damage in the write-ahead log is a torn write, which recovery may truncate.
+   * Only the unsynced tail qualifies, because other servers rely on synced records (Paxos Made
+   * Simple, section 2.5; Alagappan et al., FAST 2018).
    *
    * @param whole the position where the undamaged records end
-   * @param vouched the position up to which records are known to have been durable
+   * @param vouched the position up to which records are known to have been synced
    */
   protected boolean isTorn(long whole, long vouched) {
     return Torn.UNLESS_VOUCHED_FOR.isTorn(whole, vouched);
@@ -66,12 +63,12 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * A server that hears from a leader ignores candidates, unless that leader endorses them (as in
-   * Raft: Ongaro's dissertation, sections 4.2.3 and 9.6). An endorsement does not override another
-   * leader that the server has also heard. During a reconfiguration there can be two, one of them
-   * elected by old voters that do not know that all their slots are chosen.
+   * A server with a live leader ignores candidates, unless that leader is transferring leadership
+   * to them (as in Raft: Ongaro's dissertation, sections 4.2.3 and 9.6). A transfer by one leader
+   * does not override a second live leader. There can be two during a reconfiguration, if old
+   * voters elect one before they learn that they were replaced.
    *
-   * @param hearsOther whether the server heard a leader other than the endorsing one
+   * @param hearsOther whether the server has a live leader other than the transferring one
    */
   protected boolean ignoresCandidate(boolean hearsOther) {
     return hearsOther;
@@ -110,9 +107,9 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * Returns whether a promise reports the acceptor's acceptance for this slot, and so counts for
-   * the slot. It does only if the acceptor did not know the slot to be chosen (Paxos Made Simple,
-   * section 2.2, P2c).
+   * Returns whether a promise counts toward the phase 1 quorum of a slot. A promise omits the
+   * accepted values of slots that the acceptor knew to be chosen, so it counts only for later slots
+   * (Paxos Made Simple, section 2.2, P2c).
    *
    * @param chosen the last slot that the acceptor knew to be chosen
    */
@@ -139,8 +136,8 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * A leader skips no slot. It fills gaps between recovered slots with no-ops, so that the later
-   * slots can be executed (Paxos Made Simple, section 3).
+   * Returns the next slot to propose for. A leader skips none: it fills the gaps between recovered
+   * slots with no-ops, so that later slots can be executed (Paxos Made Simple, section 3).
    *
    * @param slot the first slot that the leader has not proposed for
    * @param accepted the acceptances that phase 1 reported, by slot
@@ -150,8 +147,8 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * A server asks whether a quorum would promise before it raises its ballot (as in Raft: Ongaro's
-   * dissertation, section 9.6).
+   * Pre-vote: a server asks whether a quorum would promise before it raises its ballot (as in Raft:
+   * Ongaro's dissertation, section 9.6).
    */
   protected boolean asksFirst(MultiPaxosConfig config) {
     return config.preVote();
@@ -191,8 +188,8 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * New members become voters only once they have caught up, except for slots in flight. Until then
-   * they would count as failed (as in Raft: Ongaro's dissertation, section 4.2.1).
+   * A new member becomes a voter only once it has caught up, apart from the slots in flight. A
+   * lagging voter would count as a failed one (as in Raft: Ongaro's dissertation, section 4.2.1).
    */
   protected boolean mayJoin(boolean upToDate) {
     return upToDate;
@@ -224,9 +221,9 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * Returns whether a server already holds the value of a slot that the leader announced as chosen.
-   * It does only if it accepted the value under the leader's ballot, since each ballot has one
-   * value per slot.
+   * Returns whether a follower's accepted value for a slot is the one that the leader announced as
+   * chosen. That is certain only if it was accepted under the leader's ballot, because a ballot has
+   * one value per slot.
    */
   protected boolean knowsValue(Ballot accepted, Ballot leaders) {
     return accepted.equals(leaders);
@@ -251,9 +248,8 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * Returns whether a server may answer a read. It must have executed up to the read slot, which
-   * covers all that was chosen when it asked the leader (as in Raft: Ongaro's dissertation, section
-   * 6.4).
+   * A follower serves a read once it has executed the read slot, which is the leader's last chosen
+   * slot at the time of the request (as in Raft: Ongaro's dissertation, section 6.4).
    */
   protected boolean mayAnswerRead(long readSlot, long executed) {
     return readSlot <= executed;

@@ -17,12 +17,11 @@ import org.jspecify.annotations.Nullable;
 public final class MultiPaxosWire implements Wire<MultiPaxosMessage> {
   private final boolean opensSessions;
 
-  /** Creates the converter for a system with this configuration. */
   public MultiPaxosWire(MultiPaxosConfig config) {
     this.opensSessions = config.sessions() > 0;
   }
 
-  /** Returns the client timeouts. After a refusal without a hint a client waits one heartbeat. */
+  /** Returns a client's request timeout, and its backoff after a redirect without a leader hint. */
   public static KvClient.Patience patience(MultiPaxosConfig config) {
     return new KvClient.Patience(config.clientRetry(), config.heartbeat());
   }

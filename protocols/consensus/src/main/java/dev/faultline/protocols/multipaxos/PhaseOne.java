@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A proposer's phase 1, once for all slots that it does not know to be chosen (Paxos Made Simple,
- * section 3).
+ * Phase 1 of a proposer, run once for all slots that it does not know to be chosen (Paxos Made
+ * Simple, section 3).
  *
- * <p>It continues while the server leads: the members of a configuration that was chosen meanwhile
- * are asked too, before anything is proposed in a slot for which they are voters.
+ * <p>The phase continues while the server leads: when a new configuration is chosen, the leader
+ * needs promises from its voters before it proposes for their slots.
  */
 final class PhaseOne {
   private final Context<MultiPaxosMessage> context;
@@ -31,7 +31,7 @@ final class PhaseOne {
   private final Learner learner;
   private final Set<Member> asked = new LinkedHashSet<>();
 
-  /** The members that promised, each with the last slot that it then knew to be chosen. */
+  /** For each member that promised, the last slot that it then knew to be chosen. */
   private final Map<Member, Long> promised = new LinkedHashMap<>();
 
   private final NavigableMap<Long, Acceptance> accepted = new TreeMap<>();
@@ -53,8 +53,7 @@ final class PhaseOne {
     this.learner = learner;
   }
 
-  /** Discards the promises and acceptances that were collected for the previous ballot. */
-  void forget() {
+  void reset() {
     asked.clear();
     promised.clear();
     accepted.clear();
@@ -72,14 +71,14 @@ final class PhaseOne {
     for (InSlot held : storage.slots().heldFrom(firstSlot())) {
       accepted.put(held.slot(), held.acceptance());
     }
-    learner.forgetOthers();
+    learner.resetRemoteChosen();
     askOthers();
   }
 
   /** Sends one prepare request to each voter of every configuration that lacks a quorum. */
   void askOthers() {
     for (Electorate electorate : configurations.from(firstSlot())) {
-      if (!supports(electorate, firstSlot())) {
+      if (!hasQuorum(electorate, firstSlot())) {
         electorate.configuration().voters().forEach(this::ask);
       }
     }
@@ -98,7 +97,6 @@ final class PhaseOne {
     askOthers();
   }
 
-  /** Handles a promise for the current ballot. */
   void receive(Member acceptor, Promise promise) {
     learner.learnValues(promise.firstSlot(), promise.learned());
     learner.catchUpWith(acceptor.server(), promise.chosen());
@@ -109,16 +107,15 @@ final class PhaseOne {
     askOthers();
   }
 
-  /** Returns whether a quorum of the slot's voters has promised. */
-  boolean covers(long slot) {
-    return supports(configurations.at(slot), slot);
+  boolean hasQuorumFor(long slot) {
+    return hasQuorum(configurations.at(slot), slot);
   }
 
   /**
-   * Returns whether a quorum has promised and reported its acceptances for a slot. An acceptor that
-   * knew the slot to be chosen omits it, so this server must learn the value from it.
+   * Returns whether the promises form a quorum for a slot. A promise does not count if its acceptor
+   * knew the slot to be chosen; this server must then learn the value instead.
    */
-  private boolean supports(Electorate electorate, long slot) {
+  private boolean hasQuorum(Electorate electorate, long slot) {
     Tally tally = electorate.tally(Phase.PREPARE);
     promised.forEach((member, chosen) -> {
       if (rules.tellsAccepted(chosen, slot)) {
@@ -130,7 +127,7 @@ final class PhaseOne {
 
   /** Returns whether a quorum has promised for the first slot not known to be chosen. */
   boolean isComplete() {
-    return covers(firstSlot());
+    return hasQuorumFor(firstSlot());
   }
 
   /** Returns the last slot for which any promise reported an acceptance. */

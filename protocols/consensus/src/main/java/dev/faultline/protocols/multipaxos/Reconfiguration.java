@@ -22,10 +22,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's handling of admin commands. It asks new members for their disk IDs, lets them catch
+ * Carries out admin commands on the leader. It asks new members for their disk IDs, lets them catch
  * up, proposes the new configuration, and responds once that is in effect (Reconfiguring a State
- * Machine, section 3). Commands state the desired outcome, so they are idempotent, even when
- * retried at another leader.
+ * Machine, section 3). A command states the desired membership, so retrying it is idempotent, even
+ * at another leader.
  */
 final class Reconfiguration {
   private final Context<MultiPaxosMessage> context;
@@ -35,7 +35,7 @@ final class Reconfiguration {
   private final Configurations configurations;
   private final Replication replication;
   private final Leader leader;
-  private final LeadershipTransfer handover;
+  private final LeadershipTransfer leadershipTransfer;
   private final SortedMap<NodeId, Long> disks = new TreeMap<>();
   private @Nullable NodeId operator;
   private @Nullable Ask pending;
@@ -48,7 +48,7 @@ final class Reconfiguration {
       Configurations configurations,
       Replication replication,
       Leader leader,
-      LeadershipTransfer handover) {
+      LeadershipTransfer leadershipTransfer) {
     this.context = context;
     this.rules = rules;
     this.storage = storage;
@@ -56,35 +56,32 @@ final class Reconfiguration {
     this.configurations = configurations;
     this.replication = replication;
     this.leader = leader;
-    this.handover = handover;
+    this.leadershipTransfer = leadershipTransfer;
   }
 
-  /** Handles a new or retried admin command. */
   void receive(NodeId from, Ask ask) {
     if (pending == null || pending.number() != ask.number()) {
-      giveUp();
+      dropCommand();
       disks.put(state.self(), storage.disk());
     }
     operator = from;
     pending = ask;
-    newcomers(ask.order()).stream()
+    joiningServers(ask.order()).stream()
         .filter(server -> !disks.containsKey(server))
         .forEach(server -> context.send(server, new WhichDisk()));
     proceed();
     if (pending != null && ask.order() instanceof Transfer(NodeId to)) {
-      handover.ask(from, ask.number(), to);
-      giveUp();
+      leadershipTransfer.ask(from, ask.number(), to);
+      dropCommand();
     }
   }
 
-  /** Records the disk ID of a joining server. */
   void receive(NodeId from, MultiPaxosMessage.DiskIs answer) {
     disks.put(from, answer.disk());
     proceed();
   }
 
-  /** Drops the pending admin command. */
-  void giveUp() {
+  void dropCommand() {
     pending = null;
     disks.clear();
     replication.stopCatchUp();
@@ -94,7 +91,7 @@ final class Reconfiguration {
   void proceed() {
     if (pending == null
         || !rules.mayReconfigure(isChangeInProgress())
-        || !disks.keySet().containsAll(newcomers(pending.order()))) {
+        || !disks.keySet().containsAll(joiningServers(pending.order()))) {
       return;
     }
     Order order = pending.order();
@@ -111,8 +108,9 @@ final class Reconfiguration {
   }
 
   /**
-   * Returns whether a new configuration is pending, chosen or not. A configuration that an aborted
-   * command or an earlier leader proposed may still be chosen, and the next one has to build on it.
+   * Returns whether a configuration is proposed or chosen but not yet in effect. This includes
+   * proposals of aborted commands and earlier leaders: they may still be chosen, and the next
+   * configuration must build on them.
    */
   private boolean isChangeInProgress() {
     return leader.hasOpenConfiguration()
@@ -124,13 +122,13 @@ final class Reconfiguration {
     if (asker != null) {
       storage.whenDurable(() -> context.send(asker, answer));
     }
-    giveUp();
+    dropCommand();
   }
 
   /**
-   * Returns whether an admin command is complete. For a membership change, a quorum of the new
-   * members must have learned every value that the old ones chose, since no other server has those
-   * values.
+   * Returns whether an admin command is complete. After a membership change, a quorum of the new
+   * members must first learn all values that the old members chose, so that the old ones can be
+   * shut down.
    */
   private boolean isComplete(Order order, Configuration current, Configuration wanted) {
     return order instanceof Transfer(NodeId to)
@@ -140,7 +138,7 @@ final class Reconfiguration {
   }
 
   /** Returns the servers whose disk IDs must be queried; even a member may have a new disk. */
-  private List<NodeId> newcomers(Order order) {
+  private List<NodeId> joiningServers(Order order) {
     return switch (order) {
       case Add(NodeId server, boolean learner) -> List.of(server);
       case Replace(NodeId server, NodeId by) -> List.of(by);
@@ -208,7 +206,7 @@ final class Reconfiguration {
       return Optional.of(to + " has no vote");
     }
     if (losesVoter(order, current)) {
-      return Optional.of(newcomers(order).get(0) + " is a member already");
+      return Optional.of(joiningServers(order).get(0) + " is a member already");
     }
     try {
       configurations.electorate(wanted);

@@ -39,15 +39,12 @@ final class Replication implements LeaderReads.Leadership {
   private final int slotsPerMessage;
   private final int pipeline;
   private final Timer heartbeat;
-  private final Runnable unsupported;
+  private final Runnable stepDown;
   private final Map<Member, FollowerProgress> followers = new LinkedHashMap<>();
   private final Lease lease;
   private Configuration joining = Configuration.NONE;
   private long round;
 
-  /**
-   * @param unsupported called when this leader is no longer a voter and has no voter to transfer to
-   */
   Replication(
       Context<MultiPaxosMessage> context,
       MultiPaxosRules rules,
@@ -56,7 +53,7 @@ final class Replication implements LeaderReads.Leadership {
       Configurations configurations,
       PhaseOne phaseOne,
       MultiPaxosConfig config,
-      Runnable unsupported) {
+      Runnable stepDown) {
     this.context = context;
     this.rules = rules;
     this.storage = storage;
@@ -67,7 +64,7 @@ final class Replication implements LeaderReads.Leadership {
     this.slotsPerMessage = config.entriesPerAppend();
     this.pipeline = config.pipeline();
     this.heartbeat = context.timer("heartbeat", this::onHeartbeatTimer);
-    this.unsupported = unsupported;
+    this.stepDown = stepDown;
     this.lease =
         new Lease(
             context,
@@ -93,16 +90,15 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * Updates the set of followers to the members of the current and later configurations, and the
-   * joining servers. A configuration is skipped until a quorum of it has promised: if old members
-   * elected this leader without knowing of the newer members, the newer ones may follow another
-   * leader.
+   * Sets the followers to the joining servers and the members of the current and later
+   * configurations. A configuration is left out until a quorum of it has promised, because its
+   * members may follow another leader.
    */
   private void updateFollowers() {
     long chosen = storage.slots().chosen();
     List<Member> members = new ArrayList<>();
     for (Governing each : configurations.governing(chosen + 1)) {
-      if (phaseOne.covers(Math.max(each.from(), chosen + 1))) {
+      if (phaseOne.hasQuorumFor(Math.max(each.from(), chosen + 1))) {
         members.addAll(each.configuration().members());
       }
     }
@@ -157,7 +153,7 @@ final class Replication implements LeaderReads.Leadership {
 
   /**
    * If this leader is no longer a voter, transfers leadership to the most up-to-date voter. If no
-   * voter follows it, another server already leads.
+   * voter is its follower, another server already leads, and this one steps down.
    */
   private void transferIfRemoved() {
     Configuration present = configurations.at(storage.slots().chosen() + 1).configuration();
@@ -165,7 +161,7 @@ final class Replication implements LeaderReads.Leadership {
       followers.values().stream()
           .filter(follower -> present.voters().contains(follower.member()))
           .max(Comparator.comparingLong(FollowerProgress::chosen))
-          .ifPresentOrElse(follower -> transferTo(follower.member().server()), unsupported);
+          .ifPresentOrElse(follower -> transferTo(follower.member().server()), stepDown);
     }
   }
 
@@ -240,9 +236,8 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * Returns whether a quorum acknowledged this heartbeat round or a later one. That proves that no
-   * other leader finished phase 1 before the round, because quorums of the two phases intersect
-   * (Flexible Paxos, section 4).
+   * A quorum's acknowledgement of a heartbeat round proves that no other leader finished phase 1
+   * before that round, because quorums of the two phases intersect (Flexible Paxos, section 4).
    */
   @Override
   public boolean isConfirmed(long confirmedRound) {

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.multipaxos;
 
-/** The role of a server. */
 public enum Role {
   FOLLOWER,
   CANDIDATE,

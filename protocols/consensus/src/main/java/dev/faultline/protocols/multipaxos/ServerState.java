@@ -60,16 +60,13 @@ final class ServerState {
     return role == Role.CANDIDATE && ballot.equals(one);
   }
 
-  /** Returns the leader, if this server knows one. */
   Optional<NodeId> leader() {
     return Optional.ofNullable(leader);
   }
 
   /**
-   * Returns a leader hint for a client. A removed server hears from no leader, so it names a random
-   * current member, which may know more.
-   *
-   * @param random picks that member
+   * Returns the server to redirect a client to: the leader, or a random current voter if this
+   * server was removed and so hears from no leader.
    */
   Optional<NodeId> hint(RandomGenerator random) {
     if (configurations.membersFrom(storage.slots().chosen() + 1).contains(member())) {
@@ -97,7 +94,7 @@ final class ServerState {
     highest = Ballot.highest(highest, other);
   }
 
-  /** Returns a ballot of this server that is higher than all it has seen. */
+  /** Returns a new ballot for this server, higher than every ballot that it has seen. */
   Ballot next() {
     return rules.ballot(Ballot.highest(highest, storage.promised()).round() + 1, self);
   }

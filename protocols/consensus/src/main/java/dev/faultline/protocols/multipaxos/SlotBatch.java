@@ -3,11 +3,7 @@ package dev.faultline.protocols.multipaxos;
 import dev.faultline.protocols.replicated.Command;
 import java.util.List;
 
-/**
- * The values for a range of consecutive slots.
- *
- * @param firstSlot the slot of the first value
- */
+/** The values of consecutive slots, starting at {@code firstSlot}. */
 record SlotBatch(long firstSlot, List<Command> values) {
   SlotBatch {
     values = List.copyOf(values);

@@ -75,7 +75,7 @@ final class SlotLog {
     return held;
   }
 
-  /** Discards the slots up to and including this one, and marks them as chosen. */
+  /** Discards all slots up to and including this one, and marks them as chosen. */
   void startAfter(long slot) {
     slots.subList(0, (int) Math.min(slots.size(), Math.max(0, slot + 1 - first))).clear();
     first = Math.max(first, slot + 1);

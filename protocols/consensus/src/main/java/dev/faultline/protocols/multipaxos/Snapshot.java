@@ -16,7 +16,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record Snapshot(long slot, List<Governing> governing, List<Item> items) {
-  /** The empty snapshot, which covers no slot. */
   static final Snapshot NONE = new Snapshot(0, List.of(), List.of());
 
   public Snapshot {

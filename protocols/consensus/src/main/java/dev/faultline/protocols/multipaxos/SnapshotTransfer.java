@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class SnapshotTransfer {
   private final int itemsPerMessage;
-  private final List<Item> arrived = new ArrayList<>();
+  private final List<Item> received = new ArrayList<>();
   private long slot;
 
   SnapshotTransfer(int itemsPerMessage) {
@@ -23,7 +23,7 @@ final class SnapshotTransfer {
 
   /** Returns the position of the next chunk to request. */
   Piece next() {
-    return new Piece(slot, arrived.size());
+    return new Piece(slot, received.size());
   }
 
   /** Returns the requested chunk, or the first one if the request is for another snapshot. */
@@ -44,18 +44,18 @@ final class SnapshotTransfer {
   Optional<Snapshot> receive(SnapshotPart message) {
     if (message.part().slot() != slot) {
       slot = message.part().slot();
-      arrived.clear();
+      received.clear();
     }
-    if (message.place().offset() != arrived.size()) {
+    if (message.place().offset() != received.size()) {
       return Optional.empty();
     }
-    arrived.addAll(message.part().items());
+    received.addAll(message.part().items());
     if (!message.complete()) {
       return Optional.empty();
     }
-    Snapshot whole = new Snapshot(slot, message.part().governing(), arrived);
+    Snapshot whole = new Snapshot(slot, message.part().governing(), received);
     slot = 0;
-    arrived.clear();
+    received.clear();
     return Optional.of(whole);
   }
 }

@@ -8,7 +8,6 @@ import dev.faultline.protocols.replicated.Member;
 
 /** The persistent state of a server: its disk ID, promise, acceptances and snapshot. */
 public final class Storage {
-  /** The ID of a disk that has not been initialized. */
   private static final long BLANK = -1;
 
   private final WriteAheadLog<WalRecord> wal;
@@ -43,7 +42,6 @@ public final class Storage {
     return disk == BLANK;
   }
 
-  /** Returns the disk ID. */
   long disk() {
     return disk;
   }
@@ -74,14 +72,14 @@ public final class Storage {
   }
 
   /**
-   * Writes the number of the last chosen slot to the write-ahead log, since after a restart there
-   * may be no other server left to learn it from.
+   * Persists the last chosen slot when a new configuration takes effect. After a restart, the old
+   * members may no longer be there to report it.
    */
   void persistChosen() {
     wal.append(new WalRecord.Known(slots.chosen()));
   }
 
-  /** Stores a snapshot and discards the slots that it covers, known to be chosen or not. */
+  /** Persists a snapshot and discards all slots that it covers. */
   void startFrom(Snapshot newer) {
     snapshot = newer;
     slots.startAfter(newer.slot());
@@ -92,7 +90,7 @@ public final class Storage {
   /**
    * Recovers the state from the write-ahead log.
    *
-   * @throws LostWriteException when the disk lost something that a sync had covered
+   * @throws LostWriteException if the disk lost a synced record
    */
   void recover(MultiPaxosRules rules) throws LostWriteException {
     wal.recover(this::replay, rules::isTorn);
@@ -126,11 +124,7 @@ public final class Storage {
     slots.chosenTo(start.chosen());
   }
 
-  /**
-   * Runs an action once everything written so far is durable, at once if it already is.
-   *
-   * @param action runs as a handler of its own when it has to wait
-   */
+  /** Runs an action once all writes so far are durable: at once, or else after a disk sync. */
   public void whenDurable(Runnable action) {
     wal.whenDurable(action);
   }

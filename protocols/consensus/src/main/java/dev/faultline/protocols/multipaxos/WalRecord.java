@@ -9,21 +9,18 @@ sealed interface WalRecord {
   /** Records the disk ID, which identifies the member. */
   record Identified(long disk) implements WalRecord {}
 
-  /**
-   * The server promised to accept nothing under a lower ballot (Paxos Made Simple, section 2.2,
-   * P1a).
-   */
+  /** The server promised to reject lower ballots (Paxos Made Simple, section 2.2, P1a). */
   record Promised(Ballot ballot) implements WalRecord {}
 
   /**
    * The server accepted a value, which implies a promise of its ballot.
    *
-   * @param chosen the last slot then known to be chosen; if it is stale after a restart, the server
-   *     just learns the rest again
+   * @param chosen the last slot known to be chosen at that time; after a restart the server learns
+   *     later slots again
    */
   record Accepted(long slot, Ballot ballot, Command value, long chosen) implements WalRecord {}
 
-  /** The server holds all chosen values up to the last slot of the previous configuration. */
+  /** The last chosen slot, written when a new configuration takes effect. */
   record Known(long chosen) implements WalRecord {}
 
   /** The server learned the chosen value of the next slot from another server. */

@@ -13,18 +13,7 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /** The acceptor role (Paxos Made Simple, section 2.2). */
-final class Acceptor {
-  private final Context<?> context;
-  private final PaxosRules rules;
-  private final Storage storage;
-  private final Wires wires;
-
-  Acceptor(Context<?> context, PaxosRules rules, Storage storage, Wires wires) {
-    this.context = context;
-    this.rules = rules;
-    this.storage = storage;
-    this.wires = wires;
-  }
+record Acceptor(Context<?> context, PaxosRules rules, Storage storage, Wires wires) {
 
   void receive(NodeId proposer, ToAcceptor request) {
     AcceptorState state = storage.state(request.key());

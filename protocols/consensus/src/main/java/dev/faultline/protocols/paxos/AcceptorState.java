@@ -3,15 +3,12 @@ package dev.faultline.protocols.paxos;
 import java.util.Optional;
 
 /**
- * An acceptor's persistent state for one key (section 2.2): "the highest-numbered proposal that it
- * has ever accepted and the number of the highest-numbered prepare request to which it has
- * responded".
+ * An acceptor's persistent state for one key (Paxos Made Simple, section 2.2).
  *
- * @param promised the highest ballot that it has answered; it takes part in no lower one
- * @param accepted the proposal of the highest ballot that it has accepted
+ * @param promised the highest ballot that it has responded to; it rejects lower ones
+ * @param accepted the proposal with the highest ballot that it has accepted
  */
 public record AcceptorState(Optional<Ballot> promised, Optional<Proposal> accepted) {
-  /** The initial state of a key. */
   static final AcceptorState NEW = new AcceptorState(Optional.empty(), Optional.empty());
 
   AcceptorState promising(Ballot ballot) {

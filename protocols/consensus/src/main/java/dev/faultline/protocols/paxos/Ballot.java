@@ -4,9 +4,9 @@ import dev.faultline.values.NodeId;
 import java.util.Comparator;
 
 /**
- * A proposal number (Paxos Made Simple, section 2.2). It includes the proposer's name, so that no
- * two proposers share a ballot, and the proposer's persisted incarnation, so that one that restarts
- * and forgets its rounds never reuses a ballot.
+ * A proposal number (Paxos Made Simple, section 2.2). The proposer's name keeps the ballots of
+ * different proposers disjoint. Its persisted incarnation keeps it from reusing a ballot after a
+ * restart.
  *
  * @param round from 1
  * @param life the proposer's incarnation, from 1

@@ -4,48 +4,44 @@ import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** The correct rules, instrumented to detect when a flawed variant would decide differently. */
+/** The correct Paxos rules, instrumented to report each flaw that would change a decision. */
 public final class ComparingRules extends PaxosRules {
+  private final PaxosRules correct = new PaxosRules();
   private final FlawedVariants<PaxosRules> variants;
 
-  /** Creates rules that compare their decisions with these variants. */
   public ComparingRules(FlawedVariants<PaxosRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }
 
+  /** Compares a rule that calls no other compared rule; one that does must be called on super. */
+  private <T> T compare(String name, Function<PaxosRules, T> rule) {
+    return variants.compare(name, rule.apply(correct), rule);
+  }
+
   @Override
   protected Ballot ballot(long round, NodeId proposer, long life) {
-    return variants.compare(
-        "ballot",
-        super.ballot(round, proposer, life),
-        rules -> rules.ballot(round, proposer, life));
+    return compare("ballot", rules -> rules.ballot(round, proposer, life));
   }
 
   @Override
   protected AcceptorState recover(AcceptorState stored) {
-    return variants.compare("recover", super.recover(stored), rules -> rules.recover(stored));
+    return compare("recover", rules -> rules.recover(stored));
   }
 
   @Override
   protected String valueToIssue(Optional<Proposal> highestAccepted, String own) {
-    return variants.compare(
-        "valueToIssue",
-        super.valueToIssue(highestAccepted, own),
-        rules -> rules.valueToIssue(highestAccepted, own));
+    return compare("valueToIssue", rules -> rules.valueToIssue(highestAccepted, own));
   }
 
   @Override
   protected Proposal countsFor(Proposal accepted) {
-    return variants.compare(
-        "countsFor", super.countsFor(accepted), rules -> rules.countsFor(accepted));
+    return compare("countsFor", rules -> rules.countsFor(accepted));
   }
 
   @Override
   protected long backOff(DurationRange range, int refusals, long drawn) {
-    return variants.compare(
-        "backOff",
-        super.backOff(range, refusals, drawn),
-        rules -> rules.backOff(range, refusals, drawn));
+    return compare("backOff", rules -> rules.backOff(range, refusals, drawn));
   }
 }

@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proposer's algorithm (Paxos Made Simple, section 2.2) for one key: it tries ballots until a
- * value is decided. It goes idle when no quorum responds and no client is asking.
+ * The proposer's algorithm for one key (Paxos Made Simple, section 2.2). It retries with higher
+ * ballots until a value is decided or no client has asked for a while.
  */
 final class KeyProposer {
   private final Context<?> context;
@@ -32,12 +32,12 @@ final class KeyProposer {
   private final Wires wires;
   private final String key;
 
-  /** The proposer's own value: that of the first client request. */
+  /** The value of the first client request, proposed if no promise reports an accepted value. */
   private final String ownValue;
 
-  private final Set<Waiting> waiting = new LinkedHashSet<>();
+  private final Set<WaitingClient> waiting = new LinkedHashSet<>();
   private final Timer timer;
-  private long askedAt;
+  private long lastRequestAt;
   private long round;
   private int refusals;
   private int timeouts;
@@ -46,8 +46,7 @@ final class KeyProposer {
   private Votes promises;
   private Optional<Proposal> highestAccepted = Optional.empty();
 
-  /** A client, and the value that it proposed. */
-  private record Waiting(NodeId client, String value) {}
+  private record WaitingClient(NodeId client, String value) {}
 
   KeyProposer(
       Context<?> context,
@@ -71,8 +70,8 @@ final class KeyProposer {
 
   /** Adds a waiting client, and starts a ballot unless one is in progress. */
   void ask(NodeId client, String value) {
-    waiting.add(new Waiting(client, value));
-    askedAt = context.nanoTime();
+    waiting.add(new WaitingClient(client, value));
+    lastRequestAt = context.nanoTime();
     if (!timer.isRunning()) {
       prepare();
     }
@@ -89,12 +88,12 @@ final class KeyProposer {
   }
 
   /**
-   * Returns whether a client asked within the maximum timeout. After that the client has moved to
-   * another proposer and will return if needed. Retrying for every past client would make a system
-   * without a quorum ever busier. A proposal can be abandoned at any time (section 2.2).
+   * Returns whether a client asked within the maximum timeout. If not, the proposer abandons the
+   * key, which is always safe (section 2.2): its clients have failed over, and endless retries
+   * would overload a cluster that has no quorum.
    */
   private boolean hasRecentRequest() {
-    return context.nanoTime() - askedAt < pace.longestPatience().toNanos();
+    return context.nanoTime() - lastRequestAt < pace.longestPatience().toNanos();
   }
 
   /** Phase 1a: starts a new ballot. */
@@ -146,7 +145,7 @@ final class KeyProposer {
 
   void end(String decided) {
     timer.cancel();
-    for (Waiting one : waiting) {
+    for (WaitingClient one : waiting) {
       wires.answer(one.client(), new Answer(key, one.value(), decided));
     }
   }

@@ -19,27 +19,23 @@ final class Learner {
   private final PaxosRules rules;
   private final QuorumSystem quorums;
   private final Wires wires;
-  private final BiConsumer<String, String> decided;
+  private final BiConsumer<String, String> onDecided;
   private final Map<String, String> decisions = new HashMap<>();
   private final Map<String, Map<Proposal, Votes>> acceptances = new HashMap<>();
 
-  /**
-   * @param decided called with a key and its value, once
-   */
   Learner(
       Context<?> context,
       PaxosRules rules,
       QuorumSystem quorums,
       Wires wires,
-      BiConsumer<String, String> decided) {
+      BiConsumer<String, String> onDecided) {
     this.context = context;
     this.rules = rules;
     this.quorums = quorums;
     this.wires = wires;
-    this.decided = decided;
+    this.onDecided = onDecided;
   }
 
-  /** Returns the decided value of a key, if this server has learned it. */
   Optional<String> decision(String key) {
     return Optional.ofNullable(decisions.get(key));
   }
@@ -75,6 +71,6 @@ final class Learner {
     context.report(new Learned(key, proposal, counted));
     decisions.put(key, proposal.value());
     acceptances.remove(key);
-    decided.accept(key, proposal.value());
+    onDecided.accept(key, proposal.value());
   }
 }

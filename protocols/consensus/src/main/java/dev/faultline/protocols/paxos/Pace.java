@@ -6,18 +6,16 @@ import dev.faultline.values.Durations;
 import java.time.Duration;
 
 /**
- * The timeout and back-off of proposers.
+ * The timeout and back-off of a Paxos proposer. Each doubles with every occurrence, up to {@link
+ * #MOST_DOUBLINGS} times.
  *
- * @param patience the timeout for a quorum of responses; at least {@link #LEAST}, and doubled each
- *     time it expires, up to {@link #MOST_DOUBLINGS} times
- * @param backOff after the first refusal, before the next ballot, randomized each time and doubled
- *     at each further one, up to {@link #MOST_DOUBLINGS} times; its ends are at least {@link
- *     #LEAST} apart
+ * @param patience the timeout for a quorum of responses; at least {@link #LEAST}
+ * @param backOff the range of the random delay after a refusal; at least {@link #LEAST} wide
  */
 public record Pace(Duration patience, DurationRange backOff) {
   /**
-   * The lower limit for a proposer's timeout and for the width of its back-off range. Both Paxos
-   * phases fit well within it on a fault-free network.
+   * The minimum timeout, and the minimum width of the back-off range. Without faults, both Paxos
+   * phases take much less.
    */
   public static final Duration LEAST = Duration.ofMillis(5);
 
@@ -29,9 +27,8 @@ public record Pace(Duration patience, DurationRange backOff) {
   }
 
   /**
-   * Returns a copy whose timeout and back-off range are long enough for Paxos phases of this
-   * duration. A ballot succeeds unless another starts meanwhile, so the back-off range must be
-   * wider than a ballot takes.
+   * Returns a copy whose timeout and back-off range suit Paxos phases of this duration. The range
+   * must be wider than a whole ballot, or competing ballots would keep overlapping.
    */
   public Pace fitting(Duration phase) {
     Duration width = backOff.max().minus(backOff.min());
@@ -55,7 +52,6 @@ public record Pace(Duration patience, DurationRange backOff) {
     return wait.multipliedBy(1L << Math.min(times, MOST_DOUBLINGS));
   }
 
-  /** Returns the maximum timeout for a quorum. */
   public Duration longestPatience() {
     return patienceAfter(MOST_DOUBLINGS);
   }

@@ -18,20 +18,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Paxos client. It sends its value to any proposer, sticks with one that responds, and fails over
- * on a timeout, preferring proposers that have not timed out before. Retries are harmless, since
- * only one value is decided. A lost request looks like a lost response, so no outcome is ever
- * {@link Outcome.Failed}.
+ * on a timeout, preferring proposers that have not timed out before. Retries are idempotent. An
+ * outcome is never {@link Outcome.Failed}, because a lost request cannot be told from a lost
+ * response.
  */
 public final class PaxosClient implements Client<PaxosMessage, DecisionOperation, DecisionResult> {
   private final Asking<PaxosMessage> asking;
   private @Nullable ClientRequest open;
   private Consumer<Outcome<DecisionResult>> done = outcome -> {};
 
-  /**
-   * @param patience how long to wait for a response before trying another proposer
-   */
-  public PaxosClient(Context<PaxosMessage> context, List<NodeId> proposers, Duration patience) {
-    this.asking = new Asking<>(context, proposers, patience);
+  public PaxosClient(Context<PaxosMessage> context, List<NodeId> proposers, Duration timeout) {
+    this.asking = new Asking<>(context, proposers, timeout);
   }
 
   @Override

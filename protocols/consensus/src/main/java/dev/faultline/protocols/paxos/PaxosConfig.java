@@ -9,22 +9,7 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * The settings of single-decree Paxos.
- *
- * @param proposers servers that take values from clients; empty means all
- * @param acceptors servers that promise and accept; empty means all
- * @param learners servers that are notified of decisions; empty means all
- * @param quorum the quorum system over the acceptors
- * @param learning from whom learners hear what is chosen
- * @param thrifty whether proposers contact one quorum, and the others only after a timeout
- * @param patience how long a proposer waits for a quorum before its next ballot, doubled by each of
- *     the first three timeouts; at least 5ms
- * @param backOff how long a proposer waits after its first refusal, randomized each time and
- *     doubled at each of the next three; at least 5ms wide
- * @param clientRetry how long a client waits for a response before it tries another proposer; above
- *     0
- */
+/** The settings of single-decree Paxos. */
 public record PaxosConfig(
     @About("The servers that take values from clients; all, when the list is empty.")
         List<NodeId> proposers,
@@ -76,8 +61,8 @@ public record PaxosConfig(
   }
 
   /**
-   * Returns the defaults for a network with this round-trip time. Each phase takes one round trip,
-   * and a client learns the decision after three.
+   * Returns the default settings, with timeouts scaled to a network's round-trip time. Each Paxos
+   * phase takes one round trip; a client request takes three.
    */
   public static PaxosConfig fitting(Duration roundTrip) {
     Pace pace = DEFAULT.pace().fitting(roundTrip);
@@ -93,7 +78,6 @@ public record PaxosConfig(
         Waits.fitting(DEFAULT.clientRetry, 4, roundTrip));
   }
 
-  /** Returns the timeout and back-off of proposers. */
   public Pace pace() {
     return new Pace(patience, backOff);
   }

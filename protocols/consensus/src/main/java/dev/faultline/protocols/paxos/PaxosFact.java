@@ -4,7 +4,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Leadership;
 import java.util.Optional;
 
-/** The facts that Paxos servers report. The trace records which server reported each. */
+/** The facts (trace events) that Paxos servers report. */
 public sealed interface PaxosFact extends Fact {
   /**
    * A server started or restarted.
@@ -19,10 +19,9 @@ public sealed interface PaxosFact extends Fact {
   }
 
   /**
-   * A server found that its disk lost a synced record. It halts, because continuing without the
-   * record could break a promise.
+   * A server halted because its disk lost a synced record, without which it could break a promise.
    *
-   * @param position of the record in the server's write-ahead log
+   * @param position the record's position in the write-ahead log
    */
   record FoundDamage(long position) implements PaxosFact {
     @Override
@@ -54,10 +53,7 @@ public sealed interface PaxosFact extends Fact {
       return inWords(", having accepted " + accepted.map(Proposal::toString).orElse("nothing"));
     }
 
-    /**
-     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
-     * builds, which did not say when the acceptor had accepted nothing.
-     */
+    /** Also matches the text that earlier Faultline builds stored, without "accepted nothing". */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (accepted.isEmpty() && words.equals(inWords("")));
@@ -69,8 +65,8 @@ public sealed interface PaxosFact extends Fact {
   }
 
   /**
-   * A proposer has a quorum of promises and asks the acceptors to accept a value (phase 2a). It
-   * counts as the leader of its ballot.
+   * A proposer has a quorum of promises and asks the acceptors to accept a value (phase 2a). Faults
+   * that target the leader treat this proposer as the leader.
    */
   record Issued(String key, Proposal proposal) implements PaxosFact, Leadership {
     @Override
@@ -83,10 +79,7 @@ public sealed interface PaxosFact extends Fact {
       return "proposed " + key + " = " + proposal;
     }
 
-    /**
-     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
-     * builds, which used the paper's word "issued".
-     */
+    /** Also matches the text that earlier Faultline builds stored, with the paper's "issued". */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("issued " + key + " = " + proposal);

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.paxos;
 
+import dev.faultline.protocols.quorum.Phase;
 import java.util.Optional;
 
 /** The messages between servers, and between servers and clients. */
@@ -9,8 +10,11 @@ public sealed interface PaxosMessage {
 
   /** A request from a proposer to an acceptor. */
   sealed interface ToAcceptor extends PaxosMessage {
-    /** The proposer's ballot. */
     Ballot ballot();
+
+    default Phase phase() {
+      return this instanceof Prepare ? Phase.PREPARE : Phase.ACCEPT;
+    }
   }
 
   /** Phase 1a: asks for a promise, and for what was accepted before (section 2.2). */

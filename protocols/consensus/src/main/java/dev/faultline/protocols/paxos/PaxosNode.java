@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /** A Paxos server that sends its messages directly to their recipients. */
 public final class PaxosNode implements Node<PaxosMessage> {
   private final Synod synod;
-  private final @Nullable ThriftyQuorum thrift;
+  private final @Nullable ThriftyQuorum thrifty;
 
   public PaxosNode(
       Context<PaxosMessage> context, Roles roles, PaxosConfig config, PaxosRules rules) {
-    thrift = config.thrifty() ? new ThriftyQuorum(roles.quorums(), context.self()) : null;
-    Wires wires = new DirectTransport(context, roles, config.learning(), thrift);
+    thrifty = config.thrifty() ? new ThriftyQuorum(roles.quorums(), context.self()) : null;
+    Wires wires = new DirectTransport(context, roles, config.learning(), thrifty);
     synod = new Synod(context, roles, config.pace(), rules, wires);
   }
 
@@ -31,16 +31,16 @@ public final class PaxosNode implements Node<PaxosMessage> {
 
   @Override
   public void receive(NodeId from, PaxosMessage message) {
-    if (thrift != null) {
-      observe(thrift, from, message);
+    if (thrifty != null) {
+      observe(thrifty, from, message);
     }
     synod.receive(from, message);
   }
 
-  private static void observe(ThriftyQuorum thrift, NodeId from, PaxosMessage message) {
+  private static void observe(ThriftyQuorum thrifty, NodeId from, PaxosMessage message) {
     switch (message) {
-      case FromAcceptor answer -> thrift.heard(from, answer.key());
-      case Decided decided -> thrift.end(decided.key());
+      case FromAcceptor answer -> thrifty.onResponse(from, answer.key());
+      case Decided decided -> thrifty.onDecided(decided.key());
       case ToAcceptor request -> {}
       case ClientRequest request -> {}
       case Answer answer -> {}
@@ -53,18 +53,21 @@ public final class PaxosNode implements Node<PaxosMessage> {
   }
 
   private record DirectTransport(
-      Context<PaxosMessage> context, Roles roles, Learning learning, @Nullable ThriftyQuorum thrift)
+      Context<PaxosMessage> context,
+      Roles roles,
+      Learning learning,
+      @Nullable ThriftyQuorum thrifty)
       implements Wires {
     @Override
     public void ask(ToAcceptor request) {
-      List<NodeId> asked = thrift == null ? roles.acceptors() : thrift.recipients(request);
+      List<NodeId> asked = thrifty == null ? roles.acceptors() : thrifty.recipients(request);
       asked.forEach(acceptor -> context.send(acceptor, request));
     }
 
     @Override
     public void silent(String key) {
-      if (thrift != null) {
-        thrift.silent(key);
+      if (thrifty != null) {
+        thrifty.onTimeout(key);
       }
     }
 
@@ -82,8 +85,8 @@ public final class PaxosNode implements Node<PaxosMessage> {
 
     @Override
     public void chosen(String key, Proposal proposal) {
-      if (thrift != null) {
-        thrift.end(key);
+      if (thrifty != null) {
+        thrifty.onDecided(key);
       }
       if (learning == Learning.FROM_PROPOSER) {
         for (NodeId learner : roles.learners()) {

@@ -6,24 +6,18 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * The rules of Paxos: each method is one rule, and cites its section of "Paxos Made Simple" and its
- * name there, if it has one. All parts of a server share one instance. A flaw is a subclass that
- * overrides the one rule that it breaks.
+ * The rules of Paxos, one method for each, with its section of "Paxos Made Simple". A flaw (an
+ * injected bug) is a subclass that overrides the rule that it breaks. All roles of a server share
+ * one instance.
  */
 public class PaxosRules {
-  /**
-   * Returns a proposer's ballot for a round. No two proposers ever use the same ballot (sections
-   * 2.2 and 2.5).
-   */
+  /** Returns a ballot that no other proposer ever uses (sections 2.2 and 2.5). */
   protected Ballot ballot(long round, NodeId proposer, long life) {
     return new Ballot(round, proposer, life);
   }
 
   /**
-   * Runs an action once the acceptor's promise or acceptance is on stable storage, which its
-   * response implies (section 2.5).
-   *
-   * @param action sends the response
+   * An acceptor responds only once its promise or acceptance is on stable storage (section 2.5).
    */
   protected void whenDurable(Storage storage, Runnable action) {
     storage.whenDurable(action);
@@ -35,8 +29,8 @@ public class PaxosRules {
   }
 
   /**
-   * An acceptor answers a prepare request unless it has answered a higher one (section 2.2, phase
-   * 1b). One that arrives again is answered again: the answer may have been lost.
+   * An acceptor promises a ballot unless it has promised a higher one (section 2.2, phase 1b). It
+   * also answers a duplicate request, because the first response may have been lost.
    */
   protected boolean mayPromise(Ballot ballot, AcceptorState state) {
     return isHighest(ballot, state);
@@ -50,10 +44,7 @@ public class PaxosRules {
     return state.accepted();
   }
 
-  /**
-   * Returns whether to count a promise: only if it was given for the current ballot (section 2.2,
-   * phase 2a).
-   */
+  /** A proposer counts only promises for its current ballot (section 2.2, phase 2a). */
   protected boolean countsPromise(Ballot promised, Ballot current) {
     return promised.equals(current);
   }
@@ -97,24 +88,20 @@ public class PaxosRules {
   }
 
   /**
-   * Returns the proposal toward which a learner counts an acceptance: exactly the accepted one,
-   * with its ballot (section 2.2: a value is chosen when "a single proposal with that value has
-   * been accepted by a majority").
-   *
-   * @return the proposal that the acceptance counts for
+   * Returns the proposal for which a learner counts an acceptance. Acceptances of one value under
+   * different ballots do not add up (section 2.2: a value is chosen when "a single proposal with
+   * that value has been accepted by a majority").
    */
   protected Proposal countsFor(Proposal accepted) {
     return accepted;
   }
 
   /**
-   * Returns the back-off after a refusal (section 2.4: dueling proposers keep each other from
-   * getting anything chosen). It doubles each time, so that ballots eventually stop overlapping
-   * even when busy servers make them slow.
+   * Returns the back-off after a refusal, in nanoseconds, which ends duels between proposers
+   * (section 2.4). It doubles each time, so that even slow ballots eventually stop overlapping.
    *
-   * @param refusals how many ballots for the key were refused before this one
+   * @param refusals how many earlier ballots for the key were refused
    * @param drawn a random number
-   * @return nanoseconds
    */
   protected long backOff(DurationRange range, int refusals, long drawn) {
     return range.draw(drawn) << Math.min(refusals, Pace.MOST_DOUBLINGS);

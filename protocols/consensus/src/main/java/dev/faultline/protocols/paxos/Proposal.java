@@ -1,9 +1,6 @@
 package dev.faultline.protocols.paxos;
 
-/**
- * A Paxos proposal: a value and the ballot under which acceptors are asked to accept it (section
- * 2.2).
- */
+/** A Paxos proposal: a value and the ballot under which it is proposed (section 2.2). */
 public record Proposal(Ballot ballot, String value) {
   @Override
   public String toString() {

@@ -5,34 +5,20 @@ import dev.faultline.protocols.paxos.PaxosFact.Proposed;
 import dev.faultline.protocols.paxos.PaxosMessage.ClientRequest;
 import dev.faultline.protocols.paxos.PaxosMessage.Promise;
 import dev.faultline.protocols.paxos.PaxosMessage.Refused;
-import dev.faultline.protocols.quorum.QuorumSystem;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The proposer role: gets clients' values decided, with one {@link KeyProposer} for each key. */
 final class Proposer {
   private final Context<?> context;
-  private final PaxosRules rules;
-  private final QuorumSystem quorums;
-  private final Pace pace;
-  private final Storage storage;
-  private final Wires wires;
+  private final Function<ClientRequest, KeyProposer> newAttempt;
   private final Map<String, KeyProposer> attempts = new HashMap<>();
 
-  Proposer(
-      Context<?> context,
-      PaxosRules rules,
-      QuorumSystem quorums,
-      Pace pace,
-      Storage storage,
-      Wires wires) {
+  Proposer(Context<?> context, Function<ClientRequest, KeyProposer> newAttempt) {
     this.context = context;
-    this.rules = rules;
-    this.quorums = quorums;
-    this.pace = pace;
-    this.storage = storage;
-    this.wires = wires;
+    this.newAttempt = newAttempt;
   }
 
   int attempts() {
@@ -42,11 +28,9 @@ final class Proposer {
   /** Handles a client request for a key that this server does not know to be decided. */
   void receive(NodeId client, ClientRequest request) {
     context.report(new Proposed(request.key(), request.value()));
-    attempts.computeIfAbsent(request.key(), key -> attempt(request)).ask(client, request.value());
-  }
-
-  private KeyProposer attempt(ClientRequest first) {
-    return new KeyProposer(context, rules, quorums, pace, storage, wires, first);
+    attempts
+        .computeIfAbsent(request.key(), key -> newAttempt.apply(request))
+        .ask(client, request.value());
   }
 
   void receive(NodeId acceptor, Promise promise) {

@@ -8,9 +8,7 @@ import java.util.List;
 /**
  * The assignment of Paxos roles to servers (section 2.1); a server may play several.
  *
- * @param proposers take the values of clients
- * @param quorums of the acceptors
- * @param learners are told what is decided
+ * @param quorums the quorum system over the acceptors
  */
 public record Roles(List<NodeId> proposers, QuorumSystem quorums, List<NodeId> learners) {
   public Roles {
@@ -30,7 +28,6 @@ public record Roles(List<NodeId> proposers, QuorumSystem quorums, List<NodeId> l
     return new Roles(proposers, config.quorum().over(acceptors), learners);
   }
 
-  /** Every server plays every role. */
   public static Roles all(Quorum quorum, List<NodeId> servers) {
     return new Roles(servers, quorum.over(servers), servers);
   }

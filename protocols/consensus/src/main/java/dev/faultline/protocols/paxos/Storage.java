@@ -27,7 +27,6 @@ public final class Storage {
     return states.getOrDefault(key, AcceptorState.NEW);
   }
 
-  /** Returns the number of keys that have acceptor state. */
   long instances() {
     return states.size();
   }
@@ -45,7 +44,7 @@ public final class Storage {
   /**
    * Recovers the state from the write-ahead log.
    *
-   * @throws LostWriteException when the disk lost something that a sync had covered
+   * @throws LostWriteException if the disk lost a synced record
    */
   void recover(PaxosRules rules) throws LostWriteException {
     wal.recover(this::replay);
@@ -59,11 +58,7 @@ public final class Storage {
     }
   }
 
-  /**
-   * Runs an action once everything written so far is durable, at once if it already is.
-   *
-   * @param action runs as a handler of its own when it has to wait
-   */
+  /** Runs an action once all writes so far are durable: at once, or else after a disk sync. */
   public void whenDurable(Runnable action) {
     wal.whenDurable(action);
   }

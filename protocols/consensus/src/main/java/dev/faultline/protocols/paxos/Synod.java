@@ -15,9 +15,9 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * The single-decree Paxos logic of one server: its proposer, acceptor and learner. They are
- * independent of the transport and share one {@link PaxosRules}. A server gets requests only for
- * its own roles, except that clients keep contacting a proposer that lost its role in an upgrade.
+ * The proposer, acceptor and learner of one server in single-decree Paxos, independent of the
+ * transport. A server gets requests only for its own roles, with one exception: clients keep
+ * contacting a server that stopped being a proposer in an upgrade.
  */
 public final class Synod {
   private final Context<?> context;
@@ -45,11 +45,13 @@ public final class Synod {
     proposes = roles.proposers().contains(context.self());
     storage = new Storage(context.disk());
     acceptor = new Acceptor(context, rules, storage, wires);
-    proposer = new Proposer(context, rules, roles.quorums(), pace, storage, wires);
+    proposer =
+        new Proposer(
+            context,
+            first -> new KeyProposer(context, rules, roles.quorums(), pace, storage, wires, first));
     learner = new Learner(context, rules, roles.quorums(), wires, proposer::decided);
   }
 
-  /** Recovers from the disk. */
   public void start() {
     try {
       storage.recover(rules);
@@ -76,7 +78,6 @@ public final class Synod {
     return state == State.HALTED;
   }
 
-  /** Handles a message for one of the roles. */
   public void receive(NodeId from, PaxosMessage message) {
     if (state == State.HALTED) {
       return;
@@ -92,7 +93,10 @@ public final class Synod {
     }
   }
 
-  /** Answers a decided key from memory. Drops requests during startup; the client retries. */
+  /**
+   * Answers a client at once if the key is decided, or else proposes its value. Drops the request
+   * until the incarnation number is durable; the client retries.
+   */
   private void receive(NodeId client, ClientRequest request) {
     Optional<String> decision = learner.decision(request.key());
     if (decision.isPresent()) {
@@ -105,7 +109,6 @@ public final class Synod {
     }
   }
 
-  /** Returns the observable state of the server. */
   public SynodView view() {
     return new SynodView(
         storage.life(), storage.instances(), proposer.attempts(), learner.decisions(), isHalted());

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.paxos;
 
-import dev.faultline.protocols.paxos.PaxosMessage.Accept;
-import dev.faultline.protocols.paxos.PaxosMessage.Prepare;
 import dev.faultline.protocols.paxos.PaxosMessage.ToAcceptor;
 import dev.faultline.protocols.quorum.Phase;
 import dev.faultline.protocols.quorum.QuorumSystem;
@@ -29,14 +27,13 @@ final class ThriftyQuorum {
   /** For each key, the acceptors that have not responded to the last request. */
   private final Map<String, Set<NodeId>> unanswered = new HashMap<>();
 
-  private final Set<NodeId> silent = new TreeSet<>();
+  private final Set<NodeId> unresponsive = new TreeSet<>();
 
   /** The keys for which a quorum timed out, so that all acceptors are contacted. */
   private final Set<String> broadcastKeys = new TreeSet<>();
 
   /**
-   * @param self the proposer; it prefers its own acceptor, then the acceptors that follow it in the
-   *     member list
+   * @param self the proposer, which prefers its own acceptor and then the next ones in order
    */
   ThriftyQuorum(QuorumSystem quorums, NodeId self) {
     this.quorums = quorums;
@@ -48,11 +45,7 @@ final class ThriftyQuorum {
 
   /** Returns the acceptors to send a request to. */
   List<NodeId> recipients(ToAcceptor request) {
-    Phase phase =
-        switch (request) {
-          case Prepare prepare -> Phase.PREPARE;
-          case Accept accept -> Phase.ACCEPT;
-        };
+    Phase phase = request.phase();
     List<NodeId> asked =
         broadcastKeys.contains(request.key())
             ? nearestFirst
@@ -63,14 +56,13 @@ final class ThriftyQuorum {
 
   /** Returns the responsive acceptors if they include a quorum, or else all. */
   private List<NodeId> preferred(Phase phase) {
-    List<NodeId> heard = new ArrayList<>(nearestFirst);
-    heard.removeAll(silent);
-    return quorums.isQuorum(phase, quorums.members().bits(heard)) ? heard : nearestFirst;
+    List<NodeId> responsive = new ArrayList<>(nearestFirst);
+    responsive.removeAll(unresponsive);
+    return quorums.isQuorum(phase, quorums.members().bits(responsive)) ? responsive : nearestFirst;
   }
 
-  /** Records a response from an acceptor. */
-  void heard(NodeId acceptor, String key) {
-    silent.remove(acceptor);
+  void onResponse(NodeId acceptor, String key) {
+    unresponsive.remove(acceptor);
     Set<NodeId> left = unanswered.get(key);
     if (left != null) {
       left.remove(acceptor);
@@ -78,13 +70,12 @@ final class ThriftyQuorum {
   }
 
   /** Records that the last request for a key timed out. */
-  void silent(String key) {
-    silent.addAll(unanswered.getOrDefault(key, Set.of()));
+  void onTimeout(String key) {
+    unresponsive.addAll(unanswered.getOrDefault(key, Set.of()));
     broadcastKeys.add(key);
   }
 
-  /** Discards the state of a decided key. */
-  void end(String key) {
+  void onDecided(String key) {
     unanswered.remove(key);
     broadcastKeys.remove(key);
   }

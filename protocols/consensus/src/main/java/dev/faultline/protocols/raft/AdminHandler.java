@@ -29,13 +29,12 @@ final class AdminHandler {
   private final LeadershipTransfer transfer;
   private final RaftLeaderReads reads;
 
-  /** The highest request number seen; delayed requests with lower numbers are ignored. */
-  private long newest;
+  private long highestRequestNumber;
 
   /** The latest transfer request, kept until this server hears from a new leader. */
-  private @Nullable Handover handover;
+  private @Nullable TransferRequest transferRequest;
 
-  private record Handover(NodeId operator, long number, NodeId to) {}
+  private record TransferRequest(NodeId operator, long number, NodeId to) {}
 
   AdminHandler(
       Context<RaftMessage> context,
@@ -55,20 +54,20 @@ final class AdminHandler {
   }
 
   void receive(NodeId operator, FromOperator request) {
-    if (request.number() < newest) {
+    if (request.number() < highestRequestNumber) {
       return;
     }
-    newest = request.number();
+    highestRequestNumber = request.number();
     if (request instanceof AskDisk(long number)) {
       storage.whenIdentified(disk -> context.send(operator, new DiskIs(number, disk)));
     } else if (!state.leads()) {
       context.send(operator, new AskElsewhere(request.number(), state.hint()));
     } else {
-      lead(operator, request);
+      receiveAsLeader(operator, request);
     }
   }
 
-  private void lead(NodeId operator, FromOperator request) {
+  private void receiveAsLeader(NodeId operator, FromOperator request) {
     switch (request) {
       case AskDisk ask -> {}
       case AskMembers(long number, boolean certain) -> {
@@ -84,8 +83,8 @@ final class AdminHandler {
   }
 
   /**
-   * Runs an action that answers the admin client, once this server's leadership is confirmed. The
-   * confirmation is needed because the answer is final for the admin command.
+   * Sends a response once a majority has confirmed this leader. The admin client treats the
+   * response as final, so a deposed leader must not send it.
    */
   private void whenLeadershipConfirmed(Runnable answer) {
     reads.add(new Read.OfOperator(answer));
@@ -107,21 +106,21 @@ final class AdminHandler {
     }
     voter(cluster.configuration(), to)
         .ifPresentOrElse(
-            successor -> handOver(new Handover(operator, number, to), successor),
+            successor -> startTransfer(new TransferRequest(operator, number, to), successor),
             () -> whenLeadershipConfirmed(() -> refuse(operator, number, to)));
   }
 
-  /** Starts a transfer. A repeated request only asks for the outcome of the earlier attempt. */
-  private void handOver(Handover wanted, Member successor) {
-    if (!wanted.equals(handover)) {
-      handover = wanted;
+  /** Starts a transfer. A retry of the same request does not restart it, but gets its outcome. */
+  private void startTransfer(TransferRequest wanted, Member successor) {
+    if (!wanted.equals(transferRequest)) {
+      transferRequest = wanted;
       transfer.to(successor, () -> reportTransferAborted(wanted));
     } else if (!transfer.isInProgress()) {
       reportTransferAborted(wanted);
     }
   }
 
-  private void reportTransferAborted(Handover aborted) {
+  private void reportTransferAborted(TransferRequest aborted) {
     String why = aborted.to() + " did not take over in time";
     whenLeadershipConfirmed(
         () -> context.send(aborted.operator(), new OrderRefused(aborted.number(), why)));
@@ -129,14 +128,14 @@ final class AdminHandler {
 
   /** Answers a pending transfer request as soon as another server is known to lead. */
   void follow(NodeId leader) {
-    if (handover != null) {
-      long number = handover.number();
+    if (transferRequest != null) {
+      long number = transferRequest.number();
       context.send(
-          handover.operator(),
-          leader.equals(handover.to())
+          transferRequest.operator(),
+          leader.equals(transferRequest.to())
               ? new OrderDone(number)
               : new AskElsewhere(number, Optional.of(leader)));
-      handover = null;
+      transferRequest = null;
     }
   }
 

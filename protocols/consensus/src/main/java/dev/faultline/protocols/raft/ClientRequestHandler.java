@@ -16,38 +16,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Handles client requests on a server (paper, section 8; dissertation, chapter 6). */
-final class ClientRequestHandler {
-  private final Answers<RaftMessage> answers;
-  private final Openings openings;
-  private final RaftLog log;
-  private final ServerState state;
-  private final RaftLeaderReads reads;
-  private final FollowerReads<Long, ClientRequest> followerReads;
-  private final BooleanSupplier transferInProgress;
-  private final Consumer<Command> propose;
-
-  /**
-   * @param transferInProgress whether this leader is transferring its leadership
-   * @param propose appends a command to this leader's log
-   */
-  ClientRequestHandler(
-      Answers<RaftMessage> answers,
-      Openings openings,
-      RaftLog log,
-      ServerState state,
-      RaftLeaderReads reads,
-      FollowerReads<Long, ClientRequest> followerReads,
-      BooleanSupplier transferInProgress,
-      Consumer<Command> propose) {
-    this.answers = answers;
-    this.openings = openings;
-    this.log = log;
-    this.state = state;
-    this.reads = reads;
-    this.followerReads = followerReads;
-    this.transferInProgress = transferInProgress;
-    this.propose = propose;
-  }
+record ClientRequestHandler(
+    Answers<RaftMessage> answers,
+    Openings openings,
+    RaftLog log,
+    ServerState state,
+    RaftLeaderReads reads,
+    FollowerReads<Long, ClientRequest> followerReads,
+    BooleanSupplier transferInProgress,
+    Consumer<Command> appendToLog) {
 
   void receive(ClientRequest request) {
     boolean isRead = answers.isRead(request.operation());
@@ -70,7 +47,7 @@ final class ClientRequestHandler {
       answers.putOff(request.session(), request.sequence());
     } else {
       openings.proposed();
-      propose.accept(new OpenSession(request.session(), request.sequence(), openings.most()));
+      appendToLog.accept(new OpenSession(request.session(), request.sequence(), openings.most()));
     }
   }
 
@@ -82,7 +59,7 @@ final class ClientRequestHandler {
     if (transferInProgress.getAsBoolean()) {
       answers.putOff(request.session(), request.sequence());
     } else {
-      propose.accept(new Write(request.session(), request.sequence(), request.operation()));
+      appendToLog.accept(new Write(request.session(), request.sequence(), request.operation()));
     }
   }
 
@@ -109,7 +86,6 @@ final class ClientRequestHandler {
     followerReads.proceed();
   }
 
-  /** Called when this server becomes leader. */
   void start() {
     openings.start();
   }

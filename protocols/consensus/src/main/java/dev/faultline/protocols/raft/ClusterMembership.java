@@ -35,10 +35,12 @@ final class ClusterMembership {
   /** The index of the newest configuration known to be committed; the first always is. */
   private long committedIndex;
 
-  /** The newest committed configuration that other servers have reported. */
+  /**
+   * The newest committed configuration that another server reported to this one after its removal.
+   */
   private IndexedConfiguration reportedCommitted = active;
 
-  private int turn;
+  private int redirects;
 
   /** A configuration and its log index, which is 0 for the initial configuration. */
   record IndexedConfiguration(long index, Configuration configuration) {}
@@ -60,19 +62,14 @@ final class ClusterMembership {
     update();
   }
 
-  /**
-   * Adopts the configuration of a snapshot that replaced the log.
-   *
-   * @param index the last index that the snapshot covers
-   * @param placed the snapshot's configuration
-   */
-  void replaceBy(long index, IndexedConfiguration placed) {
+  /** Adopts the configuration of a snapshot that replaced the log up to {@code index}. */
+  void replaceBy(long index, IndexedConfiguration indexed) {
     configurations.removeIf(old -> rules.replacesMembers() || old.index() <= index);
-    configurations.add(0, placed);
+    configurations.add(0, indexed);
     update();
   }
 
-  /** Drops the configurations that log compaction up to this committed index made obsolete. */
+  /** Drops the configurations that were superseded at or before a compacted log index. */
   void compact(long index) {
     while (configurations.size() > 1 && configurations.get(1).index() <= index) {
       configurations.remove(0);
@@ -82,25 +79,23 @@ final class ClusterMembership {
   /** Returns the newest configuration at or before a committed index. */
   IndexedConfiguration at(long index) {
     IndexedConfiguration newest = configurations.get(0);
-    for (IndexedConfiguration placed : configurations) {
-      newest = placed.index() <= index ? placed : newest;
+    for (IndexedConfiguration indexed : configurations) {
+      newest = indexed.index() <= index ? indexed : newest;
     }
     return newest;
   }
 
-  /** Records a configuration entry that was appended to the log. */
   void append(long index, Configuration configuration) {
     configurations.add(new IndexedConfiguration(index, configuration));
     update();
   }
 
-  /** Records that a configuration entry is committed. */
   void committed(long index, Configuration configuration) {
     committedIndex = index;
     update();
     report.accept(new ConfigurationCommitted(index, configuration));
-    boolean was = at(index - 1).configuration().members().contains(self);
-    if (was && !configuration.members().contains(self)) {
+    boolean wasMember = at(index - 1).configuration().members().contains(self);
+    if (wasMember && !configuration.members().contains(self)) {
       report.accept(new Removed(index));
     }
   }
@@ -108,7 +103,7 @@ final class ClusterMembership {
   /** Drops the configurations at or after the index at which the log was truncated. */
   void truncateFrom(long index) {
     if (newestIndex() >= index) {
-      configurations.removeIf(placed -> placed.index() >= index);
+      configurations.removeIf(indexed -> indexed.index() >= index);
       update();
     }
   }
@@ -129,11 +124,12 @@ final class ClusterMembership {
   }
 
   private IndexedConfiguration newestActive() {
-    int place = configurations.size() - 1;
-    while (place > 0 && !rules.isInForce(configurations.get(place).index() <= committedIndex)) {
-      place--;
+    int position = configurations.size() - 1;
+    while (position > 0
+        && !rules.isInForce(configurations.get(position).index() <= committedIndex)) {
+      position--;
     }
-    return configurations.get(place);
+    return configurations.get(position);
   }
 
   /** Marks the end of log replay; from now on configuration changes are reported as facts. */
@@ -145,8 +141,8 @@ final class ClusterMembership {
   }
 
   /**
-   * Records a committed configuration that another member reported. This server may never receive
-   * it through its own log.
+   * Records a committed configuration that another server reported. A removed server may never
+   * receive that configuration in its own log.
    */
   void recordReported(IndexedConfiguration committed) {
     reportedCommitted =
@@ -173,7 +169,6 @@ final class ClusterMembership {
     return active.index();
   }
 
-  /** Returns the log index of the newest configuration. */
   long newestIndex() {
     return configurations.get(configurations.size() - 1).index();
   }
@@ -184,8 +179,8 @@ final class ClusterMembership {
   }
 
   /**
-   * If this server is not a voter in the newest configuration that it knows, returns a voter to
-   * redirect to. It rotates through the voters, since any of them may be down.
+   * Returns a voter to redirect clients to, or empty if this server is itself a voter in the newest
+   * configuration that it knows. Calls rotate through the voters, because any of them may be down.
    */
   Optional<NodeId> redirectTarget() {
     Configuration newest =
@@ -193,11 +188,13 @@ final class ClusterMembership {
     List<NodeId> voters = newest.servers();
     return newest.isVoter(self) || voters.isEmpty()
         ? Optional.empty()
-        : Optional.of(voters.get(turn++ % voters.size()));
+        : Optional.of(voters.get(redirects++ % voters.size()));
   }
 
-  /** Returns whether this server may campaign. A new disk does not inherit a vote (KIP-853). */
-  boolean mayStand(long commitIndex) {
+  /**
+   * Returns whether this server may start an election. With a new disk it is no voter (KIP-853).
+   */
+  boolean mayCampaign(long commitIndex) {
     boolean votedBefore =
         index() > commitIndex
             && configurations.size() > 1
@@ -215,14 +212,16 @@ final class ClusterMembership {
     return electorate == 0 ? configuration().voters() : configuration().outgoing();
   }
 
-  /** Returns whether this server is in one of the voter sets; a joint configuration has two. */
+  /**
+   * Returns whether this server is in a voter set: 0 for the incoming, 1 for the outgoing voters.
+   */
   boolean selfVotes(int electorate) {
     return voters(electorate).contains(self);
   }
 
   /**
-   * Returns whether these servers form a majority of each electorate; non-voters do not count.
-   * Peers are matched by name, since they answered a request that named their disk ID.
+   * Returns whether these servers form a majority of each voter set. Peers are matched by name
+   * alone, because they answer only requests that name their disk ID.
    */
   boolean isMajority(Collection<NodeId> votes) {
     for (int electorate = 0; electorate < electorates(); electorate++) {

@@ -14,10 +14,7 @@ import dev.faultline.protocols.replicated.Command.Write;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Sessions;
 
-/**
- * Advances the commit index, applies committed entries and takes snapshots (sections 5.3, 5.4.2 and
- * 7).
- */
+/** Commits and applies entries, and takes snapshots (paper, sections 5.3, 5.4.2 and 7). */
 final class CommitApplier {
   private final Context<RaftMessage> context;
   private final RaftRules rules;
@@ -30,9 +27,6 @@ final class CommitApplier {
   private final ClientRequestHandler requests;
   private long lastApplied;
 
-  /**
-   * @param snapshotEvery the number of applied entries between snapshots; 0 for no snapshots
-   */
   CommitApplier(
       Context<RaftMessage> context,
       RaftRules rules,

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.raft.ClusterMembership.IndexedConfiguration;
 import dev.faultline.protocols.raft.RaftConduct.HeededRival;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
 import dev.faultline.protocols.raft.RaftFact.BecamePreCandidate;
@@ -20,26 +21,23 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * Elections, as candidate and as voter: sections 5.2 and 5.4.1; with pre-vote, also section 9.6 of
- * the dissertation.
+ * Leader election, as candidate and as voter (sections 5.2 and 5.4.1), with optional pre-vote
+ * (dissertation, section 9.6).
  */
 final class Election {
   private final Context<RaftMessage> context;
   private final ClusterMembership cluster;
   private final RaftRules rules;
   private final DurationRange timeout;
-  private final boolean asksFirst;
-  private final boolean heedsLeader;
+  private final boolean usesPreVote;
+  private final boolean stickyLeader;
   private final Storage storage;
   private final ServerState state;
   private final LeaderSightings<Long> sightings;
-  private final Runnable won;
+  private final Runnable onElected;
   private final Timer timer;
   private final List<NodeId> votes = new ArrayList<>();
 
-  /**
-   * @param won called when a majority has voted for this server
-   */
   Election(
       Context<RaftMessage> context,
       ClusterMembership cluster,
@@ -47,27 +45,26 @@ final class Election {
       RaftConfig config,
       Storage storage,
       ServerState state,
-      Runnable won) {
+      Runnable onElected) {
     this.context = context;
     this.cluster = cluster;
     this.rules = rules;
     this.timeout = config.electionTimeout();
-    this.asksFirst = rules.asksFirst(config);
-    this.heedsLeader = config.elections().heedsLeader();
+    this.usesPreVote = rules.asksFirst(config);
+    this.stickyLeader = config.elections().heedsLeader();
     this.storage = storage;
     this.state = state;
     this.sightings = new LeaderSightings<>(context, rules.leases(), config.elections().leases());
-    this.won = won;
+    this.onElected = onElected;
     this.timer = context.timer("election timeout", this::onElectionTimeout);
   }
 
-  /** Starts the election timer of a new incarnation. */
+  /** Starts the election timer after a server start or restart. */
   void start() {
     sightings.start();
     resetTimer();
   }
 
-  /** Resets the election timer to a new random timeout. */
   void resetTimer() {
     timer.restart(timeout.draw(context.random().nextLong()));
   }
@@ -84,11 +81,11 @@ final class Election {
   }
 
   private void onElectionTimeout() {
-    if (!cluster.mayStand(state.commitIndex())) {
+    if (!cluster.mayCampaign(state.commitIndex())) {
       state.become(Role.FOLLOWER, null);
       return;
     }
-    if (asksFirst) {
+    if (usesPreVote) {
       startPreVote();
     } else {
       campaign(false);
@@ -97,7 +94,7 @@ final class Election {
 
   /** Handles TimeoutNow: campaigns at once for a leadership transfer (dissertation, 3.10). */
   void campaignNow(long term) {
-    if (isIn(Role.FOLLOWER, term) && cluster.mayStand(state.commitIndex())) {
+    if (isIn(Role.FOLLOWER, term) && cluster.mayCampaign(state.commitIndex())) {
       campaign(true);
     }
   }
@@ -157,7 +154,6 @@ final class Election {
     countVote(context.self());
   }
 
-  /** Handles a vote response. */
   void receive(NodeId voter, Vote vote) {
     if (state.role() == Role.CANDIDATE
         && vote.granted()
@@ -168,7 +164,7 @@ final class Election {
 
   private void countVote(NodeId voter) {
     if (hasMajorityWith(voter)) {
-      won.run();
+      onElected.run();
     }
   }
 
@@ -199,16 +195,18 @@ final class Election {
 
   /** Sends the committed configuration to a candidate that is not a member of it. */
   void notifyIfRemoved(NodeId candidate) {
-    ClusterMembership.IndexedConfiguration members = cluster.at(state.commitIndex());
+    IndexedConfiguration members = cluster.at(state.commitIndex());
     boolean isKnown = !members.configuration().voters().isEmpty();
     if (isKnown && members.configuration().member(candidate).isEmpty()) {
       long term = state.term();
-      Superseded news = new Superseded(term, members.configuration(), members.index());
-      rules.whenDurable(storage, () -> context.send(candidate, news));
+      Superseded notice = new Superseded(term, members.configuration(), members.index());
+      rules.whenDurable(storage, () -> context.send(candidate, notice));
     }
   }
 
-  /** Returns whether to ignore a vote request, including its term (dissertation, section 4.2.3). */
+  /**
+   * Returns whether to ignore a vote request without even adopting its term (dissertation, 4.2.3).
+   */
   boolean ignores(NodeId candidate, RequestVote request) {
     boolean ignored = rules.ignoresCandidate(hearsLeaderAgainst(candidate), request.transfer());
     if (!ignored && hasActiveLeader() && isStickyAgainst(candidate)) {
@@ -222,12 +220,11 @@ final class Election {
   }
 
   /**
-   * Returns whether this server ignores the candidate while it has a leader (leader stickiness).
-   * With pre-vote, check-quorum or leases this applies to all candidates, and otherwise only to
-   * non-voters, such as removed servers (section 6, end).
+   * Returns whether leader stickiness applies to a candidate. With pre-vote, check-quorum or leases
+   * it applies to all, and otherwise only to non-voters, such as removed servers (section 6, end).
    */
   private boolean isStickyAgainst(NodeId candidate) {
-    return heedsLeader || !cluster.configuration().hasVoter(candidate);
+    return stickyLeader || !cluster.configuration().hasVoter(candidate);
   }
 
   private boolean hearsLeaderAgainst(NodeId candidate) {

@@ -7,25 +7,25 @@ import java.util.Optional;
 
 /** Raft's rules for leader election (section 5.2 and related sections). */
 abstract class ElectionRules {
-  /** A server asks whether it could win before it raises its term (dissertation, section 9.6). */
+  /** Pre-vote: a server asks if it could win before it raises its term (dissertation, 9.6). */
   protected boolean asksFirst(RaftConfig config) {
     return config.preVote();
   }
 
   /**
-   * A server grants a pre-vote only if the candidate's next term is newer than its own
-   * (dissertation, section 9.6).
+   * A server grants a pre-vote only if the term that the candidate would start, {@code
+   * candidateTerm + 1}, is newer than its own (dissertation, section 9.6).
    */
   protected boolean mayGrantPreVote(long candidateTerm, long currentTerm) {
     return candidateTerm >= currentTerm;
   }
 
   /**
-   * A voter may campaign, and so may a server whose removal is not committed yet: the others may
-   * not know of it and may need this server's log (dissertation, section 4.2.2).
+   * A voter may start an election. So may a server whose removal is uncommitted, because the others
+   * may still need its log (dissertation, section 4.2.2).
    *
-   * @param votes whether it is a voter in the newest configuration in its log
-   * @param votedBefore whether that one is uncommitted and it was a voter in the previous one
+   * @param votes whether the server is a voter in the newest configuration in its log
+   * @param votedBefore whether it was a voter before that configuration, which is uncommitted
    */
   protected boolean mayStand(boolean votes, boolean votedBefore) {
     return votes || votedBefore;
@@ -42,8 +42,8 @@ abstract class ElectionRules {
   }
 
   /**
-   * Returns whether a leader counts as hearing from a leader, namely itself. It does, so it ignores
-   * candidates however long ago it sent its last heartbeat (dissertation, section 9.6).
+   * A leader always counts as having a live leader, so it ignores candidates however long ago it
+   * sent its last heartbeat (dissertation, section 9.6).
    */
   protected boolean hearsItself() {
     return true;
@@ -54,10 +54,7 @@ abstract class ElectionRules {
     return heardTerm > currentTerm;
   }
 
-  /**
-   * A request from an older term is rejected, since its sender has been superseded (figure 2,
-   * receivers, step 1).
-   */
+  /** A server rejects a request from an older term (figure 2, receivers, step 1). */
   protected boolean isOutdated(long requestTerm, long currentTerm) {
     return requestTerm < currentTerm;
   }
@@ -68,12 +65,9 @@ abstract class ElectionRules {
   }
 
   /**
-   * Returns whether a request names this server's current disk ID. A server that has lost its disk
-   * is a new member, and does not answer requests for the old one (Kafka, KIP-853; Vanlightly's
-   * specification of Raft with reconfiguration).
-   *
-   * @param meant the disk ID in the request
-   * @param own the server's current disk ID
+   * Returns whether a request names this server's current disk ID. A server that lost its disk is a
+   * new member, and ignores requests for the old one (Kafka, KIP-853; Vanlightly's specification of
+   * Raft with reconfiguration).
    */
   protected boolean isForThisDisk(long meant, long own) {
     return meant == own;
@@ -124,7 +118,7 @@ abstract class ElectionRules {
     return true;
   }
 
-  /** A leader sends heartbeats more often than any election timeout expires (section 5.6). */
+  /** Returns the heartbeat interval, which is shorter than any election timeout (section 5.6). */
   protected Duration heartbeat(RaftConfig config) {
     return config.heartbeat();
   }

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 
 /**
  * The cluster membership that an admin command asks for. It states the outcome rather than the
- * steps, so a retry is idempotent as long as the membership has not changed in between.
+ * steps, so a retry is idempotent unless the membership has changed in between.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Goal {

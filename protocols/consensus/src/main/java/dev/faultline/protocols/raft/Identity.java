@@ -7,7 +7,7 @@ import dev.faultline.protocols.replicated.Member;
 import java.util.random.RandomGenerator;
 
 /**
- * The identity that is written to a disk when it is initialized.
+ * The identity that is written to a disk when it is formatted.
  *
  * @param disk the ID that distinguishes it from other disks of the server; see {@link Member}
  * @param initial the initial configuration, or {@link Configuration#NONE} if the disk was blank
@@ -15,7 +15,6 @@ import java.util.random.RandomGenerator;
 public record Identity(long disk, Configuration initial) {
   private static final long DISK_ID_BOUND = 1L << 32;
 
-  /** Returns the disk cell that stores the identity. */
   static Cell<Identity> cell(Disk disk) {
     return disk.cell("identity");
   }

@@ -56,7 +56,6 @@ final class LeadershipTransfer {
     proceed();
   }
 
-  /** Returns whether a transfer is in progress. */
   boolean isInProgress() {
     return target != null;
   }

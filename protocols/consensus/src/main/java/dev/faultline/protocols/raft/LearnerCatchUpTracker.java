@@ -1,9 +1,9 @@
 package dev.faultline.protocols.raft;
 
 /**
- * Tracks how a learner catches up, in rounds that each replicate what the log held when the round
- * began (dissertation, section 4.2.1). The learner has caught up once a round takes less than an
- * election timeout.
+ * Decides when a learner has caught up (dissertation, section 4.2.1). Each round replicates the
+ * entries that the leader had when the round began; the learner has caught up once a round takes
+ * less than an election timeout.
  */
 final class LearnerCatchUpTracker {
   private static final int MAX_ROUNDS = 10;
@@ -21,7 +21,7 @@ final class LearnerCatchUpTracker {
   }
 
   /**
-   * @param maxRoundNanos the round duration below which the learner has caught up, in nanoseconds
+   * @param maxRoundNanos a shorter round means that the learner has caught up
    * @param now the current time in nanoseconds
    */
   LearnerCatchUpTracker(long maxRoundNanos, long lastIndex, long now) {

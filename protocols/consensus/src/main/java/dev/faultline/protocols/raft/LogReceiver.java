@@ -8,18 +8,8 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** A follower's side of log replication: figure 2, "AppendEntries, receiver". */
-final class LogReceiver {
-  private final Context<RaftMessage> context;
-  private final RaftRules rules;
-  private final Storage storage;
-  private final ServerState state;
-
-  LogReceiver(Context<RaftMessage> context, RaftRules rules, Storage storage, ServerState state) {
-    this.context = context;
-    this.rules = rules;
-    this.storage = storage;
-    this.state = state;
-  }
+record LogReceiver(
+    Context<RaftMessage> context, RaftRules rules, Storage storage, ServerState state) {
 
   /** Rejects a request from an older term, so that its leader steps down (receiver, step 1). */
   void refuseOldTerm(NodeId leader, AppendEntries request) {

@@ -38,32 +38,26 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * A leader sends entries before they are on its own stable storage, but counts itself only once
-   * they are (dissertation, section 10.2.1).
-   *
-   * @return the leader's own match index
+   * Returns the leader's own match index. A leader replicates entries while it writes them, but
+   * counts itself only for those on its stable storage (dissertation, section 10.2.1).
    */
   protected long ownMatch(long durableIndex, long lastIndex) {
     return durableIndex;
   }
 
   /**
-   * Returns whether the entries that a disk sync covered are still in the log. After a truncation,
-   * the sync does not count for the entries that replaced them (etcd's raft, "append ABA race").
-   *
-   * @param truncationsThen how often the log had been truncated when the sync began
+   * Returns whether a finished disk sync still applies to the log. It does not if the log was
+   * truncated after the sync began (etcd's raft, "append ABA race").
    */
   protected boolean isStillThere(long truncationsThen, long truncationsNow) {
     return truncationsThen == truncationsNow;
   }
 
   /**
-   * A leader commits by counting replicas only up to an entry of its own term, which also commits
-   * all earlier entries (figure 2, "Leaders"; section 5.4.2).
+   * Returns the leader's new commit index. It advances only to an entry of the leader's own term,
+   * which also commits all earlier entries (figure 2, "Leaders"; section 5.4.2).
    *
-   * @param indexOnMajority the last index that a majority holds, above the commit index
-   * @param termAt the term of the entry at an index
-   * @return the new commit index; the old one when it stays
+   * @param indexOnMajority the last index that a majority holds; above the commit index
    */
   protected long commitByCounting(
       long commitIndex, long indexOnMajority, LongUnaryOperator termAt, long currentTerm) {
@@ -72,13 +66,16 @@ abstract class LogRules extends ElectionRules {
         : commitIndex;
   }
 
-  /** By counting replicas, a leader commits entries of its own term only (section 5.4.2). */
+  /**
+   * A leader commits by counting replicas only if the entry is from its own term (section 5.4.2).
+   */
   protected boolean mayCommit(long entryTerm, long currentTerm) {
     return entryTerm == currentTerm;
   }
 
   /**
-   * A follower commits only entries that it knows to match the leader's (section 5.3).
+   * Returns a follower's new commit index, which covers only entries known to match the leader's
+   * (section 5.3).
    *
    * @param lastIndex the last index of the follower's log
    */
@@ -87,9 +84,7 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * A snapshot covers exactly the applied entries (section 7).
-   *
-   * @param lastIndex the last index of the log
+   * Returns the last index of a new snapshot, which covers exactly the applied entries (section 7).
    */
   protected long snapshotIndex(long lastApplied, long lastIndex) {
     return lastApplied;
@@ -101,8 +96,7 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * Returns whether a leader may send this snapshot to a follower. It may send any snapshot that it
-   * has, whichever server took it (section 7).
+   * A leader may send any snapshot that it has, whichever server or term it is from (section 7).
    */
   protected boolean mayServe(Snapshot snapshot, long currentTerm) {
     return snapshot.lastIndex() > 0;
@@ -111,19 +105,18 @@ abstract class LogRules extends ElectionRules {
   /**
    * Snapshot chunks are assembled in order, each once (figure 13, steps 2 to 4).
    *
-   * @param offset the offset of the chunk
-   * @param received the number of items received so far
+   * @param received the number of snapshot items received so far
    */
   protected boolean isNextPiece(long offset, long received) {
     return offset == received;
   }
 
   /**
-   * A follower whose log already contains a snapshot's last entry keeps its log (figure 13, step
-   * 6).
+   * Returns whether a follower already has a snapshot's last entry, and so keeps its log (figure
+   * 13, step 6).
    *
-   * @param ownSnapshotIndex the last index of the server's own snapshot
-   * @param ownTerm of the server's entry at {@code lastIncluded}; 0 when it has none
+   * @param ownSnapshotIndex the last index of the follower's own snapshot
+   * @param ownTerm the term of the follower's entry at {@code lastIncluded}; 0 if it has none
    */
   protected boolean covers(
       long ownSnapshotIndex, long ownTerm, long lastIncluded, long lastIncludedTerm) {
@@ -131,11 +124,10 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * Returns the term to record at the last index of an installed snapshot: the snapshot's own,
-   * because it replaces a conflicting log, including the entry at that index (figure 13, step 7).
+   * Returns the term to record at the last index of an installed snapshot. It is the snapshot's
+   * term, because the snapshot replaces any conflicting entry there (figure 13, step 7).
    *
-   * @param ownTerm the term of the entry that was at that index; 0 for none
-   * @return the term that precedes the first entry after the snapshot
+   * @param ownTerm the term of the follower's entry at that index; 0 if it has none
    */
   protected long termAtSnapshot(long ownTerm, long snapshotTerm) {
     return snapshotTerm;

@@ -43,17 +43,16 @@ final class MembershipChange {
   private @Nullable Pending pending;
 
   /**
-   * Whether the pending request was found to be based on the current configuration. This is checked
-   * only once per request.
+   * Whether the pending request's base configuration was checked; that happens once per request.
    */
-  private boolean begun;
+  private boolean basisChecked;
 
   private boolean awaitsCommit;
 
-  /** The configuration whose voters are being probed for liveness, in round {@code probe}. */
+  /** The next configuration, while its voters are probed for liveness in {@link #probeRound}. */
   private @Nullable Configuration probed;
 
-  private long probe;
+  private long probeRound;
 
   private record Pending(NodeId operator, ChangeMembers request) {}
 
@@ -98,7 +97,7 @@ final class MembershipChange {
   void receive(NodeId operator, ChangeMembers request) {
     if (pending == null || !pending.request().equals(request)) {
       pending = new Pending(operator, request);
-      begun = false;
+      basisChecked = false;
       probed = null;
       catchUps.clear();
     }
@@ -119,68 +118,68 @@ final class MembershipChange {
       awaitsCommit = false;
       replication.releaseRemoved(cluster.index());
     }
-    Configuration present = cluster.configuration();
-    if (rules.leavesOffice(present.isVoter(cluster.self()))) {
-      leave(present);
+    Configuration current = cluster.configuration();
+    if (rules.leavesOffice(current.isVoter(cluster.self()))) {
+      leave(current);
     } else if (transfer.isInProgress()) {
       return; // the successor would lack the entry (dissertation, section 3.10)
-    } else if (present.isJoint()) {
-      begin(present.settled());
+    } else if (current.isJoint()) {
+      begin(current.settled());
     } else if (pending != null) {
-      advance(pending, present);
+      advance(pending, current);
     }
   }
 
   /**
-   * Steps down once this leader's removal is committed (dissertation, section 4.2.2). It has just
-   * committed that entry, so it responds without confirming its leadership.
+   * Steps down once this leader's removal is committed (dissertation, section 4.2.2). The response
+   * needs no leadership confirmation, because the commit just gave one.
    */
-  private void leave(Configuration present) {
-    if (pending != null && isReached(pending.request().goal(), present)) {
+  private void leave(Configuration current) {
+    if (pending != null && isReached(pending.request().goal(), current)) {
       context.send(pending.operator(), new OrderDone(pending.request().number()));
       pending = null;
     }
     stepDown.run();
   }
 
-  private void advance(Pending wanted, Configuration present) {
+  private void advance(Pending wanted, Configuration current) {
     Goal goal = wanted.request().goal();
-    if (isReached(goal, present)) {
+    if (isReached(goal, current)) {
       answer(wanted, new OrderDone(wanted.request().number()));
       return;
     }
-    if (!begun && wanted.request().basis() != cluster.index()) {
+    if (!basisChecked && wanted.request().basis() != cluster.index()) {
       answer(wanted, new MembersChanged(wanted.request().number()));
       return;
     }
-    begun = true;
+    basisChecked = true;
     switch (goal) {
-      case Voting(Member member) -> promote(List.of(member), wanted, present);
-      case Learning(Member member) -> begin(withLearners(List.of(member), present));
-      case Gone(NodeId server) -> remove(server, wanted, present);
-      case VotersOnly(List<Member> members) -> promote(members, wanted, present);
+      case Voting(Member member) -> promote(List.of(member), wanted, current);
+      case Learning(Member member) -> begin(withLearners(List.of(member), current));
+      case Gone(NodeId server) -> remove(server, wanted, current);
+      case VotersOnly(List<Member> members) -> promote(members, wanted, current);
     }
   }
 
-  private static boolean isReached(Goal goal, Configuration present) {
+  private static boolean isReached(Goal goal, Configuration current) {
     return switch (goal) {
-      case Voting(Member member) -> present.voters().contains(member);
-      case Learning(Member member) -> present.members().contains(member);
-      case Gone(NodeId server) -> present.member(server).isEmpty();
+      case Voting(Member member) -> current.voters().contains(member);
+      case Learning(Member member) -> current.members().contains(member);
+      case Gone(NodeId server) -> current.member(server).isEmpty();
       case VotersOnly(List<Member> members) ->
-          present.voters().size() == members.size() && present.voters().containsAll(members);
+          current.voters().size() == members.size() && current.voters().containsAll(members);
     };
   }
 
   /** Adds new voters as learners first, so that they delay no commit (dissertation, 4.2.1). */
-  private void promote(List<Member> members, Pending wanted, Configuration present) {
+  private void promote(List<Member> members, Pending wanted, Configuration current) {
     List<Member> unknown =
-        members.stream().filter(member -> !present.members().contains(member)).toList();
+        members.stream().filter(member -> !current.members().contains(member)).toList();
     if (!unknown.isEmpty()) {
-      begin(withLearners(unknown, present));
+      begin(withLearners(unknown, current));
       return;
     }
-    List<Member> learners = members.stream().filter(present.learners()::contains).toList();
+    List<Member> learners = members.stream().filter(current.learners()::contains).toList();
     Optional<Member> tooSlow =
         learners.stream()
             .filter(learner -> catchUpState(learner) == LearnerCatchUpTracker.State.TOO_SLOW)
@@ -190,8 +189,8 @@ final class MembershipChange {
     } else if (learners.stream().allMatch(this::mayLetVote)) {
       proposeIfReachable(
           wanted.request().goal() instanceof VotersOnly
-              ? towards(members, present)
-              : present.promoting(learners.get(0)));
+              ? towards(members, current)
+              : current.promoting(learners.get(0)));
     }
   }
 
@@ -199,19 +198,22 @@ final class MembershipChange {
     return rules.mayLetVote(catchUpState(learner) == LearnerCatchUpTracker.State.CAUGHT_UP);
   }
 
-  private Configuration towards(List<Member> voters, Configuration present) {
-    Configuration joint = present.jointWith(voters);
+  private Configuration towards(List<Member> voters, Configuration current) {
+    Configuration joint = current.jointWith(voters);
     return rules.changesJointly() ? joint : joint.settled();
   }
 
-  /** Adds learners, but first removes a server that is still a member under an old disk ID. */
-  private static Configuration withLearners(List<Member> members, Configuration present) {
+  /**
+   * Returns a configuration with these learners added. If one of their servers is still a member
+   * under an old disk ID, returns a configuration without that member instead.
+   */
+  private static Configuration withLearners(List<Member> members, Configuration current) {
     for (Member member : members) {
-      if (present.member(member.server()).isPresent()) {
-        return present.without(member.server());
+      if (current.member(member.server()).isPresent()) {
+        return current.without(member.server());
       }
     }
-    return present.withLearners(members);
+    return current.withLearners(members);
   }
 
   private LearnerCatchUpTracker.State catchUpState(Member learner) {
@@ -223,8 +225,8 @@ final class MembershipChange {
         replication.matchIndex(learner.server()), log.lastIndex(), context.nanoTime());
   }
 
-  private void remove(NodeId server, Pending wanted, Configuration present) {
-    Configuration without = present.without(server);
+  private void remove(NodeId server, Pending wanted, Configuration current) {
+    Configuration without = current.without(server);
     if (without.voters().isEmpty()) {
       refuse(wanted, server + " is the last voter");
     } else {
@@ -240,9 +242,9 @@ final class MembershipChange {
   private void proposeIfReachable(Configuration next) {
     if (!next.equals(probed)) {
       probed = next;
-      probe = replication.startRound();
+      probeRound = replication.startRound();
     }
-    if (replication.isConfirmedBy(next.voters(), probe)) {
+    if (replication.isConfirmedBy(next.voters(), probeRound)) {
       probed = null;
       begin(next);
     }

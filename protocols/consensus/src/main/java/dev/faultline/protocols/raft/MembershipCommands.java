@@ -13,12 +13,12 @@ final class MembershipCommands {
   private MembershipCommands() {}
 
   /** Returns the servers that the command adds, whose disk IDs must be queried first. */
-  static List<NodeId> newcomers(Order order, Configuration present) {
+  static List<NodeId> joiningServers(Order order, Configuration current) {
     return switch (order) {
       case Order.Add add -> List.of(add.server());
       case Order.Replace replace -> List.of(replace.by());
       case Order.Members(List<NodeId> servers) ->
-          servers.stream().filter(server -> present.member(server).isEmpty()).toList();
+          servers.stream().filter(server -> current.member(server).isEmpty()).toList();
       case Order.Remove remove -> List.of();
       case Order.Transfer transfer -> List.of();
     };
@@ -29,7 +29,7 @@ final class MembershipCommands {
    *
    * @param disks the disk IDs of the new servers
    */
-  static List<Goal> goals(Order order, Configuration present, Map<NodeId, Long> disks) {
+  static List<Goal> goals(Order order, Configuration current, Map<NodeId, Long> disks) {
     return switch (order) {
       case Order.Add(NodeId server, boolean learner) -> {
         Member member = member(server, disks);
@@ -44,7 +44,7 @@ final class MembershipCommands {
           List.of(
               new Goal.VotersOnly(
                   servers.stream()
-                      .map(each -> present.member(each).orElseGet(() -> member(each, disks)))
+                      .map(each -> current.member(each).orElseGet(() -> member(each, disks)))
                       .toList()));
       case Order.Transfer transfer -> List.of();
     };
@@ -55,35 +55,37 @@ final class MembershipCommands {
   }
 
   /** Returns why a command is invalid, or empty if it is valid. */
-  static Optional<String> refusal(Order order, Configuration present, Map<NodeId, Long> disks) {
+  static Optional<String> refusal(Order order, Configuration current, Map<NodeId, Long> disks) {
     return switch (order) {
       case Order.Add(NodeId server, boolean learner) ->
-          newMember(member(server, disks), learner, present);
-      case Order.Remove(NodeId server) -> leaving(server, present);
+          refusalToAdd(member(server, disks), learner, current);
+      case Order.Remove(NodeId server) -> refusalToRemove(server, current);
       case Order.Replace(NodeId server, NodeId by) ->
-          known(server, present).or(() -> newMember(member(by, disks), false, present));
+          refusalIfUnknown(server, current)
+              .or(() -> refusalToAdd(member(by, disks), false, current));
       case Order.Members(List<NodeId> servers) ->
           servers.isEmpty() ? Optional.of("nobody would have a vote") : Optional.empty();
-      case Order.Transfer(NodeId to) -> known(to, present);
+      case Order.Transfer(NodeId to) -> refusalIfUnknown(to, current);
     };
   }
 
-  private static Optional<String> newMember(Member member, boolean learner, Configuration present) {
-    if (present.voters().contains(member)) {
+  private static Optional<String> refusalToAdd(
+      Member member, boolean learner, Configuration current) {
+    if (current.voters().contains(member)) {
       return Optional.of(member.server() + " is a member already");
     }
-    return learner && present.learners().contains(member)
+    return learner && current.learners().contains(member)
         ? Optional.of(member.server() + " is a learner already")
         : Optional.empty();
   }
 
-  private static Optional<String> leaving(NodeId server, Configuration present) {
-    boolean isLast = present.servers().equals(List.of(server));
-    return isLast ? Optional.of(server + " is the last voter") : known(server, present);
+  private static Optional<String> refusalToRemove(NodeId server, Configuration current) {
+    boolean isLast = current.servers().equals(List.of(server));
+    return isLast ? Optional.of(server + " is the last voter") : refusalIfUnknown(server, current);
   }
 
-  private static Optional<String> known(NodeId server, Configuration present) {
-    return present.member(server).isPresent()
+  private static Optional<String> refusalIfUnknown(NodeId server, Configuration current) {
+    return current.member(server).isPresent()
         ? Optional.empty()
         : Optional.of(server + " is no member");
   }

@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
  * The leader's view of one follower: figure 2's {@code nextIndex[]} and {@code matchIndex[]}, and
  * the messages in flight.
  *
- * <p>It is in one of three states. While the leader probes for the point where their logs match, at
- * most one batch is in flight. Once the follower matches, the leader replicates with several
- * batches in flight (dissertation, section 10.2.1). A follower that is behind the start of the
- * leader's log gets its snapshot, in chunks.
+ * <p>A follower is in one of three states. Probing: the leader searches for the point where the
+ * logs match, with one batch in flight. Replicating: the logs match, and batches are pipelined
+ * (dissertation, section 10.2.1). Snapshot: the follower needs compacted entries, and gets a
+ * snapshot in chunks.
  */
 final class Progress {
   private final Member member;
 
   /**
-   * The heartbeat round in which this follower joined. Responses to earlier rounds came from an
-   * earlier member on the same server.
+   * The heartbeat round in which this follower joined. Responses to earlier rounds are from a
+   * previous member on the same server.
    */
   private final long joinedInRound;
 
@@ -47,12 +47,7 @@ final class Progress {
   private @Nullable Snapshot snapshot;
   private long offset;
 
-  /**
-   * Starts with the optimistic guess that the follower has the whole log (section 5.3).
-   *
-   * @param joinedInRound the first round of this member
-   * @param pipeline the most batches in flight, at least 1
-   */
+  /** Starts with the optimistic guess that the follower has the whole log (section 5.3). */
   Progress(Member member, long lastIndex, long joinedInRound, int pipeline) {
     this.member = member;
     this.nextIndex = lastIndex + 1;
@@ -75,7 +70,9 @@ final class Progress {
     votesOutgoing = votesAmongOutgoing;
   }
 
-  /** Returns whether the follower is in the active configuration, rather than being removed. */
+  /**
+   * Returns whether the follower is in the active configuration; false while it is being removed.
+   */
   boolean isMember() {
     return inConfiguration;
   }
@@ -84,8 +81,8 @@ final class Progress {
     return electorate == 0 ? votes : votesOutgoing;
   }
 
-  /** Returns whether a response of this round is from this member rather than an earlier one. */
-  boolean answers(long answeredRound) {
+  /** Returns whether a response to this heartbeat round was sent after this follower joined. */
+  boolean isSinceJoining(long answeredRound) {
     return answeredRound >= joinedInRound;
   }
 
@@ -104,7 +101,6 @@ final class Progress {
     return matchIndex;
   }
 
-  /** Returns whether entries or a snapshot chunk are in flight. */
   boolean hasInFlight() {
     return inFlight > 0 || snapshot != null;
   }
@@ -174,11 +170,7 @@ final class Progress {
     System.arraycopy(inFlightLastIndexes, batches, inFlightLastIndexes, 0, inFlight);
   }
 
-  /**
-   * Lowers the next index after a rejection.
-   *
-   * @return false if the rejection is stale, so that there is no earlier index to try
-   */
+  /** Lowers the next index after a rejection, and returns false if the rejection is stale. */
   boolean retryFrom(long index) {
     long earlier = Math.max(index, matchIndex + 1);
     if (earlier >= nextIndex) {
@@ -190,12 +182,12 @@ final class Progress {
   }
 
   /**
-   * Handles the rejection of a batch that arrived before an earlier one: it and all later batches
-   * must be resent. After more such rejections than the pipeline holds, the leader assumes that the
-   * earlier batch is lost and probes. Otherwise each resend would be rejected at once, and each
-   * duplicated rejection would double the traffic.
+   * Handles the rejection of a batch that overtook an earlier one: the rejected batch and all later
+   * ones must be resent. After more such rejections than the pipeline holds, the leader assumes
+   * that the earlier batch was lost and goes back to probing. Otherwise every resend would be
+   * rejected too, and duplicated rejections would multiply the traffic.
    *
-   * @param previousIndex the index before the batch
+   * @param previousIndex the index before the rejected batch
    * @return whether the batch was in flight
    */
   boolean rejectedOutOfOrder(long previousIndex) {
@@ -211,7 +203,6 @@ final class Progress {
     return inFlight < before;
   }
 
-  /** Returns the snapshot being sent, or null. */
   @Nullable Snapshot snapshot() {
     return snapshot;
   }
@@ -221,23 +212,18 @@ final class Progress {
     return offset;
   }
 
-  /** Starts sending a snapshot. */
-  void begin(Snapshot latest) {
+  void startSnapshot(Snapshot latest) {
     resetInFlight();
     snapshot = latest;
     offset = 0;
   }
 
-  /**
-   * Records the snapshot offset that the follower asks for.
-   *
-   * @return whether it needs a different chunk from the last one sent
-   */
+  /** Records the snapshot offset that the follower asks for, and returns whether it changed. */
   boolean resumeSnapshot(long lastIndex, long wanted) {
-    boolean news = snapshot != null && snapshot.lastIndex() == lastIndex && wanted != offset;
-    if (news) {
+    boolean changed = snapshot != null && snapshot.lastIndex() == lastIndex && wanted != offset;
+    if (changed) {
       offset = wanted;
     }
-    return news;
+    return changed;
   }
 }

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's {@link Progress} for each follower, and the quorum calculations over them. These run
- * on every response, so they do not allocate.
+ * The leader's {@link Progress} for each follower, and the quorum calculations on it. The
+ * calculations run on every response, so they do not allocate.
  */
 final class ProgressTracker {
   private final ClusterMembership cluster;
@@ -23,15 +23,12 @@ final class ProgressTracker {
   /** The number of voters in each voter set; a joint configuration has two sets. */
   private int[] voters = {};
 
-  /** For each voter set, a buffer for sorting match indexes, with one extra element. */
+  /** For each voter set, a reusable buffer for sorting match indexes, including the leader's. */
   private long[][] sortedMatches = {};
 
   /** For each voter set, whether this server counts toward its majority. */
   private boolean[] countsSelf = {};
 
-  /**
-   * @param pipeline the most batches in flight to each follower, at least 1
-   */
   ProgressTracker(ClusterMembership cluster, RaftRules rules, int pipeline) {
     this.cluster = cluster;
     this.rules = rules;
@@ -43,7 +40,6 @@ final class ProgressTracker {
     return all;
   }
 
-  /** Returns a follower's progress, or null if the server is not a follower. */
   @Nullable Progress get(NodeId server) {
     return byName.get(server);
   }
@@ -56,8 +52,8 @@ final class ProgressTracker {
   }
 
   /**
-   * Switches to the active configuration. Removed servers still receive the log, so that they learn
-   * of their removal, until {@link #release}.
+   * Switches to the active configuration. Removed servers keep receiving the log until {@link
+   * #release}, so that they learn of their removal.
    *
    * @param round the first heartbeat round whose responses count for new followers
    */
@@ -78,7 +74,6 @@ final class ProgressTracker {
     rebuild(now);
   }
 
-  /** Returns whether any follower has been removed from the configuration. */
   boolean hasRemoved() {
     for (Progress follower : all) {
       if (!follower.isMember()) {
@@ -88,12 +83,10 @@ final class ProgressTracker {
     return false;
   }
 
-  /** Stops tracking all removed followers. */
   void releaseRemoved() {
     rebuild(Arrays.stream(all).filter(Progress::isMember).toList());
   }
 
-  /** Stops tracking a removed follower. */
   void release(Progress follower) {
     List<Progress> now = new ArrayList<>(Arrays.asList(all));
     now.remove(follower);
@@ -123,10 +116,8 @@ final class ProgressTracker {
   }
 
   /**
-   * Returns the highest index that a majority holds on stable storage.
-   *
-   * @param ownMatch this server's own match index, which is ignored where it is not a voter
-   *     (dissertation, section 4.2.2)
+   * Returns the highest index that a majority holds on stable storage. The leader's own match index
+   * counts only in voter sets that include the leader (dissertation, section 4.2.2).
    */
   long indexOnMajority(long ownMatch) {
     long index = Long.MAX_VALUE;

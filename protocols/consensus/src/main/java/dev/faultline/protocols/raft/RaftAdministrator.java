@@ -5,6 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.order.Administrator;
 import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
+import dev.faultline.protocols.consensus.common.LeaderSearch;
 import dev.faultline.protocols.raft.RaftMessage.AskDisk;
 import dev.faultline.protocols.raft.RaftMessage.AskElsewhere;
 import dev.faultline.protocols.raft.RaftMessage.AskMembers;
@@ -21,7 +22,6 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -30,31 +30,26 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admin client of Raft. It asks the leader for the membership and joining servers for their
- * disk IDs, and then retries the change at the leader until it is done or refused.
+ * The admin client of Raft. It fetches the membership from the leader and the disk IDs from joining
+ * servers, then retries the change at the leader until it is done or refused.
  */
 public final class RaftAdministrator implements Administrator<RaftMessage> {
   private final Context<RaftMessage> context;
   private final Duration timeout;
   private final Timer retry;
 
-  /** The possible leaders: every server that this node has ever known as a member. */
-  private final List<NodeId> servers;
-
-  private NodeId server;
+  private final LeaderSearch leader;
 
   /**
-   * The current server in the round-robin search for the leader. Leader hints do not change it, or
-   * stale hints could keep a server from ever being tried.
+   * The position of the round-robin search for the leader. Redirects do not move it, because stale
+   * redirects could then keep a server from ever being tried.
    */
   private NodeId roundRobin;
 
-  private boolean followsHints = true;
   private long number;
   private @Nullable PendingCommand pending;
   private @Nullable FromOperator request;
 
-  /** The state of the admin command in progress. */
   private static final class PendingCommand {
     private final Order order;
     private final Consumer<OrderOutcome> done;
@@ -65,10 +60,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     /** The leader's last membership response, or null if it must be fetched. */
     private @Nullable MembersAre members;
 
-    /**
-     * Whether the admin command looks invalid, and the client is waiting for a confirmed leader to
-     * report the membership before it refuses the command.
-     */
+    /** Whether the command looks invalid, and is being rechecked against a confirmed leader. */
     private boolean confirmingRefusal;
 
     PendingCommand(Order order, Consumer<OrderOutcome> done) {
@@ -77,14 +69,11 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     }
   }
 
-  /**
-   * @param servers the initial members
-   */
-  public RaftAdministrator(Context<RaftMessage> context, List<NodeId> servers, RaftConfig config) {
+  public RaftAdministrator(
+      Context<RaftMessage> context, List<NodeId> initialMembers, RaftConfig config) {
     this.context = context;
-    this.servers = new ArrayList<>(servers);
-    this.roundRobin = servers.get(0);
-    this.server = roundRobin;
+    this.leader = new LeaderSearch(initialMembers);
+    this.roundRobin = leader.target();
     this.timeout = config.clientRetry();
     this.retry = context.timer("retry", this::retry);
   }
@@ -108,7 +97,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   private void askNext(PendingCommand command) {
     number++;
     request = nextRequest(command);
-    followsHints = true;
+    leader.startAttempt();
     send(command, request);
   }
 
@@ -125,16 +114,15 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   }
 
   private void send(PendingCommand command, FromOperator message) {
-    NodeId to = message instanceof AskDisk ? command.toIdentify.element() : server;
+    NodeId to = message instanceof AskDisk ? command.toIdentify.element() : leader.target();
     context.send(to, message);
     retry.restart(timeout);
   }
 
   private void retry() {
     if (pending != null && request != null) {
-      followsHints = true;
-      roundRobin = servers.get((servers.indexOf(roundRobin) + 1) % servers.size());
-      server = roundRobin;
+      leader.retryAfter(roundRobin);
+      roundRobin = leader.target();
       send(pending, request);
     }
   }
@@ -179,11 +167,11 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   }
 
   private void learnFrom(PendingCommand command, MembersAre members) {
-    members.configuration().members().forEach(member -> learnOf(member.server()));
+    members.configuration().members().forEach(member -> leader.addServer(member.server()));
     command.members = members;
     if (command.goals.isEmpty()) {
       command.toIdentify.addAll(
-          MembershipCommands.newcomers(command.order, members.configuration()));
+          MembershipCommands.joiningServers(command.order, members.configuration()));
     }
   }
 
@@ -201,7 +189,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     askNext(command);
   }
 
-  /** Refuses an invalid command, but only once a confirmed leader has reported the membership. */
+  /** Refuses an invalid command, after rechecking it against a confirmed leader's membership. */
   private void refuse(PendingCommand command, String why) {
     if (command.confirmingRefusal) {
       finish(command, new OrderOutcome.Refused(why));
@@ -216,25 +204,15 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     command.done.accept(outcome);
   }
 
-  /** Follows at most one redirect per attempt, so that two servers cannot cause a loop. */
   private void followRedirect(PendingCommand command, NodeId from, Optional<NodeId> hint) {
-    if (request != null && from.equals(server) && hint.isPresent() && followsHints) {
-      followsHints = false;
-      learnOf(hint.get());
-      server = hint.get();
+    if (request != null && leader.redirect(from, hint)) {
       send(command, request);
-    }
-  }
-
-  private void learnOf(NodeId member) {
-    if (!servers.contains(member)) {
-      servers.add(member);
     }
   }
 
   @Override
   public View view() {
-    return new View(Optional.ofNullable(pending).map(command -> command.order), server);
+    return new View(Optional.ofNullable(pending).map(command -> command.order), leader.target());
   }
 
   /**

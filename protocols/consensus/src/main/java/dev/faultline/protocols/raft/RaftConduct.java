@@ -6,8 +6,8 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 
 /**
- * Diagnostic facts about how servers treat clients and each other. Most are rare, and some are
- * reported only by a server that breaks a rule.
+ * Diagnostic facts about reads, elections and catch-up, for invariants that detect root causes.
+ * Most are rare, and some are reported only by a server with a flaw.
  */
 public interface RaftConduct extends Fact {
   /**
@@ -23,9 +23,10 @@ public interface RaftConduct extends Fact {
   }
 
   /**
-   * A leader serves reads under a lease that it has given up or that is about to expire.
+   * A leader serves lease reads in the last tenth of its lease, or after it started a leadership
+   * transfer.
    *
-   * @param age of the lease on the leader's clock, in nanoseconds
+   * @param age the age of the lease on the leader's clock, in nanoseconds
    * @param handedOver whether it has started a leadership transfer
    */
   record ReadByLateLease(long term, long age, boolean handedOver) implements RaftConduct {
@@ -41,8 +42,7 @@ public interface RaftConduct extends Fact {
   }
 
   /**
-   * A server handled a candidate's request instead of ignoring it, although the server leads or
-   * hears from a leader.
+   * A server handled a candidate's vote request although it has a live leader.
    *
    * @param transfer whether the election is part of a leadership transfer
    */
@@ -66,10 +66,7 @@ public interface RaftConduct extends Fact {
           + ", which it needs, is only in a snapshot";
     }
 
-    /**
-     * Returns whether a text describes this fact. It also accepts the shorter wording of earlier
-     * Faultline builds.
-     */
+    /** Also matches the shorter text that earlier Faultline builds stored. */
     @Override
     public boolean isToldBy(String words) {
       String earlier = "as leader of term " + term + " had no entry " + nextIndex;

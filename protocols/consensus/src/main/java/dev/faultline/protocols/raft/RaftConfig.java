@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.consensus.common.SettingHelp;
 import dev.faultline.protocols.replicated.ElectionSettings;
 import dev.faultline.protocols.replicated.Lease;
 import dev.faultline.protocols.replicated.ReadMode;
@@ -43,15 +44,9 @@ public record RaftConfig(
             "How long a follower waits for a leader, or a candidate for votes, before it"
                 + " starts an election; randomized each time.")
         DurationRange electionTimeout,
-    @About(
-            "The interval between a leader's heartbeats; above 0 and below the minimum"
-                + " election timeout.")
-        Duration heartbeat,
+    @About(SettingHelp.HEARTBEAT) Duration heartbeat,
     @About("The most log entries in one message; at least 1.") int entriesPerAppend,
-    @About(
-            "How long a client waits for a response before it tries another server; above"
-                + " 0. On a slow network the default is three round trips.")
-        Duration clientRetry,
+    @About(SettingHelp.CLIENT_RETRY) Duration clientRetry,
     @About("Whether a server asks if it could win before it starts an election.") boolean preVote,
     @About("Whether a leader steps down after an election timeout without a majority.")
         boolean checkQuorum,
@@ -60,20 +55,11 @@ public record RaftConfig(
             "The number of entries that a server applies between snapshots, each of which"
                 + " compacts the log; 0 for no snapshots.")
         int snapshotEvery,
-    @About("The most keys and sessions of a snapshot in one message; at least 1.")
-        int snapshotChunk,
-    @About(
-            "The most client sessions that are kept; the least recently used one expires."
-                + " 0 for no limit.")
-        int sessions,
-    @About(
-            "How a leader confirms its leadership before it serves a read: index waits for"
-                + " a quorum, lease relies on bounded clock drift.")
-        ReadMode reads,
-    @About("The maximum clock drift that leases allow for; at least 0% and below 100%.")
-        Drift clockError,
-    @About("Whether any server serves reads, after asking the leader for a read index.")
-        boolean followerReads) {
+    @About(SettingHelp.SNAPSHOT_CHUNK) int snapshotChunk,
+    @About(SettingHelp.SESSIONS) int sessions,
+    @About(SettingHelp.READS) ReadMode reads,
+    @About(SettingHelp.CLOCK_ERROR) Drift clockError,
+    @About(SettingHelp.FOLLOWER_READS) boolean followerReads) {
 
   /**
    * The defaults: the paper's timeouts (section 9.3), and a heartbeat of a third of the minimum.
@@ -116,9 +102,10 @@ public record RaftConfig(
   }
 
   /**
-   * Validates the combination of settings.
+   * Checks that the heartbeat interval is below the minimum election timeout and, with lease reads,
+   * below the lease duration.
    *
-   * @throws IllegalArgumentException naming the constraint that is violated
+   * @throws IllegalArgumentException if it is not
    */
   public void check() {
     elections().check();
@@ -131,8 +118,8 @@ public record RaftConfig(
   }
 
   /**
-   * Returns the defaults for a network with this round-trip time. A write takes two round trips:
-   * from the client to the leader, and from the leader to a majority.
+   * Returns the default settings, with the client timeout scaled to a network's round-trip time. A
+   * write takes two round trips: from the client to the leader, and from the leader to a majority.
    */
   public static RaftConfig fitting(Duration roundTrip) {
     return DEFAULT.with(

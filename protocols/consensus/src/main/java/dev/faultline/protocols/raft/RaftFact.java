@@ -12,7 +12,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** The facts that Raft servers report. The trace records which server reported each. */
+/** The facts (trace events) that Raft servers report. */
 public sealed interface RaftFact extends Fact {
   /** A server started and recovered its state from disk. */
   record Recovered(long term, Optional<NodeId> votedFor, long lastIndex, long lastTerm)
@@ -23,10 +23,7 @@ public sealed interface RaftFact extends Fact {
           term == 0 ? "" : ", having voted for " + votedFor.map(NodeId::toString).orElse("nobody"));
     }
 
-    /**
-     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
-     * builds, which did not say when the server had not voted.
-     */
+    /** Also matches the text that earlier Faultline builds stored, without "voted for nobody". */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (votedFor.isEmpty() && words.equals(inWords("")));
@@ -40,9 +37,9 @@ public sealed interface RaftFact extends Fact {
   }
 
   /**
-   * A server found its disk blank, so it has lost any earlier membership.
+   * A server started with a blank disk, so it is not a member until it is added.
    *
-   * @param disk the ID that it gave the disk
+   * @param disk the new disk ID
    */
   record FoundBlankDisk(long disk) implements RaftFact {
     @Override
@@ -52,10 +49,9 @@ public sealed interface RaftFact extends Fact {
   }
 
   /**
-   * A server found that its disk lost a synced record. It halts, because continuing without the
-   * record could break a promise.
+   * A server halted because its disk lost a synced record, such as a vote or a log entry.
    *
-   * @param position of the record in the server's write-ahead log
+   * @param position the record's position in the write-ahead log
    */
   record FoundDamage(long position) implements RaftFact {
     @Override
@@ -72,7 +68,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server asked whether it would be elected in the term after this one. */
+  /** A server started a pre-vote for the term after {@code term}. */
   record BecamePreCandidate(long term) implements RaftFact, Candidacy {
     @Override
     public String inWords() {
@@ -96,7 +92,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A leader stepped down because no majority had answered for an election timeout. */
+  /** A leader heard from no majority for an election timeout. */
   record LostQuorum(long term) implements RaftFact {
     @Override
     public String inWords() {
@@ -136,7 +132,9 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server added an entry to its log, after one of term {@code previousTerm} (0: the first). */
+  /**
+   * A server appended an entry to its log; {@code previousTerm} is that of the entry before, or 0.
+   */
   record Appended(long index, long term, long previousTerm, Command command) implements RaftFact {
     @Override
     public String inWords() {
@@ -164,11 +162,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /**
-   * A server learned that a configuration is committed.
-   *
-   * @param position of its entry in the log
-   */
+  /** A server learned that the configuration at log index {@code position} is committed. */
   record ConfigurationCommitted(long position, Configuration configuration)
       implements RaftFact, Membership {
     @Override
@@ -207,10 +201,9 @@ public sealed interface RaftFact extends Fact {
   }
 
   /**
-   * A server's commit index rose.
+   * A server's commit index rose to {@code index}.
    *
-   * @param index the new commit index
-   * @param entryTerm the term of the entry there
+   * @param entryTerm the term of the entry at that index
    * @param term the server's current term
    * @param counted true for a leader that counted replicas, false for a follower
    */

@@ -10,25 +10,13 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /** Connects {@link FollowerReads} to a Raft server (dissertation, section 6.4, end). */
-final class RaftFollowerReadAdapter implements FollowerReads.Host<Long, ClientRequest> {
-  private final Context<RaftMessage> context;
-  private final ClusterMembership cluster;
-  private final RaftRules rules;
-  private final ServerState state;
-  private final Answers<RaftMessage> answers;
-
-  RaftFollowerReadAdapter(
-      Context<RaftMessage> context,
-      ClusterMembership cluster,
-      RaftRules rules,
-      ServerState state,
-      Answers<RaftMessage> answers) {
-    this.context = context;
-    this.cluster = cluster;
-    this.rules = rules;
-    this.state = state;
-    this.answers = answers;
-  }
+record RaftFollowerReadAdapter(
+    Context<RaftMessage> context,
+    ClusterMembership cluster,
+    RaftRules rules,
+    ServerState state,
+    Answers<RaftMessage> answers)
+    implements FollowerReads.Host<Long, ClientRequest> {
 
   @Override
   public boolean isMember() {

@@ -9,8 +9,8 @@ import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.values.NodeId;
 
 /**
- * Serves a leader's reads, by read index or by lease, once it has committed an entry of its own
- * term: dissertation, sections 6.4 and 6.4.1.
+ * Serves reads on the leader, by ReadIndex or by lease, once it has committed an entry of its own
+ * term (dissertation, sections 6.4 and 6.4.1).
  */
 final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
   private final Context<RaftMessage> context;
@@ -19,12 +19,9 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
   private final ServerState state;
   private final Answers<RaftMessage> answers;
 
-  /** The last term in which this server, as leader, answered reads. */
-  private long begunIn;
+  private long lastTermWithReads;
 
-  /** A pending read request. */
   sealed interface Read {
-    /** A client's read. */
     record OfClient(ClientRequest request) implements Read {}
 
     /** A follower's request for a read index; the response echoes {@code number}. */
@@ -61,15 +58,15 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
 
   @Override
   protected void begin(boolean alone) {
-    if (state.term() > begunIn) {
-      begunIn = state.term();
-      context.report(new ReadsBegan(begunIn, alone));
+    if (state.term() > lastTermWithReads) {
+      lastTermWithReads = state.term();
+      context.report(new ReadsBegan(lastTermWithReads, alone));
     }
   }
 
   /**
-   * Serves a read. Entries are applied in the handler that commits them, so the state is never
-   * behind the commit index, and a later commit index is as good as the one at the read's arrival.
+   * Serves a read from the current state, which is at least as new as the commit index at the
+   * read's arrival: entries are applied in the same event that commits them.
    */
   @Override
   protected void answer(Read read) {

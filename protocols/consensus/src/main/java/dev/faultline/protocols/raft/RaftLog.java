@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.raft.ClusterMembership.IndexedConfiguration;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.Truncated;
 import dev.faultline.protocols.raft.WalRecord.NewEntry;
@@ -28,9 +29,6 @@ final class RaftLog {
   private long truncations;
   private long durableIndex;
 
-  /**
-   * @param cluster learns of the configurations in the log
-   */
   RaftLog(
       WriteAheadLog<WalRecord> wal,
       ClusterMembership cluster,
@@ -42,11 +40,7 @@ final class RaftLog {
     this.report = report;
   }
 
-  /**
-   * The end of the log at the moment when a disk sync started.
-   *
-   * @param truncations how often the log had been truncated by then
-   */
+  /** The end of the log when a disk sync started, and the number of truncations until then. */
   record Mark(long index, long truncations) {}
 
   /** Returns the last index that the snapshot covers; 0 without a snapshot. */
@@ -68,7 +62,7 @@ final class RaftLog {
     return index > snapshotIndex && index <= lastIndex();
   }
 
-  /** Returns the term of the entry at an index; 0 if the entry is absent or compacted. */
+  /** Returns the term at an index, which may be the snapshot's last; 0 outside the log. */
   long termAt(long index) {
     if (index == snapshotIndex) {
       return snapshotTerm;
@@ -89,11 +83,7 @@ final class RaftLog {
     return durableIndex;
   }
 
-  /**
-   * Returns up to {@code limit} entries from an index on; none if the log ends before it.
-   *
-   * @param index the first index; the result is also empty if it is compacted
-   */
+  /** Returns up to {@code limit} entries from an index on; none if the log does not hold it. */
   List<Entry> from(long index, int limit) {
     int start = offsetOf(index);
     int end = Math.min(entries.size(), start + limit);
@@ -110,8 +100,8 @@ final class RaftLog {
   }
 
   /**
-   * Returns the last index below a limit whose term is at most the given one, searching no further
-   * back than the snapshot; 0 if there is none.
+   * Returns the last index below {@code limit} whose term is at most {@code term}. The search stops
+   * at the snapshot.
    */
   long lastIndexNotNewer(long term, long limit) {
     long last = Math.min(limit - 1, lastIndex());
@@ -131,18 +121,14 @@ final class RaftLog {
 
   /** Removes the entries from an index on. The next append makes the truncation persistent. */
   void truncateFrom(long index) {
-    cut(index);
+    removeFrom(index);
     truncations++;
     durableIndex = Math.min(durableIndex, index - 1);
     report.accept(new Truncated(index));
     cluster.truncateFrom(index);
   }
 
-  /**
-   * Discards the entries up to and including an index.
-   *
-   * @return the remaining entries
-   */
+  /** Discards the entries up to and including an index, and returns the remaining ones. */
   List<Entry> compact(long index) {
     snapshotTerm = termAt(index);
     entries.subList(0, offsetOf(index) + 1).clear();
@@ -151,11 +137,7 @@ final class RaftLog {
     return List.copyOf(entries);
   }
 
-  /**
-   * Replaces the whole log with a snapshot.
-   *
-   * @param term the term that precedes the next entry
-   */
+  /** Replaces the whole log with a snapshot; {@code term} becomes the term at its last index. */
   void replaceBy(Snapshot snapshot, long term) {
     entries.clear();
     truncations++;
@@ -164,18 +146,15 @@ final class RaftLog {
     snapshotTerm = term;
     cluster.replaceBy(
         snapshot.lastIndex(),
-        new ClusterMembership.IndexedConfiguration(
-            snapshot.configurationIndex(), snapshot.configuration()));
+        new IndexedConfiguration(snapshot.configurationIndex(), snapshot.configuration()));
   }
 
-  /** Reserves capacity for at most this many entries that are about to be replayed. */
-  void expect(long count) {
+  void ensureCapacity(long count) {
     entries.ensureCapacity(Math.toIntExact(count));
   }
 
-  /** Restores an entry from the write-ahead log. */
   void replay(long index, Entry entry) {
-    cut(index);
+    removeFrom(index);
     cluster.truncateFrom(index);
     entries.add(entry);
     noteConfiguration(entry);
@@ -187,7 +166,7 @@ final class RaftLog {
     }
   }
 
-  private void cut(long index) {
+  private void removeFrom(long index) {
     if (index <= lastIndex()) {
       entries.subList(offsetOf(index), entries.size()).clear();
     }

@@ -12,14 +12,14 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public sealed interface RaftMessage {
   /**
-   * The heartbeat round that is put in a response to a request from an older term. It confirms no
-   * leadership: the requester may be leader again by now, with a new round counter.
+   * The heartbeat round in a response to a request from an older term. It never confirms
+   * leadership; echoing the request's round could, if its sender has since been re-elected.
    */
   long NO_ROUND = 0;
 
   /** A message between servers. */
   sealed interface Internal extends RaftMessage {
-    /** The term the sender was in. */
+    /** Returns the sender's term. */
     long term();
   }
 
@@ -52,14 +52,14 @@ public sealed interface RaftMessage {
       implements Request {}
 
   /**
-   * The leader tells a server whose log is complete to stand for election at once (dissertation,
-   * section 3.10).
+   * The leader tells an up-to-date follower to start an election at once, to transfer leadership
+   * (dissertation, section 3.10).
    */
   record TimeoutNow(long term, long disk) implements Request {}
 
   /**
-   * Notifies a candidate that it was removed, in case the removing leader could not reach it. The
-   * message carries no log entry; it only lets the server redirect clients.
+   * Tells a candidate that it was removed from the cluster, in case the leader that removed it
+   * could not reach it. The candidate uses the configuration only to redirect clients.
    *
    * @param index the log index of the committed configuration
    */
@@ -101,10 +101,10 @@ public sealed interface RaftMessage {
    * A rejection: the follower's log does not match the leader's before the new entries, or the
    * request's term is stale.
    *
-   * @param previousIndex of the refused request
-   * @param conflictTerm the term of the follower's own entry there; 0 when its log ends before
-   * @param firstIndex the first index at which the follower's log holds that term, or where its log
-   *     ends (section 5.3, end)
+   * @param previousIndex copied from the request
+   * @param conflictTerm the term of the follower's entry at that index; 0 if its log is shorter
+   * @param firstIndex the follower's first index with that term, or the index after its last entry
+   *     (section 5.3, end)
    */
   record AppendRejected(
       long term, long previousIndex, long conflictTerm, long firstIndex, long round)
@@ -169,16 +169,18 @@ public sealed interface RaftMessage {
   record ClientRequest(Session session, long sequence, Object operation) implements RaftMessage {}
 
   /**
-   * A client asks for a session.
+   * A client asks the leader to register a session.
    *
    * @param session the client's provisional session, echoed in the response
-   * @param sequence the number of the waiting operation, also echoed
+   * @param sequence the sequence number of the operation that waits for the session, also echoed
    */
   record SessionRequest(Session session, long sequence) implements RaftMessage {}
 
   /** A response to a client. */
   sealed interface Reply extends RaftMessage {
-    /** Returns the client's session, which is needed because each incarnation numbers from 1. */
+    /**
+     * Returns the client's session. Sequence numbers alone are ambiguous after a client restart.
+     */
     Session session();
 
     /** Returns the sequence number of the operation. */
@@ -213,17 +215,16 @@ public sealed interface RaftMessage {
   /**
    * Asks for the newest committed configuration.
    *
-   * @param certain whether a majority must first confirm the server's leadership. Refusing a
-   *     command needs this; a change does not, because it names the configuration that it is based
-   *     on
+   * @param certain whether a majority must first confirm the leader. The admin client needs that
+   *     before it refuses a command, but not before a change, which names its base configuration
    */
   record AskMembers(long number, boolean certain) implements FromOperator {}
 
   /**
-   * Asks the leader to reach a membership goal.
+   * Asks the leader to change the membership.
    *
-   * @param basis the log index of the configuration that the admin client saw; a leader with a
-   *     different one changes nothing, so that delayed duplicates are harmless
+   * @param basis the log index of the configuration that the admin client saw; if the leader has
+   *     another, it changes nothing, so that delayed duplicates are harmless
    */
   record ChangeMembers(long number, Goal goal, long basis) implements FromOperator {}
 

@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.durable.LostWriteException;
+import dev.faultline.protocols.raft.ClusterMembership.IndexedConfiguration;
 import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
@@ -45,10 +46,9 @@ import dev.faultline.values.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Raft server: figure 2 of the paper. This class tracks the role and dispatches messages; {@link
- * Election}, {@link Replication}, {@link LogReceiver}, {@link SnapshotReceiver}, {@link
- * CommitApplier}, {@link RaftLeaderReads}, {@link FollowerReads} and {@link ClientRequestHandler}
- * do the work, all under the same {@link RaftRules}.
+ * A Raft server (figure 2 of the paper). This class tracks the role and dispatches each message to
+ * a component, such as {@link Election}, {@link Replication}, {@link LogReceiver} or {@link
+ * CommitApplier}. All components share one {@link RaftRules}.
  */
 public final class RaftNode implements LogServer<RaftMessage> {
   private final Context<RaftMessage> context;
@@ -70,22 +70,17 @@ public final class RaftNode implements LogServer<RaftMessage> {
   private final AdminHandler administration;
   private final LeaderProgram program;
 
-  /**
-   * The number of commands that the {@link LeaderProgram} has proposed since this server last
-   * started.
-   */
+  /** The number of commands that the {@link LeaderProgram} has proposed in this incarnation. */
   private long ownCommands;
 
-  /** Creates a server with a key-value store. */
+  /** Creates a server whose state machine is a key-value store. */
   public RaftNode(Context<RaftMessage> context, RaftConfig config, RaftRules rules) {
     this(context, config, rules, new KvStore(), LeaderProgram.NONE);
   }
 
   /**
-   * Creates a server that reads its initial configuration from disk; see {@link Identity#format}.
-   *
-   * @param stateMachine applies what is committed
-   * @param program runs while this server is leader
+   * Creates a server with any state machine; {@code program} runs while it is leader. The initial
+   * configuration comes from the disk; see {@link Identity#format}.
    */
   public RaftNode(
       Context<RaftMessage> context,
@@ -164,7 +159,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
       return;
     }
     RaftLog log = storage.log();
-    if (storage.isNew()) {
+    if (storage.wasBlank()) {
       context.report(new FoundBlankDisk(storage.diskId()));
     }
     context.report(new Recovered(state.term(), state.votedFor(), log.lastIndex(), log.lastTerm()));
@@ -226,9 +221,9 @@ public final class RaftNode implements LogServer<RaftMessage> {
   }
 
   /**
-   * Returns whether this is a response with a newer term from a non-member. A removed server must
-   * not force a term change that way (dissertation, section 4.2.3), and a server with a blank disk
-   * must not adopt a term from a response to its earlier incarnation.
+   * Returns whether a message is a non-member's response with a newer term, which must be dropped.
+   * A removed server must not force a term change (dissertation, section 4.2.3), and a server with
+   * a blank disk must not adopt a term from a response to its previous incarnation.
    */
   private boolean isNewerTermFromNonMember(NodeId from, Internal message) {
     return message.term() > state.term()
@@ -242,9 +237,8 @@ public final class RaftNode implements LogServer<RaftMessage> {
       case PreVote vote -> election.receive(from, vote);
       case RequestVote request -> election.answer(from, request);
       case Vote vote -> election.receive(from, vote);
-      case Superseded news ->
-          cluster.recordReported(
-              new ClusterMembership.IndexedConfiguration(news.index(), news.members()));
+      case Superseded notice ->
+          cluster.recordReported(new IndexedConfiguration(notice.index(), notice.members()));
       case TimeoutNow order -> election.campaignNow(order.term());
       case AppendEntries request -> receiveEntries(from, request);
       case AppendAccepted answer -> {
@@ -306,7 +300,6 @@ public final class RaftNode implements LogServer<RaftMessage> {
     snapshots.receive(leader, request);
   }
 
-  /** Handles contact from the leader of the current term. */
   private void onLeaderContact(NodeId leader) {
     if (!state.follows(leader)) {
       follow(leader, state.term());
@@ -316,10 +309,10 @@ public final class RaftNode implements LogServer<RaftMessage> {
   }
 
   /**
-   * Becomes or stays a follower and records the leader.
+   * Becomes or stays a follower.
    *
    * @param leader null if no leader is known in this term yet
-   * @param leftTerm the term that this server led until now, if it was leader
+   * @param leftTerm the server's term before this step, in which it may have been leader
    */
   private void follow(@Nullable NodeId leader, long leftTerm) {
     Role before = state.role();
@@ -366,7 +359,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     follow(null, state.term());
   }
 
-  /** Appends a command and sends it on while it is being written (dissertation, 10.2.1). */
+  /** Appends a command and replicates it in parallel with the disk write (dissertation, 10.2.1). */
   private void propose(Command command) {
     storage.log().append(new Entry(state.term(), command));
     replication.sendNewEntries();

@@ -6,10 +6,10 @@ import dev.faultline.protocols.replicated.SessionRules;
 import java.util.function.Consumer;
 
 /**
- * The safety rules of Raft: each method is one rule and cites its section of the paper or the
- * dissertation. This class adds the rules for storage, membership and clients to the inherited
- * ones. All parts of a server share one instance. A flaw is a subclass that overrides the one rule
- * that it breaks.
+ * The rules of Raft, one method for each, with its section of the paper or the dissertation. This
+ * class has the rules for storage, membership and clients, and inherits those for elections and the
+ * log. A flaw (an injected bug) is a subclass that overrides the rule that it breaks. All
+ * components of a server share one instance.
  */
 public class RaftRules extends LogRules {
   /**
@@ -23,19 +23,16 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * A candidate asks for votes once its own is on stable storage (figure 2, "Persistent state").
-   *
-   * @param action sends the vote requests
+   * A candidate requests votes once its term and own vote are on stable storage (figure 2,
+   * "Persistent state").
    */
   protected void whenCandidacyDurable(Storage storage, Runnable action) {
     whenDurable(storage, action);
   }
 
   /**
-   * Sends a follower's acknowledgement once the appended entries are on its stable storage (figure
-   * 2, "Persistent state").
-   *
-   * @param answer sends the acknowledgement
+   * A follower acknowledges entries once they are on its stable storage (figure 2, "Persistent
+   * state").
    */
   protected void whenAppended(Storage storage, Runnable answer) {
     whenDurable(storage, answer);
@@ -47,22 +44,18 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * Recovery may truncate only the unsynced tail of the write-ahead log, because other servers rely
-   * on synced records (figure 2; Alagappan et al., FAST 2018).
+   * Returns whether damage in the write-ahead log is a torn write, which recovery may truncate.
+   * Only the unsynced tail qualifies, because other servers rely on synced records (figure 2;
+   * Alagappan et al., FAST 2018).
    *
    * @param whole the position where the undamaged records end
-   * @param vouched the position up to which records are known to have been durable
+   * @param vouched the position up to which records are known to have been synced
    */
   protected boolean isTorn(long whole, long vouched) {
     return Torn.UNLESS_VOUCHED_FOR.isTorn(whole, vouched);
   }
 
-  /**
-   * A snapshot is written atomically, together with its last index (section 7).
-   *
-   * @param older the previous snapshot
-   * @param write writes a snapshot atomically
-   */
+  /** A snapshot's state and its last index are written in one atomic step (section 7). */
   protected void writeSnapshot(Snapshot older, Snapshot newer, Consumer<Snapshot> write) {
     write.accept(newer);
   }
@@ -76,20 +69,18 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * Returns how many voter sets must each give a majority: two during joint consensus, for the new
-   * and the old voters, and otherwise one (section 6).
-   *
-   * @return the number of voter sets; the first is that of the new voters
+   * Returns how many voter sets must each give a majority: two during joint consensus, first the
+   * new and then the old voters, and otherwise one (section 6).
    */
   protected int electorates(boolean joint) {
     return joint ? 2 : 1;
   }
 
   /**
-   * A leader starts no membership change before the last one is committed (dissertation, section
-   * 4.1), nor before it has committed an entry of its own term: an earlier leader may still have a
-   * change in progress that this one does not know of (Ongaro, "Bug in single-server membership
-   * changes", raft-dev 2015).
+   * A leader starts a membership change only after the previous one is committed (dissertation,
+   * section 4.1), and after it has committed an entry of its own term. Until then, an earlier
+   * leader may have a change in progress that this leader does not know of (Ongaro, "Bug in
+   * single-server membership changes", raft-dev 2015).
    */
   protected boolean mayChangeMembers(boolean lastCommitted, boolean ownTermCommitted) {
     return lastCommitted && ownTermCommitted;
@@ -109,8 +100,8 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * Returns whether a leader counts itself toward a majority. It does not while it is removing
-   * itself from the voters (dissertation, section 4.2.2).
+   * A leader counts itself toward a majority only while it is a voter, so not while it removes
+   * itself (dissertation, section 4.2.2).
    */
   protected boolean countsItself(boolean votes) {
     return votes;
@@ -127,8 +118,8 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * Returns whether a leader's commit index is up to date, which it is once the leader has
-   * committed an entry of its own term (dissertation, 6.4).
+   * A leader's commit index is up to date once it has committed an entry of its own term
+   * (dissertation, 6.4).
    */
   protected boolean knowsCommitted(long termAtCommitIndex, long currentTerm) {
     return termAtCommitIndex == currentTerm;
@@ -148,8 +139,8 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * Returns whether a server may answer a read. It must have applied the log up to the read index,
-   * which covers all that was committed when it asked the leader (dissertation, section 6.4).
+   * A follower serves a read once it has applied the read index, which is the leader's commit index
+   * at the time of the request (dissertation, section 6.4).
    */
   protected boolean mayAnswerRead(long readIndex, long lastApplied) {
     return readIndex <= lastApplied;

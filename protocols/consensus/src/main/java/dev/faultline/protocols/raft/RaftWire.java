@@ -24,7 +24,7 @@ public final class RaftWire implements Wire<RaftMessage> {
     this.opensSessions = config.sessions() > 0;
   }
 
-  /** Returns the client timeouts. After a refusal without a hint a client waits one heartbeat. */
+  /** Returns a client's request timeout, and its backoff after a redirect without a leader hint. */
   public static KvClient.Patience patience(RaftConfig config) {
     return new KvClient.Patience(config.clientRetry(), config.heartbeat());
   }

@@ -20,19 +20,17 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's side of log replication: section 5.3.
+ * The leader's side of log replication (section 5.3).
  *
- * <p>A follower has a limited number of batches of new entries in flight. It gets the next as soon
- * as it has answered one, and all of them again from the next heartbeat on if it has not. A
- * follower that needs entries that are compacted gets the snapshot first (section 7).
+ * <p>Each follower has a limited number of batches in flight, and each acknowledgement makes room
+ * for the next. Every heartbeat resends from the first unacknowledged entry. A follower that needs
+ * compacted entries gets the snapshot first (section 7).
  */
 final class Replication implements LeaderReads.Leadership {
-  /**
-   * The largest number of entries in a batch. It exceeds the length of any log, but cannot overflow
-   * when added to a list position.
-   */
+  /** Caps {@code entriesPerAppend}, so that adding it to a list position cannot overflow. */
   private static final int MAX_ENTRIES = Integer.MAX_VALUE / 2;
 
   private final Context<RaftMessage> context;
@@ -48,7 +46,7 @@ final class Replication implements LeaderReads.Leadership {
   private final Lease lease;
   private long round;
 
-  /** The first heartbeat round that told removed followers that their removal is committed. */
+  /** The heartbeat round that first carried the commit of a removal to the removed followers. */
   private long removalRound = Long.MAX_VALUE;
 
   private long removalIndex;
@@ -169,18 +167,16 @@ final class Replication implements LeaderReads.Leadership {
     return lease.holds(followers::haveConfirmed);
   }
 
-  /** Gives up the lease, because a transfer target has been asked to campaign. */
+  /** Gives up the lease, because a leadership transfer lets the target win without a timeout. */
   void handOver() {
     lease.handOver();
   }
 
-  /** Returns whether a majority, including this server, acknowledged this round or a later one. */
   @Override
   public boolean isConfirmed(long confirmedRound) {
     return followers.haveConfirmed(confirmedRound);
   }
 
-  /** Returns whether a majority of the given voters acknowledged this round or a later one. */
   boolean isConfirmedBy(List<Member> voters, long confirmedRound) {
     return followers.haveConfirmed(voters, confirmedRound);
   }
@@ -194,13 +190,21 @@ final class Replication implements LeaderReads.Leadership {
     return rules.mayStayLeader(heardMajority);
   }
 
-  /** Handles a successful response and advances the follower's match index. */
-  void receive(NodeId from, AppendAccepted answer) {
+  /** Records a follower's response; returns null if the sender is not a current follower. */
+  private @Nullable Progress recordResponse(NodeId from, long answeredRound) {
     Progress follower = followers.get(from);
-    if (follower == null || !follower.answers(answer.round())) {
+    if (follower == null || !follower.isSinceJoining(answeredRound)) {
+      return null;
+    }
+    follower.answered(answeredRound);
+    return follower;
+  }
+
+  void receive(NodeId from, AppendAccepted answer) {
+    Progress follower = recordResponse(from, answer.round());
+    if (follower == null) {
       return;
     }
-    follower.answered(answer.round());
     long match = rules.raiseMatch(follower.matchIndex(), answer.matchIndex());
     if (match != follower.matchIndex() && follower.isMember()) {
       context.report(new Matched(state.term(), from, match));
@@ -221,11 +225,10 @@ final class Replication implements LeaderReads.Leadership {
 
   /** Handles a rejection by retrying from an earlier index (section 5.3). */
   void receive(NodeId from, AppendRejected answer) {
-    Progress follower = followers.get(from);
-    if (follower == null || !follower.answers(answer.round())) {
+    Progress follower = recordResponse(from, answer.round());
+    if (follower == null) {
       return;
     }
-    follower.answered(answer.round());
     if (follower.retryFrom(earlierIndex(answer))) {
       resend(follower);
     } else if (follower.rejectedOutOfOrder(answer.previousIndex())) {
@@ -233,14 +236,9 @@ final class Replication implements LeaderReads.Leadership {
     }
   }
 
-  /** Handles a follower's request for the next snapshot chunk. */
   void receive(NodeId from, SnapshotWanted answer) {
-    Progress follower = followers.get(from);
-    if (follower == null || !follower.answers(answer.round())) {
-      return;
-    }
-    follower.answered(answer.round());
-    if (follower.resumeSnapshot(answer.lastIndex(), answer.offset())) {
+    Progress follower = recordResponse(from, answer.round());
+    if (follower != null && follower.resumeSnapshot(answer.lastIndex(), answer.offset())) {
       resend(follower);
     }
   }
@@ -256,7 +254,6 @@ final class Replication implements LeaderReads.Leadership {
         : Math.min(last + 1, answer.firstIndex());
   }
 
-  /** Returns the highest index that a majority holds on stable storage. */
   long indexOnMajority() {
     return followers.indexOnMajority(rules.ownMatch(log.durableIndex(), log.lastIndex()));
   }
@@ -325,7 +322,7 @@ final class Replication implements LeaderReads.Leadership {
       return false;
     }
     if (inProgress == null) {
-      follower.begin(snapshot);
+      follower.startSnapshot(snapshot);
     }
     List<Item> items = snapshot.items();
     int start = (int) Math.min(follower.offset(), items.size());

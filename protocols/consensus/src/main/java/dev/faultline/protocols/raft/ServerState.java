@@ -33,7 +33,6 @@ final class ServerState {
     return role == Role.LEADER;
   }
 
-  /** Returns the leader of the current term, if this server knows it. */
   Optional<NodeId> leader() {
     return Optional.ofNullable(leader);
   }

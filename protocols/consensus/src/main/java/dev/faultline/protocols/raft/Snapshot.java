@@ -9,11 +9,11 @@ import java.util.List;
 /**
  * A snapshot that replaces a log prefix (paper, section 7; dissertation, chapter 5).
  *
- * @param lastIndex of the last entry that it covers; 0 for none
+ * @param lastIndex the index of the last entry that it covers; 0 for none
  * @param lastTerm the term of that entry; 0 for none
- * @param configuration the newest one up to that entry
+ * @param configuration the newest configuration up to that entry
  * @param configurationIndex the log index of that configuration
- * @param items the state of the machine after that entry
+ * @param items the contents of the state machine after that entry
  */
 public record Snapshot(
     long lastIndex,
@@ -21,7 +21,6 @@ public record Snapshot(
     Configuration configuration,
     long configurationIndex,
     List<Item> items) {
-  /** The empty snapshot, which covers no entry. */
   static final Snapshot NONE = new Snapshot(0, 0, Configuration.NONE, 0, List.of());
 
   public Snapshot {
@@ -34,8 +33,8 @@ public record Snapshot(
   }
 
   /**
-   * Returns a hash of the state and membership, equal for all snapshots of the same entries. It
-   * omits the initial configuration, which is in no log entry and unknown to later members.
+   * Returns a hash of the state and membership, equal for all snapshots of the same entries. The
+   * initial configuration is omitted, because members that join later do not know it.
    */
   long digest() {
     Configuration fromLog = configurationIndex == 0 ? Configuration.NONE : configuration;

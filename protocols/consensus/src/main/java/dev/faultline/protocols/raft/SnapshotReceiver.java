@@ -27,8 +27,7 @@ final class SnapshotReceiver {
   private long lastIndex;
   private long lastTerm;
 
-  /** The term of the leader that sent the latest chunk. */
-  private long sentIn;
+  private long lastChunkTerm;
 
   SnapshotReceiver(
       Context<RaftMessage> context,
@@ -48,7 +47,6 @@ final class SnapshotReceiver {
     ask(leader, request, 0, RaftMessage.NO_ROUND);
   }
 
-  /** Handles a chunk from the current leader. */
   void receive(NodeId leader, InstallSnapshot request) {
     RaftLog log = storage.log();
     long ownTerm = log.termAt(request.lastIndex());
@@ -66,16 +64,12 @@ final class SnapshotReceiver {
     }
   }
 
-  /**
-   * Stores a chunk if it is the next one (receiver, steps 2 to 4).
-   *
-   * @return whether it was stored
-   */
+  /** Stores a chunk if it is the next one, and returns whether it was (figure 13, steps 2 to 4). */
   private boolean collect(InstallSnapshot request) {
-    if (request.term() == sentIn && request.lastIndex() < lastIndex) {
+    if (request.term() == lastChunkTerm && request.lastIndex() < lastIndex) {
       return false; // stale: the leader has moved on to a newer snapshot
     }
-    sentIn = request.term();
+    lastChunkTerm = request.term();
     if (request.lastIndex() != lastIndex || request.lastTerm() != lastTerm) {
       lastIndex = request.lastIndex();
       lastTerm = request.lastTerm();

@@ -5,6 +5,7 @@ import dev.faultline.disk.Disk;
 import dev.faultline.disk.Stored;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.raft.ClusterMembership.IndexedConfiguration;
 import dev.faultline.protocols.raft.WalRecord.NewEntry;
 import dev.faultline.protocols.raft.WalRecord.NewStart;
 import dev.faultline.protocols.raft.WalRecord.NewTermOrVote;
@@ -29,13 +30,10 @@ public final class Storage {
   private final Disk disk;
   private final Cell<Identity> identityCell;
   private Identity identity = new Identity(Member.FORMATTED, Configuration.NONE);
-  private boolean isNew;
+  private boolean wasBlank;
   private TermAndVote termAndVote = TermAndVote.NONE;
   private Snapshot snapshot = Snapshot.NONE;
 
-  /**
-   * @param cluster learns of the configurations that the disk holds
-   */
   Storage(Disk disk, ClusterMembership cluster, RaftRules rules, Consumer<Fact> report) {
     this.disk = disk;
     this.cluster = cluster;
@@ -45,9 +43,8 @@ public final class Storage {
     identityCell = Identity.cell(disk);
   }
 
-  /** Returns whether the disk was blank when this incarnation started. */
-  boolean isNew() {
-    return isNew;
+  boolean wasBlank() {
+    return wasBlank;
   }
 
   long diskId() {
@@ -76,9 +73,9 @@ public final class Storage {
 
   /** Replaces the entries up to an index with a snapshot of the given state. */
   Snapshot compact(long index, List<Item> items) {
-    ClusterMembership.IndexedConfiguration placed = cluster.at(index);
+    IndexedConfiguration indexed = cluster.at(index);
     Snapshot newer =
-        new Snapshot(index, log.termAt(index), placed.configuration(), placed.index(), items);
+        new Snapshot(index, log.termAt(index), indexed.configuration(), indexed.index(), items);
     startFrom(newer, log.compact(index));
     return newer;
   }
@@ -98,25 +95,22 @@ public final class Storage {
   }
 
   /**
-   * Recovers the state from disk.
+   * Recovers the state from disk; a blank disk gets a random ID.
    *
-   * @param random draws the ID of a blank disk
-   * @throws LostWriteException when the disk lost something that a sync had covered
+   * @throws LostWriteException if the disk lost a synced record
    */
   void recover(RandomGenerator random) throws LostWriteException {
     identity = recoverIdentity(random);
     cluster.startFrom(identity);
-    log.expect(wal.size());
+    log.ensureCapacity(wal.size());
     wal.recover(this::replay, rules::isTorn);
     termAndVote = rules.recoverVote(termAndVote);
   }
 
   /**
-   * Reads the identity (disk ID) from the disk, or creates one if it is missing and the write-ahead
-   * log is empty, so that the server has promised nothing. A missing identity with a non-empty log
-   * is a lost write, because the ID is durable before the first record is written: requests must
-   * name the ID, only {@link #whenIdentified} reveals it, and responses to an earlier incarnation
-   * are ignored.
+   * Reads the disk ID, or creates one if the disk is blank. A missing ID with a non-empty
+   * write-ahead log is a lost write, because a server writes no record before its ID is durable: it
+   * handles only requests that name the ID, and only {@link #whenIdentified} reveals the ID.
    */
   private Identity recoverIdentity(RandomGenerator random) throws LostWriteException {
     if (identityCell.read() instanceof Stored.Value<Identity>(Identity found)) {
@@ -125,7 +119,7 @@ public final class Storage {
     if (wal.size() > 0) {
       throw new LostWriteException(0);
     }
-    isNew = true;
+    wasBlank = true;
     Identity drawn = Identity.ofBlankDisk(random);
     identityCell.write(drawn);
     return drawn;
@@ -148,16 +142,12 @@ public final class Storage {
     }
   }
 
-  /** Passes the disk ID to an action, in a separate handler, once the ID is durable. */
+  /** Passes the disk ID to an action in a later event, once the ID is durable. */
   void whenIdentified(LongConsumer action) {
     disk.sync(() -> action.accept(identity.disk()));
   }
 
-  /**
-   * Runs an action once everything written so far is durable, at once if it already is.
-   *
-   * @param action runs as a handler of its own when it has to wait
-   */
+  /** Runs an action once all writes so far are durable: at once, or else after a disk sync. */
   public void whenDurable(Runnable action) {
     if (wal.isDurable()) {
       action.run();

@@ -1,5 +1,5 @@
 /**
- * Raft: a log that a majority of servers agrees on, and a key-value store on top of it.
+ * Raft: a replicated log with an elected leader, and a key-value store on top of it.
  *
  * <p>Sources, cited by section throughout: Ongaro and Ousterhout, "In Search of an Understandable
  * Consensus Algorithm" (extended version, 2014): "the paper"; Ongaro, "Consensus: Bridging Theory

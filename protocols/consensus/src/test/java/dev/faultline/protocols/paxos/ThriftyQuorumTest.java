@@ -47,10 +47,10 @@ class ThriftyQuorumTest {
   void fallsBack() {
     ThriftyQuorum thrift = thrift(new Quorum.Majority(), 5, "n1");
     thrift.recipients(PREPARE);
-    thrift.silent("k1");
+    thrift.onTimeout("k1");
     assertThat(thrift.recipients(PREPARE)).hasSize(5);
     assertThat(thrift.recipients(ACCEPT)).hasSize(5);
-    thrift.end("k1");
+    thrift.onDecided("k1");
     assertThat(thrift.recipients(PREPARE)).hasSize(3);
   }
 
@@ -59,12 +59,12 @@ class ThriftyQuorumTest {
   void avoidsTheSilent() {
     ThriftyQuorum thrift = thrift(new Quorum.Majority(), 5, "n1");
     thrift.recipients(PREPARE);
-    nodes("n1", "n3").forEach(answering -> thrift.heard(answering, "k1"));
-    thrift.silent("k1");
+    nodes("n1", "n3").forEach(answering -> thrift.onResponse(answering, "k1"));
+    thrift.onTimeout("k1");
     Prepare other = new Prepare("k2", BALLOT);
     assertThat(thrift.recipients(other)).containsExactlyElementsOf(nodes("n1", "n3", "n4"));
 
-    thrift.heard(NodeId.of("n2"), "k1");
+    thrift.onResponse(NodeId.of("n2"), "k1");
     assertThat(thrift.recipients(other)).containsExactlyElementsOf(nodes("n1", "n2", "n3"));
   }
 
@@ -73,7 +73,7 @@ class ThriftyQuorumTest {
   void asksTheSilent() {
     ThriftyQuorum thrift = thrift(new Quorum.Unanimous(), 3, "n1");
     thrift.recipients(PREPARE);
-    thrift.silent("k1");
+    thrift.onTimeout("k1");
     assertThat(thrift.recipients(new Prepare("k2", BALLOT))).hasSize(3);
   }
 

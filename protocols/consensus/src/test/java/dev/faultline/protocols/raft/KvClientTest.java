@@ -220,7 +220,7 @@ class KvClientTest {
 
   @Test
   @DisplayName("a new life has a session of its own")
-  void newLife() {
+  void newIncarnation() {
     invoke("a");
     Session before = ((ClientRequest) onlyRequest().message()).session();
     KvClient<RaftMessage> next =

@@ -66,7 +66,7 @@ class ProgressTest {
   @Test
   @DisplayName("a snapshot is under way until the follower has all of it")
   void snapshot() {
-    follower.begin(new Snapshot(7, 2, Configuration.NONE, 0, List.of()));
+    follower.startSnapshot(new Snapshot(7, 2, Configuration.NONE, 0, List.of()));
     assertThat(follower.isPaused()).isTrue();
     assertThat(follower.resumeSnapshot(6, 3)).isFalse();
     assertThat(follower.resumeSnapshot(7, 0)).isFalse();

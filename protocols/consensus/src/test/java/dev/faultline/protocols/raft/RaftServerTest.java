@@ -39,9 +39,9 @@ class RaftServerTest {
   private final FakeContext<RaftMessage> context = new FakeContext<>("n1");
   private final List<NodeId> servers =
       IntStream.rangeClosed(1, 5).mapToObj(i -> NodeId.of("n" + i)).toList();
-  private RaftNode server = newLife();
+  private RaftNode server = newIncarnation();
 
-  private RaftNode newLife() {
+  private RaftNode newIncarnation() {
     Identity.format(context.disk(), Configuration.initial(servers));
     return new RaftNode(context, RaftConfig.DEFAULT, new RaftRules());
   }
@@ -364,7 +364,7 @@ class RaftServerTest {
     context.fakeDisk().wal().damage(1);
     context.takeSent();
 
-    server = newLife();
+    server = newIncarnation();
     server.start();
     receive("n2", new RequestVote(9, 0, 9, 9, false));
     context.fakeDisk().completeSyncs();

@@ -20,7 +20,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("what was written comes back in order, and counts as durable after a sync")
   void comesBack() throws LostWriteException {
-    WriteAheadLog<WalRecord> first = newLife();
+    WriteAheadLog<WalRecord> first = newIncarnation();
     first.append(entry(1));
     first.append(entry(2));
 
@@ -36,7 +36,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a sync covers what was written before it, not after")
   void coversEarlierWrites() throws LostWriteException {
-    WriteAheadLog<WalRecord> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
     wal.sync(() -> {});
     wal.append(entry(2));
@@ -49,7 +49,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a torn end is cut off")
   void cutsTornEnd() throws LostWriteException {
-    WriteAheadLog<WalRecord> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
     wal.sync(() -> {});
     disk.completeSyncs();
@@ -64,7 +64,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a damaged record that a later one vouches for is no torn end")
   void noticesRot() throws LostWriteException {
-    WriteAheadLog<WalRecord> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
     wal.append(entry(2));
     wal.sync(() -> {});
@@ -81,7 +81,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("what a new start makes superfluous goes once that start is durable")
   void startsAfresh() throws LostWriteException {
-    WriteAheadLog<WalRecord> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
     wal.append(entry(2));
     wal.startAfresh(entry(3));
@@ -98,7 +98,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a new start that a crash tears leaves what was there before")
   void tornStart() throws LostWriteException {
-    WriteAheadLog<WalRecord> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
     wal.startAfresh(entry(2));
     disk.crash();
@@ -110,7 +110,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a damaged start is never torn: what was before it is gone")
   void rottenStart() throws LostWriteException {
-    WriteAheadLog<WalRecord> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newIncarnation();
     wal.append(entry(1));
     wal.startAfresh(entry(2));
     disk.completeSyncs();
@@ -123,7 +123,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("records that were cut off and come back behind newer ones are ignored")
   void ignoresOldEnd() throws LostWriteException {
-    WriteAheadLog<WalRecord> first = newLife();
+    WriteAheadLog<WalRecord> first = newIncarnation();
     first.append(entry(1));
     first.append(entry(2));
     first.append(entry(3));
@@ -140,7 +140,7 @@ class WriteAheadLogTest {
     assertThat(replay(new WriteAheadLog<>(disk))).containsExactly(entry(1), entry(9), entry(10));
   }
 
-  private WriteAheadLog<WalRecord> newLife() throws LostWriteException {
+  private WriteAheadLog<WalRecord> newIncarnation() throws LostWriteException {
     WriteAheadLog<WalRecord> wal = new WriteAheadLog<>(disk);
     replay(wal);
     return wal;

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.consensus.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.consensus.ConsensusFact.GroupAccepted;
 import dev.faultline.protocols.consensus.ConsensusFact.GroupPromised;
 import dev.faultline.protocols.consensus.Group;
 import dev.faultline.protocols.consensus.Groups;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact.Promised;
 import dev.faultline.protocols.paxos.PaxosFact.ProposalAccepted;
@@ -17,12 +17,11 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that each vote of a group is backed by earlier votes from a quorum of its members. */
-public final class VotesBehindGroup implements Invariant {
-  private final String protocol;
+public final class VotesBehindGroup extends ConsensusInvariant {
   private final Groups groups;
   private final Set<Promise> promises = new HashSet<>();
   private final Set<Acceptance> acceptances = new HashSet<>();
@@ -31,48 +30,31 @@ public final class VotesBehindGroup implements Invariant {
 
   private record Acceptance(NodeId member, String key, Proposal proposal) {}
 
-  /**
-   * @param protocol the prefix of the invariant's name
-   */
   public VotesBehindGroup(String protocol, Groups groups) {
-    this.protocol = protocol;
+    super(
+        protocol + "/votes-behind-group",
+        "A group's vote represents its members. If too few of them voted, a decision could"
+            + " rest on servers that never agreed to it.",
+        (fact, node) -> voteOf(fact),
+        List.of(Promised.class, ProposalAccepted.class, GroupPromised.class, GroupAccepted.class));
     this.groups = groups;
   }
 
-  @Override
-  public String name() {
-    return protocol + "/votes-behind-group";
-  }
-
-  @Override
-  public String reason() {
-    return "A group's vote represents its members. If too few of them voted, a decision could"
-        + " rest on servers that never agreed to it.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return Optional.ofNullable(
-        switch (fact) {
-          case Promised(String key, Ballot ballot, var told) -> vote(key, ballot, "promised");
-          case GroupPromised(int group, String key, Ballot ballot, var voters) ->
-              vote(key, ballot, "promised");
-          case ProposalAccepted(String key, Proposal proposal) ->
-              vote(key, proposal.ballot(), "accepted");
-          case GroupAccepted(int group, String key, Proposal proposal, var voters) ->
-              vote(key, proposal.ballot(), "accepted");
-          default -> null;
-        });
+  private static @Nullable Claim voteOf(Fact fact) {
+    return switch (fact) {
+      case Promised(String key, Ballot ballot, var told) -> vote(key, ballot, "promised");
+      case GroupPromised(int group, String key, Ballot ballot, var voters) ->
+          vote(key, ballot, "promised");
+      case ProposalAccepted(String key, Proposal proposal) ->
+          vote(key, proposal.ballot(), "accepted");
+      case GroupAccepted(int group, String key, Proposal proposal, var voters) ->
+          vote(key, proposal.ballot(), "accepted");
+      default -> null;
+    };
   }
 
   private static Claim vote(String key, Ballot ballot, String value) {
     return new Claim("ballot " + ballot + " of " + key, value);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        Promised.class, ProposalAccepted.class, GroupPromised.class, GroupAccepted.class);
   }
 
   @Override

@@ -1,12 +1,14 @@
 package dev.faultline.protocols.consensus.system;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.consensus.ConsensusClient;
 import dev.faultline.protocols.consensus.ConsensusConfig;
+import dev.faultline.protocols.consensus.ConsensusFact.TookOver;
 import dev.faultline.protocols.consensus.ConsensusMessage;
 import dev.faultline.protocols.consensus.ConsensusNode;
 import dev.faultline.protocols.consensus.Groups;
@@ -27,28 +29,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A deployment of group consensus: its servers, clients, invariants and fault budget. */
-final class ConsensusDeployment implements Deployment<ConsensusMessage> {
+record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosRules rules)
+    implements Deployment<ConsensusMessage> {
   static final String DECISION = "decision";
 
-  /**
-   * The consecutive messages in a ballot. Each of its two phases has four: from the proposer to a
-   * group leader to a member, and back.
-   */
+  /** The message hops of a ballot: proposer to group leader to member and back, in both phases. */
   private static final int HOPS = 8;
-
-  private final ConsensusConfig config;
-  private final Groups groups;
-  private final PaxosRules rules;
-
-  ConsensusDeployment(ConsensusConfig config, Groups groups, PaxosRules rules) {
-    this.config = config;
-    this.groups = groups;
-    this.rules = rules;
-  }
 
   @Override
   public Node<ConsensusMessage> node(Context<ConsensusMessage> context) {
-    return new ConsensusNode(context, groups, config, rules);
+    return new ConsensusNode(context, acceptorGroups, config, rules);
   }
 
   @Override
@@ -56,52 +46,52 @@ final class ConsensusDeployment implements Deployment<ConsensusMessage> {
     if (!service.equals(DECISION)) {
       throw new IllegalArgumentException("consensus offers no service '" + service + "'");
     }
-    return new ConsensusClient(context, groups.servers(), config.clientRetry());
+    return new ConsensusClient(context, acceptorGroups.servers(), config.clientRetry());
   }
 
   @Override
   public List<Invariant> invariants() {
     List<Invariant> all =
-        new ArrayList<>(PaxosInvariants.of(ConsensusProtocol.NAME, groups.quorums()));
-    all.add(new VotesBehindGroup(ConsensusProtocol.NAME, groups));
+        new ArrayList<>(PaxosInvariants.of(ConsensusProtocol.NAME, acceptorGroups.quorums()));
+    all.add(new VotesBehindGroup(ConsensusProtocol.NAME, acceptorGroups));
     return all;
   }
 
   @Override
   public List<Sometimes> sometimes() {
-    List<Sometimes> all = new ArrayList<>(PaxosSigns.of(ConsensusProtocol.NAME, groups.servers()));
-    all.add(new GroupTakeoverCoverageGoal());
+    List<Sometimes> all =
+        new ArrayList<>(PaxosSigns.of(ConsensusProtocol.NAME, acceptorGroups.servers()));
+    all.add(new Sign<>(ConsensusProtocol.NAME + "/group-taken-over", TookOver.class));
     return all;
   }
 
-  /**
-   * Returns the fault budget: as in Paxos, any servers may stop as long as a quorum is sure to
-   * remain.
-   */
+  /** As in Paxos, servers may stop as long as any remaining set still holds a quorum. */
   @Override
   public FaultBudget budget() {
-    return new FaultBudget(groups.quorums().survives(), 0, new ClockAssumption.None(), false);
+    return new FaultBudget(
+        acceptorGroups.quorums().survives(), 0, new ClockAssumption.None(), false);
   }
 
   @Override
   public List<Timeout> timeouts() {
     return List.of(
-        Waits.ofBallots(config.pace().longestPatience(), groups.quorums().leastSize()),
+        Waits.ofBallots(config.pace().longestPatience(), acceptorGroups.quorums().leastSize()),
         Waits.ofClients(config.clientRetry()));
   }
 
   /**
-   * Returns the recovery phase. Its time bound is that of Paxos plus the time to find a working
-   * leader in each group. In the worst case only the last member tried in each group is up, and the
-   * ballot times out as well.
+   * The time bound is that of Paxos plus the time to find a working leader in each group. In the
+   * worst case only the last member tried is up, and the ballot times out as well.
    */
   @Override
   public Recovery recovery() {
-    int servers = groups.servers().size();
+    int servers = acceptorGroups.servers().size();
     Duration leaders =
-        Pace.doubled(config.groupPatience(), Pace.MOST_DOUBLINGS).multipliedBy(groups.largest());
+        Pace.doubled(config.groupPatience(), Pace.MOST_DOUBLINGS)
+            .multipliedBy(acceptorGroups.largest());
     return new RecoveryBound(config.pace(), config.clientRetry(), servers, HOPS)
         .recovery(
-            servers - groups.quorums().survives(), leaders.plus(config.pace().longestPatience()));
+            servers - acceptorGroups.quorums().survives(),
+            leaders.plus(config.pace().longestPatience()));
   }
 }

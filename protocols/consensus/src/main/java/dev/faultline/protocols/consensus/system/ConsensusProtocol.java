@@ -2,10 +2,11 @@ package dev.faultline.protocols.consensus.system;
 
 import dev.faultline.protocols.consensus.ConsensusConfig;
 import dev.faultline.protocols.consensus.Groups;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.protocols.paxos.flawed.PaxosFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -14,25 +15,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The entry point of the protocol {@code consensus}: Paxos with hierarchical group quorums. */
-public final class ConsensusProtocol implements Protocol<ConsensusConfig> {
+public final class ConsensusProtocol extends DeclaredProtocol<ConsensusConfig>
+    implements Protocol<ConsensusConfig> {
   static final String NAME = "consensus";
 
-  /**
-   * The Paxos flaws that can be switched on here too, because group members vote by the rules of
-   * Paxos.
-   */
+  /** The Paxos flaws that this protocol offers too; its servers use the same {@link PaxosRules}. */
   private static final List<PaxosFlaw> FLAWS =
       List.of(PaxosFlaw.P01, PaxosFlaw.P02, PaxosFlaw.P04, PaxosFlaw.P06);
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Consensus by groups: members vote inside their group, groups vote between each other,"
-        + " and most groups decide (Kumar 1991, Lamport 2001).";
+  public ConsensusProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Consensus by groups: members vote inside their group, groups vote between each other,"
+                    + " and most groups decide (Kumar 1991, Lamport 2001).")
+            .services(ConsensusDeployment.DECISION)
+            .flaws(FLAWS.toArray(PaxosFlaw[]::new), PaxosFlaw::flaw, PaxosFlaw::rules));
   }
 
   @Override
@@ -46,23 +44,13 @@ public final class ConsensusProtocol implements Protocol<ConsensusConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(ConsensusDeployment.DECISION);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return FLAWS.stream().map(PaxosFlaw::flaw).toList();
-  }
-
-  @Override
   public void check(ConsensusConfig config) {
     config.check();
   }
 
   @Override
   public Deployment<?> deploy(ConsensusConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, PaxosFlaw.rules(NAME, FLAWS, flaw));
+    return deploy(config, nodes, rules(flaw, PaxosRules::new));
   }
 
   @Override

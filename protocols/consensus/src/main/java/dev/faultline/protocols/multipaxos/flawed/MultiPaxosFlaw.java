@@ -5,7 +5,7 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.util.Arrays;
 
-/** The Multi-Paxos flaws that can be switched on, by ID. */
+/** The known Multi-Paxos bugs that a scenario can inject, by ID. */
 public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {
   P07(
       "A new leader does not fill the gaps between the slots that it recovers.",

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Recovered;
@@ -13,41 +12,23 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Checks that an acceptor reports an acceptance only once it is durable, and recovers it as long as
- * it keeps its disk (Paxos Made Simple, section 2.5). A violation loses a chosen value only much
- * later, so this check detects the root cause.
+ * Checks that an acceptor still has every value that it acknowledged after a restart with the same
+ * disk (Paxos Made Simple, section 2.5). Without this check, such a bug would show only much later,
+ * as a lost chosen value.
  */
-public final class AcceptedIsKept implements Invariant {
-  /** For each member, the fact that reported its acceptance in the highest slot. */
+public final class AcceptedIsKept extends ConsensusInvariant.RootCause {
+  /** For each member, the {@link Accepted} fact with the highest slot. */
   private final Map<Member, Sighting> last = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "multi-paxos/accepted-kept";
-  }
-
-  @Override
-  public String reason() {
-    return "An acceptance counts toward a quorum. If the acceptor forgets it, a few crashes could"
-        + " lose an acknowledged write.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.slotsAccepted(fact, node);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Accepted.class, Recovered.class);
+  public AcceptedIsKept() {
+    super(
+        "multi-paxos/accepted-kept",
+        "An acceptance counts toward a quorum. If the acceptor forgets it, a few crashes could"
+            + " lose an acknowledged write.",
+        MultiPaxosClaimExtractor::slotsAccepted,
+        List.of(Accepted.class, Recovered.class));
   }
 
   @Override

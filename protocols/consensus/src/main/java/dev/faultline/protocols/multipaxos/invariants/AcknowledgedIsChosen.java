@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Acknowledged;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Chosen;
@@ -13,32 +12,19 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that each write acknowledged to a client was chosen in the acknowledged slot. */
-public final class AcknowledgedIsChosen implements Invariant {
+public final class AcknowledgedIsChosen extends ConsensusInvariant {
   private final Map<Long, Sighting> chosen = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "multi-paxos/acknowledged-chosen";
-  }
-
-  @Override
-  public String reason() {
-    return "A client that was told \"done\" will not ask again. If its write is not what was"
-        + " decided, it could be missing forever.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.clientOfSlot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Chosen.class, Acknowledged.class);
+  public AcknowledgedIsChosen() {
+    super(
+        "multi-paxos/acknowledged-chosen",
+        "A client that was told \"done\" will not ask again. If its write is not what was"
+            + " decided, it could be missing forever.",
+        MultiPaxosClaimExtractor::clientOfSlot,
+        List.of(Chosen.class, Acknowledged.class));
   }
 
   @Override

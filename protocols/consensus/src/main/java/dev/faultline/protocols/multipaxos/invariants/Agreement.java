@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Chosen;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Executed;
@@ -13,36 +12,23 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that each slot has a single chosen value, and that every server executes that value (Paxos
  * Made Simple, section 2.1: "Only a single value is chosen").
  */
-public final class Agreement implements Invariant {
+public final class Agreement extends ConsensusInvariant {
   private final Map<Long, Known> known = new HashMap<>();
 
   private record Known(Command value, Sighting seen) {}
 
-  @Override
-  public String name() {
-    return "multi-paxos/agreement";
-  }
-
-  @Override
-  public String reason() {
-    return "All servers execute the same commands in the same order. If they do not, their data"
-        + " drifts apart, and the answer depends on which server a client asks.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.valueOfSlot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Chosen.class, Executed.class);
+  public Agreement() {
+    super(
+        "multi-paxos/agreement",
+        "All servers execute the same commands in the same order. If they do not, their data"
+            + " drifts apart, and the answer depends on which server a client asks.",
+        MultiPaxosClaimExtractor::valueOfSlot,
+        List.of(Chosen.class, Executed.class));
   }
 
   @Override

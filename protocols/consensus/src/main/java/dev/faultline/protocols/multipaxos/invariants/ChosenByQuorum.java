@@ -1,8 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.Configurations;
 import dev.faultline.protocols.multipaxos.Electorate.Tally;
@@ -19,45 +18,29 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that a value that a leader considers chosen was durably accepted under its ballot by a
  * quorum of the slot's voters (Paxos Made Simple, section 2.2; Reconfiguring a State Machine,
  * section 3).
  */
-public final class ChosenByQuorum implements Invariant {
+public final class ChosenByQuorum extends ConsensusInvariant {
   private final Configurations configurations;
   private final Map<SlotBallot, List<Member>> acceptances = new HashMap<>();
 
   private record SlotBallot(long slot, Ballot ballot) {}
 
   /**
-   * @param configurations the initial configuration; the check adds later ones itself
+   * @param configurations a new tracker, to which this check adds the configurations it observes
    */
   public ChosenByQuorum(Configurations configurations) {
+    super(
+        "multi-paxos/chosen-by-quorum",
+        "A value is chosen once a quorum has accepted it under the same ballot. With fewer"
+            + " acceptors, the others could still choose another value for the slot.",
+        MultiPaxosClaimExtractor::ballotOfSlot,
+        List.of(Accepted.class, Chosen.class, Executed.class));
     this.configurations = configurations;
-  }
-
-  @Override
-  public String name() {
-    return "multi-paxos/chosen-by-quorum";
-  }
-
-  @Override
-  public String reason() {
-    return "A value is chosen once a quorum has accepted it under the same ballot. With fewer"
-        + " acceptors, the others could still choose another value for the slot.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.ballotOfSlot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Accepted.class, Chosen.class, Executed.class);
   }
 
   @Override

@@ -1,8 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Executed;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.InstalledSnapshot;
@@ -12,49 +11,36 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that each incarnation of a server executes every slot once and in order, skipping only
  * slots that a snapshot covers (Paxos Made Simple, section 3).
  */
-public final class ExecutionInOrder implements Invariant {
-  private final Map<NodeId, Long> executed = new HashMap<>();
+public final class ExecutionInOrder extends ConsensusInvariant {
+  private final Map<NodeId, Long> lastExecuted = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "multi-paxos/execution-in-order";
-  }
-
-  @Override
-  public String reason() {
-    return "Commands depend on earlier ones. A server that skips or repeats one can end up with"
-        + " different data from the rest.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.slotsExecuted(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Executed.class, InstalledSnapshot.class, Recovered.class);
+  public ExecutionInOrder() {
+    super(
+        "multi-paxos/execution-in-order",
+        "Commands depend on earlier ones. A server that skips or repeats one can end up with"
+            + " different data from the rest.",
+        MultiPaxosClaimExtractor::slotsExecuted,
+        List.of(Executed.class, InstalledSnapshot.class, Recovered.class));
   }
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((MultiPaxosFact) fact) {
-      case Recovered recovered -> executed.put(node, recovered.snapshot());
-      case InstalledSnapshot installed -> executed.put(node, installed.slot());
+      case Recovered recovered -> lastExecuted.put(node, recovered.snapshot());
+      case InstalledSnapshot installed -> lastExecuted.put(node, installed.slot());
       case Executed now -> check(now.slot(), node, verdicts);
       default -> {}
     }
   }
 
   private void check(long slot, NodeId node, Verdicts verdicts) {
-    long last = executed.getOrDefault(node, 0L);
-    executed.put(node, slot);
+    long last = lastExecuted.getOrDefault(node, 0L);
+    lastExecuted.put(node, slot);
     if (slot != last + 1) {
       verdicts.violated(
           List.of(verdicts.sighting()), "%s executed slot %d after slot %d", node, slot, last);

@@ -1,8 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.Configurations;
 import dev.faultline.protocols.multipaxos.Electorate;
@@ -24,69 +23,42 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that a leader proposes the highest-ballot value that a quorum of the slot's voters had
- * accepted, and its own value only if they had accepted none (Paxos Made Simple, section 2.2, P2c).
- * A violation seldom replaces a chosen value, so this check detects the root cause.
+ * Checks that a leader proposes the value with the highest ballot that a quorum had accepted for
+ * the slot, and its own value only if there was none (Paxos Made Simple, section 2.2, P2c). Without
+ * this check, such a bug would show only in the rare runs where it replaces a chosen value.
  *
- * <p>A leader need not wait for every promise, so any quorum of those who promised may be the one
- * that it used. And an acceptor can include an acceptance in a promise before it reports the fact,
- * when a later sync of its disk ends before an earlier one: so the value may be any that was
- * proposed.
+ * <p>The check is lenient in two ways. It allows any quorum of the acceptors that promised, because
+ * a leader need not wait for all. And it allows any value that was proposed earlier, because syncs
+ * can finish out of order, so a promise may report an acceptance before its fact appears.
  */
-public final class HighestAccepted implements Invariant {
+public final class HighestAccepted extends ConsensusInvariant.RootCause {
   private final Configurations configurations;
   private final Map<Ballot, Set<Member>> promised = new HashMap<>();
 
-  /** The proposals, by slot and ballot. */
   private final Map<Long, NavigableMap<Ballot, Proposal>> proposals = new HashMap<>();
 
-  /**
-   * For each leader, the ballot and configuration for which its quorum of promises was last
-   * checked.
-   */
+  /** For each leader, the last ballot and configuration whose promises were checked. */
   private final Map<NodeId, PromiseQuorum> checkedQuorums = new HashMap<>();
 
-  /** A proposed value and the acceptors that have accepted it so far. */
   private record Proposal(Command value, Set<Member> acceptors) {}
 
   private record PromiseQuorum(Ballot ballot, Electorate electorate) {}
 
   /**
-   * @param configurations the initial configuration; the check adds later ones itself
+   * @param configurations a new tracker, to which this check adds the configurations it observes
    */
   public HighestAccepted(Configurations configurations) {
+    super(
+        "multi-paxos/highest-accepted",
+        "An accepted value may already be chosen, so a new leader must propose it again. If it"
+            + " proposes another, an acknowledged write could be replaced.",
+        MultiPaxosClaimExtractor::valueOfSlot,
+        List.of(Promised.class, Accepted.class, Proposed.class, Executed.class));
     this.configurations = configurations;
-  }
-
-  @Override
-  public String name() {
-    return "multi-paxos/highest-accepted";
-  }
-
-  @Override
-  public String reason() {
-    return "An accepted value may already be chosen, so a new leader must propose it again. If it"
-        + " proposes another, an acknowledged write could be replaced.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.valueOfSlot(fact);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Promised.class, Accepted.class, Proposed.class, Executed.class);
   }
 
   @Override
@@ -132,25 +104,23 @@ public final class HighestAccepted implements Invariant {
   }
 
   /**
-   * Returns those of the promising acceptors that accepted no other value in the slot since this
-   * value was last proposed, or none at all if the value is new. If they are not a quorum, no
-   * quorum justifies the proposal.
+   * Returns the acceptors whose promises are consistent with a proposal: those that accepted no
+   * other value for the slot since the proposed value was last proposed, or ever if it is new.
    */
   private static Set<Member> compatibleAcceptors(
       Proposed proposed, NavigableMap<Ballot, Proposal> slot, Set<Member> acceptors) {
-    Set<Member> free = new LinkedHashSet<>(acceptors);
+    Set<Member> compatible = new LinkedHashSet<>(acceptors);
     for (Proposal earlier : slot.headMap(proposed.ballot(), false).descendingMap().values()) {
       if (earlier.value().equals(proposed.value())) {
         break;
       }
-      free.removeAll(earlier.acceptors());
+      compatible.removeAll(earlier.acceptors());
     }
-    return free;
+    return compatible;
   }
 
   /**
-   * Checks that a quorum promised the leader's ballot. Slots without earlier proposals need no
-   * other check.
+   * Checks that a quorum promised the leader's ballot, which suffices for a slot's first proposal.
    */
   private void checkPromiseQuorum(
       PromiseQuorum quorum, Set<Member> acceptors, NodeId node, Verdicts verdicts) {

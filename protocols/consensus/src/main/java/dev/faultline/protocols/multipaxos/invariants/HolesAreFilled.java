@@ -1,8 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Executed;
@@ -14,40 +13,29 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that a leader proposes for every slot from the first one that it does not know to be
  * chosen, since no slot after a gap can be executed (Paxos Made Simple, section 3).
  */
-public final class HolesAreFilled implements Invariant {
-  /** For each past or present leader, the slot up to which it proposed or executed all slots. */
+public final class HolesAreFilled extends ConsensusInvariant {
+  /**
+   * For each current or former leader, the last slot that it proposed or executed without a gap.
+   */
   private final Map<NodeId, Long> filled = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "multi-paxos/holes-are-filled";
-  }
-
-  @Override
-  public String reason() {
-    return "Servers execute slots in order. An empty slot blocks all later ones, and the clients"
-        + " that wait for them.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.slotsOfBallot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        BecameLeader.class,
-        Proposed.class,
-        Executed.class,
-        InstalledSnapshot.class,
-        Recovered.class);
+  public HolesAreFilled() {
+    super(
+        "multi-paxos/holes-are-filled",
+        "Servers execute slots in order. An empty slot blocks all later ones, and the clients"
+            + " that wait for them.",
+        MultiPaxosClaimExtractor::slotsOfBallot,
+        List.of(
+            BecameLeader.class,
+            Proposed.class,
+            Executed.class,
+            InstalledSnapshot.class,
+            Recovered.class));
   }
 
   @Override

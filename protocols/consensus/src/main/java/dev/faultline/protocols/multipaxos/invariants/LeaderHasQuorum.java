@@ -20,12 +20,12 @@ public final class LeaderHasQuorum extends LeadsWithQuorum {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.leaderOfBallot(fact);
+    return Optional.ofNullable(MultiPaxosClaimExtractor.leaderOfBallot(fact, node));
   }
 
   @Override
   public List<Class<? extends Fact>> observes() {
-    // BecameLeader is only counted: a check that sees no fact would be reported as not run.
+    // Observes BecameLeader only because a check that sees no facts counts as undecided.
     return List.of(BecameLeader.class, LostQuorum.class);
   }
 

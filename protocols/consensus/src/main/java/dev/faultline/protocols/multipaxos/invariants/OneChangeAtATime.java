@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Executed;
@@ -15,19 +14,18 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a leader proposes a membership change only once the last one that it knows is in
- * effect (Reconfiguring a State Machine, section 3). A violation can undo an addition or a removal,
- * but only if two changes overlap, so this check detects the root cause.
+ * Checks that a leader proposes a membership change only after the previous one is in effect
+ * (Reconfiguring a State Machine, section 3). Without this check, such a bug would show only when
+ * two changes overlap and one undoes the other.
  *
- * <p>A later leader may have to re-propose an earlier leader's change (Paxos Made Simple, section
- * 2.2, P2c), even if an earlier slot has changed the membership since.
+ * <p>Re-proposals are exempt: a new leader must re-propose its predecessor's change (Paxos Made
+ * Simple, section 2.2, P2c), even if the membership has changed since.
  */
-public final class OneChangeAtATime implements Invariant {
+public final class OneChangeAtATime extends ConsensusInvariant.RootCause {
   private final int window;
 
   /** The last membership change that each server executed. */
@@ -44,33 +42,13 @@ public final class OneChangeAtATime implements Invariant {
    * @param window the delay in slots before a chosen configuration takes effect
    */
   public OneChangeAtATime(int window) {
+    super(
+        "multi-paxos/one-change-at-a-time",
+        "Overlapping membership changes can undo each other: an added server can be dropped,"
+            + " or a removed one can return.",
+        MultiPaxosClaimExtractor::changeOfMembers,
+        List.of(Executed.class, Proposed.class));
     this.window = window;
-  }
-
-  @Override
-  public String name() {
-    return "multi-paxos/one-change-at-a-time";
-  }
-
-  @Override
-  public String reason() {
-    return "Overlapping membership changes can undo each other: an added server can be dropped,"
-        + " or a removed one can return.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.changeOfMembers(fact);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Executed.class, Proposed.class);
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Proposed;
 import dev.faultline.trace.Fact;
@@ -11,36 +10,23 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that under each ballot only one value is proposed for a slot, and only by the server that
  * owns the ballot (Paxos Made Simple, section 2.2: different proposals have different numbers).
  */
-public final class OneValuePerBallot implements Invariant {
+public final class OneValuePerBallot extends ConsensusInvariant {
   private final Map<SlotBallot, Sighting> proposals = new HashMap<>();
 
   private record SlotBallot(long slot, Ballot ballot) {}
 
-  @Override
-  public String name() {
-    return "multi-paxos/one-value-per-ballot";
-  }
-
-  @Override
-  public String reason() {
-    return "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
-        + " and servers could consider both chosen.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.valueOfBallot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Proposed.class);
+  public OneValuePerBallot() {
+    super(
+        "multi-paxos/one-value-per-ballot",
+        "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
+            + " and servers could consider both chosen.",
+        MultiPaxosClaimExtractor::valueOfBallot,
+        List.of(Proposed.class));
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
@@ -15,36 +14,23 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that an acceptor's promised ballot never decreases, even across restarts, as long as it
  * keeps its disk (Paxos Made Simple, section 2.2, P1a, and section 2.5).
  */
-public final class PromisesGrow implements Invariant {
+public final class PromisesGrow extends ConsensusInvariant {
   private final Map<Member, Kept> acceptors = new HashMap<>();
 
   private record Kept(Ballot ballot, Sighting seen) {}
 
-  @Override
-  public String name() {
-    return "multi-paxos/promises-grow";
-  }
-
-  @Override
-  public String reason() {
-    return "An acceptor must keep its promises across restarts. If it follows an earlier leader"
-        + " again, that leader can choose a value that later leaders do not know of.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.ballotOfServer(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Promised.class, Accepted.class, Recovered.class);
+  public PromisesGrow() {
+    super(
+        "multi-paxos/promises-grow",
+        "An acceptor must keep its promises across restarts. If it follows an earlier leader"
+            + " again, that leader can choose a value that later leaders do not know of.",
+        MultiPaxosClaimExtractor::ballotOfServer,
+        List.of(Promised.class, Accepted.class, Recovered.class));
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,32 +25,20 @@ import java.util.Set;
  * all ballots and reconfigurations (Paxos Made Simple, section 2.2, P2c; Flexible Paxos, section
  * 4).
  */
-public final class QuorumsIntersect implements Invariant {
+public final class QuorumsIntersect extends ConsensusInvariant {
   private final Map<Ballot, Set<Member>> promised = new HashMap<>();
   private final Map<SlotBallot, Set<Member>> accepted = new HashMap<>();
   private final TakenQuorums<Long, Member> taken = new TakenQuorums<>();
 
   private record SlotBallot(long slot, Ballot ballot) {}
 
-  @Override
-  public String name() {
-    return "multi-paxos/quorums-intersect";
-  }
-
-  @Override
-  public String reason() {
-    return "The quorum that chose a value and the quorum that elects a new leader must share a"
-        + " server, which reports the value. Otherwise an acknowledged write could be replaced.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.valueOfSlot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Promised.class, Proposed.class, Accepted.class, Chosen.class);
+  public QuorumsIntersect() {
+    super(
+        "multi-paxos/quorums-intersect",
+        "The quorum that chose a value and the quorum that elects a new leader must share a"
+            + " server, which reports the value. Otherwise an acknowledged write could be replaced.",
+        MultiPaxosClaimExtractor::valueOfSlot,
+        List.of(Promised.class, Proposed.class, Accepted.class, Chosen.class));
   }
 
   @Override
@@ -79,12 +65,12 @@ public final class QuorumsIntersect implements Invariant {
 
   private void check(long slot, Phase phase, Set<Member> quorum, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
-    Sighting apart = taken.add(slot, phase, quorum, now);
-    if (apart != null) {
+    Sighting disjoint = taken.add(slot, phase, quorum, now);
+    if (disjoint != null) {
       verdicts.violated(
-          List.of(apart, now),
+          List.of(disjoint, now),
           "%s and %s went by quorums for slot %d that have no member in common",
-          apart.node(),
+          disjoint.node(),
           now.node(),
           slot);
     }

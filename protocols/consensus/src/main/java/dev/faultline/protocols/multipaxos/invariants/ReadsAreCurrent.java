@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.CurrentReadsInvariant;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.Configurations;
 import dev.faultline.protocols.multipaxos.Electorate.Tally;
@@ -20,23 +19,20 @@ import dev.faultline.protocols.quorum.Phase;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a leader serves reads only after executing all that earlier leaders acknowledged, and
- * only with a quorum's confirmation or a valid lease (as in Raft: Ongaro's dissertation, sections
- * 6.4 and 6.4.1). A violation seldom shows as a stale read, so this check detects the root cause.
+ * Checks that a leader serves reads only after it has executed every acknowledged write, and only
+ * with a quorum's confirmation or a valid lease (as in Raft: Ongaro's dissertation, sections 6.4
+ * and 6.4.1). Without this check, such a bug would show only in the rare runs with a stale read.
  */
-public final class ReadsAreCurrent implements Invariant {
+public final class ReadsAreCurrent extends CurrentReadsInvariant {
   private final Configurations configurations;
-  private final long leaseNanos;
   private final Map<NodeId, Long> disks = new HashMap<>();
   private Ballot newest = Ballot.NONE;
   private @Nullable Sighting lastAcknowledged;
@@ -44,51 +40,27 @@ public final class ReadsAreCurrent implements Invariant {
   /** The {@link Chosen} fact with the highest slot that any leader has reported. */
   private @Nullable Chosen lastChosen;
 
-  /** The last slot that each server has executed. */
-  private final Map<NodeId, Long> executed = new HashMap<>();
+  private final Map<NodeId, Long> lastExecuted = new HashMap<>();
 
   /**
-   * @param configurations the initial configuration; the check adds later ones itself
-   * @param lease the lease duration
+   * @param configurations a new tracker, to which this check adds the configurations it observes
    */
   public ReadsAreCurrent(Configurations configurations, Duration lease) {
+    super(
+        "multi-paxos/reads-current",
+        lease,
+        MultiPaxosClaimExtractor::reads,
+        List.of(
+            Recovered.class,
+            BecameLeader.class,
+            Executed.class,
+            InstalledSnapshot.class,
+            Chosen.class,
+            Acknowledged.class,
+            ReadsBegan.class,
+            ReadByLease.class,
+            ReadByLateLease.class));
     this.configurations = configurations;
-    this.leaseNanos = lease.toNanos();
-  }
-
-  @Override
-  public String name() {
-    return "multi-paxos/reads-current";
-  }
-
-  @Override
-  public String reason() {
-    return "A leader that is new, or has been replaced without knowing it, may not have the latest"
-        + " writes: a client could read an old value.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.reads(fact);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        Recovered.class,
-        BecameLeader.class,
-        Executed.class,
-        InstalledSnapshot.class,
-        Chosen.class,
-        Acknowledged.class,
-        ReadsBegan.class,
-        ReadByLease.class,
-        ReadByLateLease.class);
   }
 
   @Override
@@ -96,9 +68,9 @@ public final class ReadsAreCurrent implements Invariant {
     switch (fact) {
       case Recovered recovered -> {
         disks.put(node, recovered.disk());
-        executed.put(node, recovered.snapshot());
+        lastExecuted.put(node, recovered.snapshot());
       }
-      case InstalledSnapshot installed -> executed.put(node, installed.slot());
+      case InstalledSnapshot installed -> lastExecuted.put(node, installed.slot());
       case Chosen chosen when lastChosen == null || lastChosen.slot() < chosen.slot() ->
           lastChosen = chosen;
       case BecameLeader elected when elected.ballot().compareTo(newest) > 0 ->
@@ -113,7 +85,7 @@ public final class ReadsAreCurrent implements Invariant {
   }
 
   private void execute(Executed now, NodeId node) {
-    executed.put(node, now.slot());
+    lastExecuted.put(node, now.slot());
     if (now.value() instanceof Configuration configuration) {
       configurations.chosen(now.slot(), configuration);
     }
@@ -130,9 +102,8 @@ public final class ReadsAreCurrent implements Invariant {
   }
 
   /**
-   * Checks a leader that starts to serve reads: it must have executed all acknowledged writes, and
-   * have a quorum's confirmation or a lease. The first rule applies only to the newest leader,
-   * because a read at an older leader arrived before the newer leader's writes.
+   * Checks a leader's first read. Only the newest leader must have executed all acknowledged
+   * writes, because a read at an older leader arrived before the newer leader's writes.
    */
   private void check(ReadsBegan reads, NodeId node, Verdicts verdicts) {
     Sighting last = lastAcknowledged;
@@ -156,28 +127,23 @@ public final class ReadsAreCurrent implements Invariant {
   }
 
   private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
-    if (read.handedOver()) {
-      reportViolation(
-          read.ballot(), node, "by its lease after it told another to take over", verdicts);
-    } else if (read.age() >= leaseNanos) {
-      String length = Durations.format(Duration.ofNanos(leaseNanos));
-      reportViolation(
-          read.ballot(), node, "by a lease that lasts " + length + " and is older", verdicts);
+    String violation = leaseViolation(read.age(), read.handedOver());
+    if (violation != null) {
+      reportViolation(read.ballot(), node, violation, verdicts);
     } else {
       checkLease(read.ballot(), node, verdicts);
     }
   }
 
   /**
-   * Checks a lease read: it is a violation if a newer leader has chosen a slot that the reading
-   * leader has not executed. The mere existence of a newer leader is harmless, and can occur during
-   * a reconfiguration.
+   * Checks that no newer leader has chosen a slot that the lease holder has not executed. A newer
+   * leader as such is harmless, and can exist during a reconfiguration.
    */
   private void checkLease(Ballot ballot, NodeId node, Verdicts verdicts) {
     Chosen last = lastChosen;
     if (last != null
         && last.ballot().compareTo(ballot) > 0
-        && last.slot() > executed.getOrDefault(node, 0L)) {
+        && last.slot() > lastExecuted.getOrDefault(node, 0L)) {
       reportViolation(ballot, node, "by its lease while a newer leader decides", verdicts);
     }
   }

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.InstalledSnapshot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.TookSnapshot;
@@ -12,36 +11,23 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that all snapshots taken at the same slot are equal: the state machine is deterministic,
  * and a snapshot arrives as it was sent (Paxos Made Live, section 5.5).
  */
-public final class SnapshotsAgree implements Invariant {
+public final class SnapshotsAgree extends ConsensusInvariant {
   private final Map<Long, Known> known = new HashMap<>();
 
   private record Known(long digest, Sighting seen) {}
 
-  @Override
-  public String name() {
-    return "multi-paxos/snapshots-agree";
-  }
-
-  @Override
-  public String reason() {
-    return "Servers that executed the same commands must have the same data. If they differ, the"
-        + " answer depends on which server a client asks.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.stateAfterSlot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(TookSnapshot.class, InstalledSnapshot.class);
+  public SnapshotsAgree() {
+    super(
+        "multi-paxos/snapshots-agree",
+        "Servers that executed the same commands must have the same data. If they differ, the"
+            + " answer depends on which server a client asks.",
+        MultiPaxosClaimExtractor::stateAfterSlot,
+        List.of(TookSnapshot.class, InstalledSnapshot.class));
   }
 
   @Override

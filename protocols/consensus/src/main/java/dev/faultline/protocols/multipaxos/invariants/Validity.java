@@ -1,8 +1,7 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Proposed;
@@ -10,34 +9,21 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * Checks that a value accepted for a slot under a ballot was proposed for that slot under that
  * ballot (Paxos Made Simple, section 2.1: "Only a value that has been proposed may be chosen").
  */
-public final class Validity implements Invariant {
+public final class Validity extends ConsensusInvariant {
   private final Set<Proposed> proposals = new HashSet<>();
 
-  @Override
-  public String name() {
-    return "multi-paxos/validity";
-  }
-
-  @Override
-  public String reason() {
-    return "A command that no leader proposed is made up or damaged, and servers could execute it.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return MultiPaxosClaimExtractor.valueOfSlot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Proposed.class, Accepted.class);
+  public Validity() {
+    super(
+        "multi-paxos/validity",
+        "A command that no leader proposed is made up or damaged, and servers could execute it.",
+        MultiPaxosClaimExtractor::valueOfSlot,
+        List.of(Proposed.class, Accepted.class));
   }
 
   @Override

@@ -12,7 +12,7 @@ import dev.faultline.protocols.replicated.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The coverage goals of Multi-Paxos: situations from the papers that a campaign should reach. */
+/** The coverage goals of Multi-Paxos: situations from the papers that fuzzing should reach. */
 final class MultiPaxosCoverageGoals {
   private MultiPaxosCoverageGoals() {}
 
@@ -20,11 +20,11 @@ final class MultiPaxosCoverageGoals {
    * Creates the coverage goals for one run, omitting those that these settings make unreachable.
    */
   static List<Sometimes> of(MultiPaxosConfig config) {
-    List<Sometimes> signs = new ArrayList<>(always());
+    List<Sometimes> goals = new ArrayList<>(always());
     if (config.reads() == ReadMode.LEASE) {
-      signs.add(new Sign<>("multi-paxos/read-by-lease", false, ReadByLease.class, fact -> true));
+      goals.add(new Sign<>("multi-paxos/read-by-lease", ReadByLease.class));
     }
-    return List.copyOf(signs);
+    return List.copyOf(goals);
   }
 
   private static List<Sometimes> always() {

@@ -53,21 +53,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A deployment of Multi-Paxos: its servers, clients, invariants and fault budget. */
-final class MultiPaxosDeployment implements ReplicatedLog<MultiPaxosMessage> {
+record MultiPaxosDeployment(
+    MultiPaxosConfig config, List<NodeId> servers, QuorumSystem quorums, MultiPaxosRules rules)
+    implements ReplicatedLog<MultiPaxosMessage> {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
-  private final MultiPaxosConfig config;
-  private final List<NodeId> servers;
-  private final QuorumSystem quorums;
-  private final MultiPaxosRules rules;
-
-  MultiPaxosDeployment(
-      MultiPaxosConfig config, List<NodeId> servers, QuorumSystem quorums, MultiPaxosRules rules) {
-    this.config = config;
-    this.servers = List.copyOf(servers);
-    this.quorums = quorums;
-    this.rules = rules;
+  MultiPaxosDeployment {
+    servers = List.copyOf(servers);
   }
 
   @Override
@@ -148,10 +141,10 @@ final class MultiPaxosDeployment implements ReplicatedLog<MultiPaxosMessage> {
   }
 
   /**
-   * Any servers may stop as long as a quorum of each phase is sure to remain. Clocks are
-   * unconstrained, unless leases rely on their rates. A disk must keep what it synced: a server
-   * halts when it detects a loss, but damage to the last records is indistinguishable from a torn
-   * write (Alagappan et al., FAST 2018).
+   * Servers may stop as long as any remaining set still holds a quorum for each phase. Clocks may
+   * drift freely, unless leases are on. Disks must not lose synced data: a server halts when it
+   * detects that, but cannot tell damage to its last records from a torn write (Alagappan et al.,
+   * FAST 2018).
    */
   @Override
   public FaultBudget budget() {

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.multipaxos.system;
 
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.multipaxos.ComparingRules;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
@@ -9,7 +11,6 @@ import dev.faultline.protocols.replicated.ElectionUpgrade;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
@@ -25,16 +26,17 @@ import org.apiguardian.api.API;
 
 /** The entry point of the protocol {@code multi-paxos}. */
 @API(status = API.Status.STABLE)
-public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
-  @Override
-  public String name() {
-    return "multi-paxos";
-  }
-
-  @Override
-  public String about() {
-    return "A sequence of Paxos decisions under a stable leader, and a key-value store on top"
-        + " (Lamport, Paxos Made Simple, 2001, section 3).";
+public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
+    implements Protocol<MultiPaxosConfig> {
+  /** Creates the protocol; it has no state. */
+  public MultiPaxosProtocol() {
+    super(
+        ProtocolSpec.named(
+                "multi-paxos",
+                "A sequence of Paxos decisions under a stable leader, and a key-value store on top"
+                    + " (Lamport, Paxos Made Simple, 2001, section 3).")
+            .services(MultiPaxosDeployment.KV, MultiPaxosDeployment.REGISTER)
+            .flaws(MultiPaxosFlaw.values(), MultiPaxosFlaw::flaw, MultiPaxosFlaw::rules));
   }
 
   @Override
@@ -48,11 +50,6 @@ public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(MultiPaxosDeployment.KV, MultiPaxosDeployment.REGISTER);
-  }
-
-  @Override
   public List<InactiveSetting> inactiveSettings(MultiPaxosConfig config, RunSettings run) {
     return Stream.of(
             InactiveSetting.unless(
@@ -63,11 +60,6 @@ public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
   }
 
   @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(List.of(MultiPaxosFlaw.values()));
-  }
-
-  @Override
   public void check(MultiPaxosConfig config) {
     config.check();
   }
@@ -75,10 +67,7 @@ public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
   @Override
   public ReplicatedLog<MultiPaxosMessage> deploy(
       MultiPaxosConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(
-        config,
-        nodes,
-        flaw.map(id -> MultiPaxosFlaw.of(id).rules()).orElseGet(MultiPaxosRules::new));
+    return deploy(config, nodes, rules(flaw, MultiPaxosRules::new));
   }
 
   @Override

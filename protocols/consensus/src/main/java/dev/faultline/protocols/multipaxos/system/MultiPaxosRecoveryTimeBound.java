@@ -7,35 +7,29 @@ import dev.faultline.simulation.Recovery;
 import java.time.Duration;
 
 /**
- * The time within which a correct Multi-Paxos system recovers once a quorum is up and the network
- * is fault-free.
+ * Computes the time within which Multi-Paxos must recover once a quorum is up and faults have
+ * ended.
  *
- * <p><b>Elections.</b> Any member that is up can win: what it lacks it learns from those who
- * promise. A promise restarts the timer of whoever gives it. An attempt fails only if another
- * server's timer runs out within the time <i>w</i> that it takes to make a promise durable and to
- * tell the others, before or after. With timeouts drawn from a range of width <i>r</i> and <i>s</i>
- * servers up that happens with a probability of at most
+ * <p><b>Elections.</b> Any running member can win, because it learns missing values from the
+ * promises, and a promise resets the acceptor's election timer. An attempt fails only if another
+ * server times out within <i>w</i> of it, the time to persist and send a promise. With <i>s</i>
+ * running servers and a timeout range of width <i>r</i>, the probability of that is at most
  *
- * <pre>  P = 1 - (1 - l)^s,  l = 2w / r,</pre>
+ * <pre>  P = 1 - (1 - l)^s,  l = 2w / r.</pre>
  *
- * and draws are fresh for each attempt, so that <i>k</i> attempts fail together with probability
- * P<sup>k</sup>. The bound allows the smallest k for which this is below 1e-9, each with the
- * longest timeout, and one more in which the state that the faults left behind clears up: an
- * isolated leader or a server that returns with a higher ballot. With pre-vote an attempt is one
- * exchange longer, and <i>w</i> with it. While servers ignore candidates because of a recent
- * leader, one more attempt may find them unwilling, and one more may go by until a leader that has
- * just lost its quorum notices.
+ * Attempts are independent. The bound allows the smallest number <i>k</i> of attempts with
+ * P<sup>k</sup> below 1e-9, each with the maximum timeout. P is capped at 0.99, because a very
+ * narrow range has no useful bound. One more attempt covers an isolated leader, or a server that
+ * returns with a higher ballot. Pre-vote adds a round trip to each attempt and to <i>w</i>. Sticky
+ * leaders add two attempts: one that is ignored, and one until a leader notices that it lost its
+ * quorum.
  *
- * <p><b>Catching up.</b> Servers that missed slots get them at a batch, or at a snapshot chunk, per
- * round trip and sync; the bound grows by that with every slot there is. A snapshot has no more
- * items than there were slots.
+ * <p><b>Catching up.</b> A lagging server gets one batch or snapshot chunk per round trip and sync,
+ * so the bound grows with the number of slots. A snapshot has at most one item per slot.
  *
- * <p><b>Clients.</b> A client may have to try every server in turn before it meets one that knows
- * the leader, and once more. When there are fewer sessions than clients, one that lost its session
- * waits for its turn; the bound grows with the number of clients.
- *
- * <p>A range of timeouts so narrow that nearly all attempts collide has no useful bound; P counts
- * as at most 0.99.
+ * <p><b>Clients.</b> A client may have to try every server, and then the leader. With fewer
+ * sessions than clients it may also wait for a session, so the bound grows with the number of
+ * clients.
  */
 final class MultiPaxosRecoveryTimeBound {
   private final MultiPaxosConfig config;
@@ -51,15 +45,12 @@ final class MultiPaxosRecoveryTimeBound {
   }
 
   Recovery recovery() {
-    Duration elections = times.elections(core(), config.elections().heedsLeader() ? 3 : 1);
-    return times.recovery(elections.plus(clients()), catchUpPerSlot(), core());
+    Duration elections =
+        times.elections(requiredServers(), config.elections().heedsLeader() ? 3 : 1);
+    return times.recovery(elections.plus(clients()), catchUpPerSlot(), requiredServers());
   }
 
-  /**
-   * Returns how many servers must be up so that, whichever they are, both Paxos phases have a
-   * quorum.
-   */
-  private int core() {
+  private int requiredServers() {
     return servers - quorums.survives();
   }
 

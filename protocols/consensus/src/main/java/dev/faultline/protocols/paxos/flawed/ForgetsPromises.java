@@ -5,8 +5,7 @@ import dev.faultline.protocols.paxos.PaxosRules;
 import java.util.Optional;
 
 /**
- * P01: an acceptor that restarts has forgotten what it promised and accepted (Lamport 2001, section
- * 2.5, says why it must not).
+ * P01: an acceptor forgets its promises and acceptances in a restart (Lamport 2001, section 2.5).
  */
 final class ForgetsPromises extends PaxosRules {
   @Override

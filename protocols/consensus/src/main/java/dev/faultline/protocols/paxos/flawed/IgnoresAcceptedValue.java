@@ -5,7 +5,7 @@ import dev.faultline.protocols.paxos.Proposal;
 import java.util.Optional;
 
 /**
- * P02: a proposer issues its own value although it was told of an accepted one (Lamport 2001,
+ * P02: a proposer proposes its own value although a promise reported an accepted one (Lamport 2001,
  * section 2.2, P2c).
  */
 final class IgnoresAcceptedValue extends PaxosRules {

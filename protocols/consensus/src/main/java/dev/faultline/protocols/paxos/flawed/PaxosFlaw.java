@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The Paxos flaws that can be switched on, by ID. */
+/** The known Paxos bugs that a scenario can inject, by ID. */
 public enum PaxosFlaw implements KnownFlaw<PaxosRules> {
   P01(
       "An acceptor that restarts has forgotten what it promised and accepted.",

@@ -9,7 +9,7 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Tracks which acceptors have accepted each proposal, according to their own facts. */
+/** Tracks which acceptors have reported that they accepted each proposal. */
 final class AcceptedProposalTracker {
   private final QuorumSystem quorums;
   private final Map<Key, Votes> votes = new HashMap<>();
@@ -27,7 +27,6 @@ final class AcceptedProposalTracker {
         .add(acceptor);
   }
 
-  /** Returns whether a quorum has accepted the proposal. */
   boolean isChosen(String key, Proposal proposal) {
     Votes acceptors = votes.get(new Key(key, proposal));
     return acceptors != null && acceptors.isQuorum();

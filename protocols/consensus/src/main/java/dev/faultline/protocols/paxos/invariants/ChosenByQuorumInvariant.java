@@ -1,8 +1,7 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
 import dev.faultline.protocols.paxos.PaxosFact.ProposalAccepted;
@@ -10,37 +9,19 @@ import dev.faultline.protocols.quorum.QuorumSystem;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import java.util.Optional;
 
 /** Checks that every learned value was accepted by a quorum in a single ballot (section 2.2). */
-final class ChosenByQuorumInvariant implements Invariant {
-  private final String protocol;
+final class ChosenByQuorumInvariant extends ConsensusInvariant {
   private final AcceptedProposalTracker acceptances;
 
   ChosenByQuorumInvariant(String protocol, QuorumSystem quorums) {
-    this.protocol = protocol;
+    super(
+        protocol + "/chosen-by-quorum",
+        "A value is chosen once a quorum has accepted it in the same ballot. With fewer"
+            + " acceptors, the others could still choose another value.",
+        PaxosClaimExtractor::ballotOfKey,
+        List.of(ProposalAccepted.class, Learned.class));
     this.acceptances = new AcceptedProposalTracker(quorums);
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/chosen-by-quorum";
-  }
-
-  @Override
-  public String reason() {
-    return "A value is chosen once a quorum has accepted it in the same ballot. With fewer"
-        + " acceptors, the others could still choose another value.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.ballotOfKey(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(ProposalAccepted.class, Learned.class);
   }
 
   @Override

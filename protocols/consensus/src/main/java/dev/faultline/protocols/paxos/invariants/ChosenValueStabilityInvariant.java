@@ -1,9 +1,8 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
@@ -15,15 +14,13 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Checks P2b of section 2.2: once a value is chosen, every proposal with a higher ballot has that
  * value. This holds because quorums intersect.
  */
-final class ChosenValueStabilityInvariant implements Invariant {
-  private final String protocol;
+final class ChosenValueStabilityInvariant extends ConsensusInvariant {
   private final AcceptedProposalTracker acceptances;
   private final Map<String, TreeMap<Ballot, Sighting>> issued = new HashMap<>();
   private final Map<String, Chosen> chosen = new HashMap<>();
@@ -31,29 +28,13 @@ final class ChosenValueStabilityInvariant implements Invariant {
   private record Chosen(Proposal proposal, Sighting sighting) {}
 
   ChosenValueStabilityInvariant(String protocol, QuorumSystem quorums) {
-    this.protocol = protocol;
+    super(
+        protocol + "/chosen-stays",
+        "Once a quorum has accepted a value, a client may have learned that it is chosen. A"
+            + " later proposal of another value could be chosen too.",
+        PaxosClaimExtractor::valueOfKey,
+        List.of(Issued.class, ProposalAccepted.class));
     this.acceptances = new AcceptedProposalTracker(quorums);
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/chosen-stays";
-  }
-
-  @Override
-  public String reason() {
-    return "Once a quorum has accepted a value, a client may have learned that it is chosen. A"
-        + " later proposal of another value could be chosen too.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.valueOfKey(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Issued.class, ProposalAccepted.class);
   }
 
   @Override

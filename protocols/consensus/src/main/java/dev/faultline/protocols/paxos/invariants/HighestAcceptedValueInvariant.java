@@ -1,8 +1,7 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
@@ -20,15 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks P2c of section 2.2: a proposer issues the value of the highest proposal that a quorum
- * reported in its promises, and its own only if a quorum reported none. A violation seldom replaces
- * a chosen value, so this check detects the root cause.
+ * Checks that a proposer proposes the value with the highest ballot that a quorum reported in its
+ * promises, and its own value only if there was none (section 2.2, P2c). Without this check, such a
+ * bug would show only in the rare runs where it replaces a chosen value.
  *
- * <p>A proposer need not wait for every promise, so any quorum of those who promised may be the one
- * that it used.
+ * <p>The check allows any quorum of the acceptors that promised, because a proposer need not wait
+ * for all.
  */
-final class HighestAcceptedValueInvariant implements Invariant {
-  private final String protocol;
+final class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause {
   private final QuorumSystem quorums;
 
   /** The proposal that each acceptor reported in its promise, by key and ballot. */
@@ -37,34 +35,13 @@ final class HighestAcceptedValueInvariant implements Invariant {
   private record Key(String key, Ballot ballot) {}
 
   HighestAcceptedValueInvariant(String protocol, QuorumSystem quorums) {
-    this.protocol = protocol;
+    super(
+        protocol + "/highest-accepted",
+        "An accepted value may already be chosen, so a later proposer must adopt it. If it"
+            + " proposes another, two values could be chosen.",
+        PaxosClaimExtractor::valueOfKey,
+        List.of(Promised.class, Issued.class));
     this.quorums = quorums;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/highest-accepted";
-  }
-
-  @Override
-  public String reason() {
-    return "An accepted value may already be chosen, so a later proposer must adopt it. If it"
-        + " proposes another, two values could be chosen.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.valueOfKey(fact);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Promised.class, Issued.class);
   }
 
   @Override

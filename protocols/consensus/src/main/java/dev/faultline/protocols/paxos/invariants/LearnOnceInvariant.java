@@ -1,9 +1,8 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
 import dev.faultline.protocols.paxos.PaxosFact.Started;
@@ -12,36 +11,18 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Checks that each incarnation of a learner learns the value of a key only once. */
-final class LearnOnceInvariant implements Invariant {
-  private final String protocol;
+final class LearnOnceInvariant extends ConsensusInvariant {
   private final Map<NodeId, Map<String, Sighting>> learned = new HashMap<>();
 
   LearnOnceInvariant(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/integrity";
-  }
-
-  @Override
-  public String reason() {
-    return "A decision is final. A server that decides the same question again could come to"
-        + " another answer.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.valueOfKey(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Started.class, Learned.class);
+    super(
+        protocol + "/integrity",
+        "A decision is final. A server that decides the same question again could come to"
+            + " another answer.",
+        PaxosClaimExtractor::valueOfKey,
+        List.of(Started.class, Learned.class));
   }
 
   @Override

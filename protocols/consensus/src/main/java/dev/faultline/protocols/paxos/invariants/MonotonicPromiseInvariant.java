@@ -1,9 +1,8 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Promised;
@@ -14,20 +13,17 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that an acceptor answers no ballot below one that it has answered, and reports its highest
- * accepted proposal, even across restarts (section 2.2, P1a and P2c; section 2.5).
+ * Checks that an acceptor never responds to a ballot below its promise, and always reports its
+ * highest accepted proposal, even across restarts (section 2.2, P1a and P2c; section 2.5).
  */
-final class MonotonicPromiseInvariant implements Invariant {
-  private final String protocol;
+final class MonotonicPromiseInvariant extends ConsensusInvariant {
   private final Map<Key, AcceptorHistory> histories = new HashMap<>();
 
   private record Key(NodeId acceptor, String key) {}
 
-  /** What an acceptor has to remember about a key. */
   private static final class AcceptorHistory {
     private @Nullable Ballot answered;
     private @Nullable Sighting answeredSeen;
@@ -36,28 +32,12 @@ final class MonotonicPromiseInvariant implements Invariant {
   }
 
   MonotonicPromiseInvariant(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/promises-grow";
-  }
-
-  @Override
-  public String reason() {
-    return "An acceptor must keep its promises across restarts. If it forgets what it accepted,"
-        + " another value can be chosen after a client has learned the first.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.stateOfAcceptor(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Promised.class, ProposalAccepted.class);
+    super(
+        protocol + "/promises-grow",
+        "An acceptor must keep its promises across restarts. If it forgets what it accepted,"
+            + " another value can be chosen after a client has learned the first.",
+        PaxosClaimExtractor::stateOfAcceptor,
+        List.of(Promised.class, ProposalAccepted.class));
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
 import dev.faultline.trace.Fact;
@@ -11,41 +10,23 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that each ballot is used by only one proposer, for only one value (section 2.2: different
  * proposals have different numbers).
  */
-final class OneValuePerBallotInvariant implements Invariant {
-  private final String protocol;
+final class OneValuePerBallotInvariant extends ConsensusInvariant {
   private final Map<Key, Sighting> first = new HashMap<>();
 
   private record Key(String key, Ballot ballot) {}
 
   OneValuePerBallotInvariant(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/one-value-per-ballot";
-  }
-
-  @Override
-  public String reason() {
-    return "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
-        + " and servers could consider both chosen.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.valueOfBallot(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Issued.class);
+    super(
+        protocol + "/one-value-per-ballot",
+        "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
+            + " and servers could consider both chosen.",
+        PaxosClaimExtractor::valueOfBallot,
+        List.of(Issued.class));
   }
 
   @Override

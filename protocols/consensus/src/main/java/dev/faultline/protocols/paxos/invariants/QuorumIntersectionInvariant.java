@@ -1,9 +1,8 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
@@ -18,43 +17,25 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * Checks that every phase 1 quorum that a proposer used and every phase 2 quorum that a learner
  * counted share an acceptor, across all ballots (section 2.2, P2c).
  */
-final class QuorumIntersectionInvariant implements Invariant {
-  private final String protocol;
+final class QuorumIntersectionInvariant extends ConsensusInvariant {
   private final Map<Vote, Set<NodeId>> acceptors = new HashMap<>();
   private final TakenQuorums<String, NodeId> taken = new TakenQuorums<>();
 
   private record Vote(Phase phase, String key, Ballot ballot) {}
 
   QuorumIntersectionInvariant(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/quorums-intersect";
-  }
-
-  @Override
-  public String reason() {
-    return "The quorum that chose a value and the quorum of the next ballot must share an"
-        + " acceptor, which reports the value. Otherwise two values could be chosen.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.valueOfKey(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Promised.class, Issued.class, ProposalAccepted.class, Learned.class);
+    super(
+        protocol + "/quorums-intersect",
+        "The quorum that chose a value and the quorum of the next ballot must share an"
+            + " acceptor, which reports the value. Otherwise two values could be chosen.",
+        PaxosClaimExtractor::valueOfKey,
+        List.of(Promised.class, Issued.class, ProposalAccepted.class, Learned.class));
   }
 
   @Override
@@ -78,12 +59,12 @@ final class QuorumIntersectionInvariant implements Invariant {
 
   private void check(Vote vote, NodeId node, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
-    Sighting apart = taken.add(vote.key(), vote.phase(), acceptors(vote), now);
-    if (apart != null) {
+    Sighting disjoint = taken.add(vote.key(), vote.phase(), acceptors(vote), now);
+    if (disjoint != null) {
       verdicts.violated(
-          List.of(apart, now),
+          List.of(disjoint, now),
           "%s and %s went by quorums for %s that have no acceptor in common",
-          apart.node(),
+          disjoint.node(),
           node,
           vote.key());
     }

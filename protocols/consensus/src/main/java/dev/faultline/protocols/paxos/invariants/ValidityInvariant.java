@@ -1,8 +1,7 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.paxos.PaxosFact;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
@@ -11,40 +10,19 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
-/**
- * Checks that proposers issue, and learners learn, only values that a client proposed (section
- * 2.1).
- */
-final class ValidityInvariant implements Invariant {
-  private final String protocol;
+/** Checks that only values from clients are proposed and learned (section 2.1). */
+final class ValidityInvariant extends ConsensusInvariant {
   private final Set<Proposed> proposed = new HashSet<>();
 
   ValidityInvariant(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/validity";
-  }
-
-  @Override
-  public String reason() {
-    return "A value that no client proposed is invented, and clients would mistake it for a real"
-        + " one.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaimExtractor.requestedValueOfKey(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Proposed.class, Issued.class, Learned.class);
+    super(
+        protocol + "/validity",
+        "A value that no client proposed is invented, and clients would mistake it for a real"
+            + " one.",
+        PaxosClaimExtractor::requestedValueOfKey,
+        List.of(Proposed.class, Issued.class, Learned.class));
   }
 
   @Override

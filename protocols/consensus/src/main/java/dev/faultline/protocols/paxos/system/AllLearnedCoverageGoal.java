@@ -12,8 +12,7 @@ import java.util.Set;
 
 /**
  * A coverage goal: all learners have learned a key's value. It is not an invariant, because a
- * decision is sent only once, and "because of message loss, a value could be chosen with no learner
- * ever finding out" (section 2.3).
+ * decision is sent only once and may be lost (section 2.3).
  */
 final class AllLearnedCoverageGoal implements Sometimes {
   private final String protocol;

@@ -22,23 +22,12 @@ import java.time.Duration;
 import java.util.List;
 
 /** A deployment of Paxos: its servers, clients, invariants and fault budget. */
-final class PaxosDeployment implements Deployment<PaxosMessage> {
+record PaxosDeployment(PaxosConfig config, int servers, Roles roles, PaxosRules rules)
+    implements Deployment<PaxosMessage> {
   static final String DECISION = "decision";
 
   /** The message hops of a ballot: prepare, promise, accept, accepted. */
   private static final int HOPS = 4;
-
-  private final PaxosConfig config;
-  private final int servers;
-  private final Roles roles;
-  private final PaxosRules rules;
-
-  PaxosDeployment(PaxosConfig config, int servers, Roles roles, PaxosRules rules) {
-    this.config = config;
-    this.servers = servers;
-    this.roles = roles;
-    this.rules = rules;
-  }
 
   @Override
   public Node<PaxosMessage> node(Context<PaxosMessage> context) {
@@ -64,10 +53,10 @@ final class PaxosDeployment implements Deployment<PaxosMessage> {
   }
 
   /**
-   * Any servers may stop as long as a proposer and a quorum of each phase are sure to remain.
-   * Clocks are unconstrained, since no rule relies on time. A disk must keep what it synced: a
-   * server halts when it detects a loss, but damage to the last records is indistinguishable from a
-   * torn write (Alagappan et al., FAST 2018).
+   * Servers may stop as long as any remaining set still holds a proposer and a quorum for each
+   * phase. Clocks may drift freely. Disks must not lose synced data: a server halts when it detects
+   * that, but cannot tell damage to its last records from a torn write (Alagappan et al., FAST
+   * 2018).
    */
   @Override
   public FaultBudget budget() {

@@ -1,11 +1,12 @@
 package dev.faultline.protocols.paxos.system;
 
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.paxos.PaxosConfig;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.protocols.paxos.Roles;
 import dev.faultline.protocols.paxos.flawed.PaxosFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -14,20 +15,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The entry point of the protocol {@code paxos}. */
-public final class PaxosProtocol implements Protocol<PaxosConfig> {
+public final class PaxosProtocol extends DeclaredProtocol<PaxosConfig>
+    implements Protocol<PaxosConfig> {
   static final String NAME = "paxos";
 
-  private static final List<PaxosFlaw> FLAWS = List.of(PaxosFlaw.values());
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Single-decree Paxos, an instance for each key, over any quorum system (Lamport, \"Paxos"
-        + " Made Simple\", 2001).";
+  public PaxosProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Single-decree Paxos, an instance for each key, over any quorum system (Lamport, \"Paxos"
+                    + " Made Simple\", 2001).")
+            .services(PaxosDeployment.DECISION)
+            .flaws(PaxosFlaw.values(), PaxosFlaw::flaw, PaxosFlaw::rules));
   }
 
   @Override
@@ -41,24 +40,15 @@ public final class PaxosProtocol implements Protocol<PaxosConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(PaxosDeployment.DECISION);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return FLAWS.stream().map(PaxosFlaw::flaw).toList();
-  }
-
-  @Override
   public Deployment<?> deploy(PaxosConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, PaxosFlaw.rules(NAME, FLAWS, flaw));
+    return deploy(config, nodes, rules(flaw, PaxosRules::new));
   }
 
   @Override
   public Optional<Deployment<?>> deployComparing(
       PaxosConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    return Optional.of(deploy(config, nodes, PaxosFlaw.comparing(FLAWS, differs)));
+    return Optional.of(
+        deploy(config, nodes, PaxosFlaw.comparing(List.of(PaxosFlaw.values()), differs)));
   }
 
   private static Deployment<?> deploy(PaxosConfig config, List<NodeId> nodes, PaxosRules rules) {

@@ -9,7 +9,7 @@ import dev.faultline.protocols.paxos.PaxosFact.Started;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** The coverage goals of Paxos: situations from the paper that a campaign should reach. */
+/** The coverage goals of Paxos: situations from the paper that fuzzing should reach. */
 public final class PaxosSigns {
   private PaxosSigns() {}
 

@@ -6,26 +6,21 @@ import dev.faultline.simulation.Recovery;
 import java.time.Duration;
 
 /**
- * The time within which correct proposers decide, given a quorum and a fault-free network.
+ * Computes the time within which Paxos must decide once a quorum is up and faults have ended.
  *
- * <p><b>Duels.</b> In the worst case all <i>p</i> proposers want a decision about one key. A ballot
- * that takes <i>t</i> succeeds unless another one begins within <i>t</i> before it or after it.
- * Proposers that were refused wait for times drawn from a range of width <i>r</i>, which doubles
- * with each refusal up to {@link Pace#MOST_DOUBLINGS} times, so that after <i>d</i> doublings a
- * ballot fails with probability at most
+ * <p><b>Dueling proposers.</b> In the worst case all <i>p</i> proposers compete for one key. A
+ * ballot that takes <i>t</i> succeeds unless another starts within <i>t</i> of it. A refused
+ * proposer backs off for a random time from a range of width <i>r</i>, which doubles up to {@link
+ * Pace#MOST_DOUBLINGS} times. After <i>d</i> doublings a ballot fails with probability at most
  *
- * <pre>  P(d) = 1 - (1 - w)^(p - 1),  w = 2t / (r 2^d),</pre>
+ * <pre>  P(d) = 1 - (1 - w)^(p - 1),  w = 2t / (r 2^d).</pre>
  *
- * and draws are fresh for each ballot, so that ballots fail one after the other with the product of
- * these. The bound allows as many as bring the product below 1e-9, each after the longest back-off,
- * and time for what the faults left behind: a ballot whose messages were lost and whose proposer
- * waits for the maximum timeout, first in one phase and then in the other, and one that is refused
- * because an acceptor knows a higher ballot, after the maximum back-off.
+ * Ballots are independent. The bound allows as many as bring the product of these probabilities
+ * below 1e-9, each after the longest back-off. P is capped at 0.99, because a very narrow range has
+ * no useful bound. For the effects of earlier faults it adds the maximum timeout in each of the two
+ * phases, and one refused ballot with the maximum back-off.
  *
- * <p><b>Clients.</b> A client may have to try every proposer in turn, and once more.
- *
- * <p>A range so narrow that nearly all ballots collide has no useful bound; P counts as at most
- * 0.99.
+ * <p><b>Clients.</b> A client may have to try every proposer, and one of them twice.
  */
 public final class RecoveryBound {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
@@ -39,7 +34,6 @@ public final class RecoveryBound {
   private final int hops;
 
   /**
-   * @param clientRetry how long a client waits before it asks another proposer
    * @param hops the number of consecutive messages in a ballot
    */
   public RecoveryBound(Pace pace, Duration clientRetry, int proposers, int hops) {
@@ -50,9 +44,9 @@ public final class RecoveryBound {
   }
 
   /**
-   * Returns the conditions of the recovery phase and the time bound that holds in it.
+   * Returns the network and disk latencies of the recovery phase, and its time bound.
    *
-   * @param core how many servers are up at least
+   * @param core the minimum number of servers that are up
    * @param more extra time that the calling protocol needs
    */
   public Recovery recovery(int core, Duration more) {

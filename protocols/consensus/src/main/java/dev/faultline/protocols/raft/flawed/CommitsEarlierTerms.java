@@ -3,8 +3,8 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R01: a leader commits entries of earlier terms by counting replicas. Figure 8 of the paper shows
- * how such an entry is lost again; logcabin issue 44, among others, is a system that did it.
+ * R01: a leader commits entries of earlier terms by counting replicas. Such an entry can be lost
+ * again (figure 8 of the paper; logcabin issue 44, among others).
  */
 final class CommitsEarlierTerms extends RaftRules {
   @Override

@@ -5,8 +5,8 @@ import dev.faultline.protocols.raft.RaftRules;
 import java.time.Duration;
 
 /**
- * R42: a heartbeat interval as long as the election timeout is not rejected. The leader infers from
- * its own last heartbeat that there is no leader, and grants pre-votes against itself
+ * R42: the heartbeat interval may be as long as the election timeout. The leader then concludes
+ * from its own old heartbeat that there is no leader, and grants pre-votes to its rivals
  * (daos-stack/raft pull request 70).
  */
 final class GrantsPreVoteAsLeader extends RaftRules {

@@ -5,7 +5,7 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.util.Arrays;
 
-/** The Raft flaws that can be switched on, by ID. */
+/** The known Raft bugs that a scenario can inject, by ID. */
 public enum RaftFlaw implements KnownFlaw<RaftRules> {
   R01(
       "A leader commits entries of earlier terms by counting replicas.",

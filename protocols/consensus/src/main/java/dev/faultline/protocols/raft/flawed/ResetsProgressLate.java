@@ -4,8 +4,9 @@ import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.raft.Storage;
 
 /**
- * R10: a new leader resets its followers' progress through a message to itself, and uses stale
- * indexes until that arrives (akka-raft issue 58). A sync models that delay here.
+ * R10: a new leader resets its followers' progress asynchronously, and uses stale indexes until
+ * then (akka-raft issue 58). The original sends itself a message; here a disk sync causes the
+ * delay.
  */
 final class ResetsProgressLate extends RaftRules {
   @Override

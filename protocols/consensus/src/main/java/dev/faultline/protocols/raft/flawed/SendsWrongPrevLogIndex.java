@@ -3,8 +3,8 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R09: the previous index of the second entry is sent as 0, as if the log were empty (akka-raft
- * issue 58).
+ * R09: a leader sends the second log entry with {@code prevLogIndex} 0, as if it were the first
+ * (akka-raft issue 58).
  */
 final class SendsWrongPrevLogIndex extends RaftRules {
   @Override

@@ -13,10 +13,7 @@ final class SkipsSnapshotAtBoundary extends RaftRules {
     return nextIndex < snapshotIndex;
   }
 
-  /**
-   * Commits up to the end of the follower's log, whether or not it matches the leader's, as
-   * willemt/raft did.
-   */
+  /** Commits even entries that do not match the leader's, as willemt/raft did. */
   @Override
   protected long followCommit(long leaderCommit, long lastAgreedIndex, long lastIndex) {
     return Math.min(leaderCommit, lastIndex);

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
 import dev.faultline.protocols.raft.RaftFact.Applied;
@@ -13,36 +12,22 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Checks that each write acknowledged to a client is committed and is what the servers apply
- * (paper, section 5.3: "once a leader has created a log entry and it is committed, it returns the
- * result").
+ * Checks that each write acknowledged to a client is committed, and is the entry that the servers
+ * apply at its index (paper, section 5.3).
  */
-public final class AcknowledgedIsCommitted implements Invariant {
+public final class AcknowledgedIsCommitted extends ConsensusInvariant {
   private final List<Sighting> applied = new ArrayList<>();
   private long highestCommitted;
 
-  @Override
-  public String name() {
-    return "raft/acknowledged-committed";
-  }
-
-  @Override
-  public String reason() {
-    return "A client that was told \"done\" will not ask again. If its write is not safely stored"
-        + " by then, a crash can still lose it.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.clientOfEntry(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Applied.class, Committed.class, Acknowledged.class);
+  public AcknowledgedIsCommitted() {
+    super(
+        "raft/acknowledged-committed",
+        "A client that was told \"done\" will not ask again. If its write is not safely stored"
+            + " by then, a crash can still lose it.",
+        RaftClaimExtractor::clientOfEntry,
+        List.of(Applied.class, Committed.class, Acknowledged.class));
   }
 
   @Override

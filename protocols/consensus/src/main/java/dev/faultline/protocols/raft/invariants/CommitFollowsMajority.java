@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
@@ -20,20 +19,18 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a leader commits an entry of its own term as soon as it knows that a majority holds
- * the entry, before it reports any further progress (paper, figure 2, "Rules for Servers,
- * Leaders"). The library raftos broke this rule once its log held an uncommitted entry of an
- * earlier term (pull request 30).
+ * the entry (paper, figure 2, "Rules for Servers, Leaders"). The library raftos failed to, once its
+ * log held an uncommitted entry of an earlier term (pull request 30).
  *
- * <p>Whether the leader's own log is durable cannot be seen from outside, so only its followers
- * count here, and clusters of fewer than three servers cannot be checked. The majority is that of
- * the newest configuration in the leader's log (dissertation, section 4.1).
+ * <p>Only followers count toward the majority, because no fact shows when the leader's own log is
+ * durable. So the check needs at least three servers. It uses the newest configuration in the
+ * leader's log (dissertation, section 4.1).
  */
-public final class CommitFollowsMajority implements Invariant {
+public final class CommitFollowsMajority extends ConsensusInvariant {
   private final Configuration initial;
   private final Map<NodeId, Configuration> configurations = new HashMap<>();
   private final Map<NodeId, Leader> leaders = new HashMap<>();
@@ -55,52 +52,34 @@ public final class CommitFollowsMajority implements Invariant {
     boolean isOnMajority(long index, List<Member> voters) {
       int count = 0;
       for (Member voter : voters) {
-        if (isWith(voter.server(), index)) {
+        if (hasMatched(voter.server(), index)) {
           count++;
         }
       }
       return count > voters.size() / 2;
     }
 
-    private boolean isWith(NodeId follower, long index) {
+    private boolean hasMatched(NodeId follower, long index) {
       Sighting match = matches.get(follower);
       return match != null && index(match) >= index;
     }
   }
 
-  /**
-   * @param servers the initial members
-   */
-  public CommitFollowsMajority(List<NodeId> servers) {
-    initial = Configuration.initial(servers);
-  }
-
-  @Override
-  public String name() {
-    return "raft/commit-follows-majority";
-  }
-
-  @Override
-  public String reason() {
-    return "A leader that does not notice that an entry is safely stored never tells the client,"
-        + " who waits for an answer.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.replicationInTerm(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        BecameLeader.class,
-        BecameFollower.class,
-        Recovered.class,
-        Configured.class,
-        Matched.class,
-        Appended.class,
-        Committed.class);
+  public CommitFollowsMajority(List<NodeId> initialMembers) {
+    super(
+        "raft/commit-follows-majority",
+        "A leader that does not notice that an entry is safely stored never tells the client,"
+            + " who waits for an answer.",
+        RaftClaimExtractor::replicationInTerm,
+        List.of(
+            BecameLeader.class,
+            BecameFollower.class,
+            Recovered.class,
+            Configured.class,
+            Matched.class,
+            Appended.class,
+            Committed.class));
+    initial = Configuration.initial(initialMembers);
   }
 
   @Override
@@ -133,16 +112,16 @@ public final class CommitFollowsMajority implements Invariant {
   }
 
   private void check(Leader leader, NodeId node, Verdicts verdicts) {
-    long due = Math.max(leader.firstOwnIndex, leader.commitIndex + 1);
+    long nextToCommit = Math.max(leader.firstOwnIndex, leader.commitIndex + 1);
     Configuration members = configurations.getOrDefault(node, initial);
-    if (leader.isOnMajority(due, members.voters())
-        && (!members.isJoint() || leader.isOnMajority(due, members.outgoing()))) {
+    if (leader.isOnMajority(nextToCommit, members.voters())
+        && (!members.isJoint() || leader.isOnMajority(nextToCommit, members.outgoing()))) {
       verdicts.violated(
-          leader.matches.values().stream().filter(match -> index(match) >= due).toList(),
+          leader.matches.values().stream().filter(match -> index(match) >= nextToCommit).toList(),
           "%s, leader of term %d, knows entry %d on a majority and does not commit it",
           node,
           leader.term,
-          due);
+          nextToCommit);
     }
   }
 

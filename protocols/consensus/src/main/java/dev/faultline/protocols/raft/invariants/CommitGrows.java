@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Committed;
 import dev.faultline.protocols.raft.RaftFact.Recovered;
@@ -12,33 +11,20 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that a server's commit index only grows within an incarnation (paper, figure 2, "increases
  * monotonically"). It is volatile and restarts at 0.
  */
-public final class CommitGrows implements Invariant {
+public final class CommitGrows extends ConsensusInvariant {
   private final Map<NodeId, Sighting> latest = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "raft/commit-grows";
-  }
-
-  @Override
-  public String reason() {
-    return "A committed entry stays committed: the server may have applied it already.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.commitIndex(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Committed.class, Recovered.class);
+  public CommitGrows() {
+    super(
+        "raft/commit-grows",
+        "A committed entry stays committed: the server may have applied it already.",
+        RaftClaimExtractor::commitIndex,
+        List.of(Committed.class, Recovered.class));
   }
 
   @Override

@@ -1,39 +1,25 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.Committed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Checks that a leader commits by counting replicas only entries of its own term; earlier ones
- * commit with them (paper, section 5.4.2). A violation loses a committed entry (figure 8) only much
- * later, so this check detects the root cause.
+ * Checks that a leader commits by counting replicas only if the entry is from its own term (paper,
+ * section 5.4.2). Without this check, such a bug would show only much later, as a lost committed
+ * entry (figure 8).
  */
-public final class CommitOwnTerm implements Invariant {
-  @Override
-  public String name() {
-    return "raft/commit-own-term";
-  }
-
-  @Override
-  public String reason() {
-    return "Replica counts prove nothing for an entry of an earlier term: a server without it"
-        + " could still be elected and overwrite it, and an acknowledged write would be lost.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.termOfEntry(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Committed.class);
+public final class CommitOwnTerm extends ConsensusInvariant {
+  public CommitOwnTerm() {
+    super(
+        "raft/commit-own-term",
+        "Replica counts prove nothing for an entry of an earlier term: a server without it"
+            + " could still be elected and overwrite it, and an acknowledged write would be lost.",
+        RaftClaimExtractor::termOfEntry,
+        List.of(Committed.class));
   }
 
   @Override

@@ -1,8 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.Configured;
@@ -17,21 +16,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that a leader has distinct votes of a majority in its term (paper, section 5.2), or of
- * both majorities during joint consensus (section 6). A violation seldom leads to two leaders, so
- * this check detects the root cause. A candidate with a new disk is a new member, unaware of its
- * earlier campaigns.
+ * Checks that a new leader has votes from a majority in its term (paper, section 5.2), or from both
+ * majorities during joint consensus (section 6). Without this check, such a bug would show only in
+ * the rare runs with two leaders. Votes for a candidate are forgotten when it loses its disk.
  */
-public final class ElectedByMajority implements Invariant {
+public final class ElectedByMajority extends ConsensusInvariant.RootCause {
   private final Configuration initial;
   private final Map<NodeId, Configuration> configurations = new HashMap<>();
   private final Map<NodeId, Candidacy> candidacies = new HashMap<>();
 
-  /** The servers that voted for a candidate, in the latest term in which any did. */
+  /** The latest term in which a candidate received votes, and the servers that gave them. */
   private record Candidacy(long term, Set<NodeId> voters) {
     static final Candidacy NONE = new Candidacy(0, Set.of());
 
@@ -41,38 +38,19 @@ public final class ElectedByMajority implements Invariant {
     }
   }
 
-  /**
-   * @param servers the initial members
-   */
-  public ElectedByMajority(List<NodeId> servers) {
-    initial = Configuration.initial(servers);
-  }
-
-  @Override
-  public String name() {
-    return "raft/elected-by-majority";
-  }
-
-  @Override
-  public String reason() {
-    return "Any two majorities share a server, which keeps rivals from being elected at the same"
-        + " time. A leader without a majority can have a rival.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.leaderOfTerm(fact, node);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        FoundBlankDisk.class, Recovered.class, Configured.class, Voted.class, BecameLeader.class);
+  public ElectedByMajority(List<NodeId> initialMembers) {
+    super(
+        "raft/elected-by-majority",
+        "Any two majorities share a server, which keeps rivals from being elected at the same"
+            + " time. A leader without a majority can have a rival.",
+        RaftClaimExtractor::leaderOfTerm,
+        List.of(
+            FoundBlankDisk.class,
+            Recovered.class,
+            Configured.class,
+            Voted.class,
+            BecameLeader.class));
+    initial = Configuration.initial(initialMembers);
   }
 
   @Override

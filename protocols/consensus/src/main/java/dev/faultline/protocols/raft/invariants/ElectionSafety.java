@@ -1,43 +1,29 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Checks that each term has at most one leader (paper, figure 3, "Election Safety"), elected only
- * once: a server that wins a term again has forgotten what it did in it.
+ * Checks that each term has at most one leader (paper, figure 3, "Election Safety"). Winning the
+ * same term twice is a violation too, because the server has then forgotten its first leadership.
  */
-public final class ElectionSafety implements Invariant {
+public final class ElectionSafety extends ConsensusInvariant {
   private final Map<Long, Sighting> leaderOfTerm = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "raft/election-safety";
-  }
-
-  @Override
-  public String reason() {
-    return "Two leaders of the same term can both accept writes, and one of them could overwrite"
-        + " what the other has confirmed to a client.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.leaderOfTerm(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(BecameLeader.class);
+  public ElectionSafety() {
+    super(
+        "raft/election-safety",
+        "Two leaders of the same term can both accept writes, and one of them could overwrite"
+            + " what the other has confirmed to a client.",
+        RaftClaimExtractor::leaderOfTerm,
+        List.of(BecameLeader.class));
   }
 
   @Override

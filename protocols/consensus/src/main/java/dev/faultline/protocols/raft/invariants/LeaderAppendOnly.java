@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
@@ -15,39 +14,26 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * A leader never removes or overwrites entries of its own log (paper, figure 3, "Leader
- * Append-Only"). A log that overwrites an entry removes it first.
+ * Checks that a leader never truncates its own log, and so never overwrites an entry (paper, figure
+ * 3, "Leader Append-Only").
  */
-public final class LeaderAppendOnly implements Invariant {
+public final class LeaderAppendOnly extends ConsensusInvariant {
   private final Map<NodeId, Sighting> leading = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "raft/leader-append-only";
-  }
-
-  @Override
-  public String reason() {
-    return "Followers copy the leader's log. An entry that the leader removes may already be"
-        + " replicated, and acknowledged to a client.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.endOfLog(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        BecameLeader.class,
-        BecameFollower.class,
-        BecameCandidate.class,
-        Recovered.class,
-        Truncated.class);
+  public LeaderAppendOnly() {
+    super(
+        "raft/leader-append-only",
+        "Followers copy the leader's log. An entry that the leader removes may already be"
+            + " replicated, and acknowledged to a client.",
+        RaftClaimExtractor::endOfLog,
+        List.of(
+            BecameLeader.class,
+            BecameFollower.class,
+            BecameCandidate.class,
+            Recovered.class,
+            Truncated.class));
   }
 
   @Override

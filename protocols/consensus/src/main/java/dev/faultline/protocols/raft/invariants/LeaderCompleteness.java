@@ -1,9 +1,9 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -16,22 +16,21 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry committed in a term is in the logs of the leaders of all later terms (paper, figure 3,
- * "Leader Completeness"). An entry is committed in the term of the leader that counted its
+ * Checks that an entry committed in a term is in the logs of all leaders of later terms (paper,
+ * figure 3, "Leader Completeness"). The commit term is that of the leader that counted the
  * replicas.
  *
- * <p>A follower that confirmed entries must not give them up for a snapshot of fewer (figure 13,
- * step 6): this check detects that before a leader is elected without them.
+ * <p>It also checks that a follower does not replace a matching log with a shorter snapshot (figure
+ * 13, step 6), which would later break this property.
  *
- * <p>All logs together are kept as one tree, in which every entry points to the one before it; a
- * server's log is the path from its last entry.
+ * <p>All logs are stored in one tree, in which each entry points to its predecessor; a server's log
+ * is the path from its last entry to the root.
  */
-public final class LeaderCompleteness implements Invariant {
+public final class LeaderCompleteness extends ConsensusInvariant {
   private final LogPositionMap<Position> positions = new LogPositionMap<>();
   private final Map<NodeId, Position> ends = new HashMap<>();
   private final TreeMap<Long, Elected> leaders = new TreeMap<>();
@@ -47,37 +46,28 @@ public final class LeaderCompleteness implements Invariant {
 
   private record Commit(Position position, Sighting sighting) {}
 
-  @Override
-  public String name() {
-    return "raft/leader-completeness";
-  }
-
-  @Override
-  public String reason() {
-    return "Followers make their logs match the leader's. An entry that the leader lacks can be"
-        + " overwritten everywhere, even if it was acknowledged to a client.";
+  public LeaderCompleteness() {
+    super(
+        "raft/leader-completeness",
+        "Followers make their logs match the leader's. An entry that the leader lacks can be"
+            + " overwritten everywhere, even if it was acknowledged to a client.",
+        LeaderCompleteness::extractClaim,
+        List.of(
+            Appended.class,
+            Truncated.class,
+            SnapshotInstalled.class,
+            Recovered.class,
+            Committed.class,
+            BecameLeader.class));
   }
 
   /**
-   * Returns a claim about a log entry for facts about entries, and about a term for facts about
-   * elections. An election does not mention the missing entry, and the explanation of a violation
-   * must show both who stored the entry and who elected a leader without it.
+   * Extracts claims about both entries and elections, because the explanation of a violation must
+   * show who stored the entry and who elected a leader without it.
    */
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.termOfEntry(fact)
-        .or(() -> RaftClaimExtractor.leaderOfTerm(fact, node));
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        Appended.class,
-        Truncated.class,
-        SnapshotInstalled.class,
-        Recovered.class,
-        Committed.class,
-        BecameLeader.class);
+  private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
+    Claim entry = RaftClaimExtractor.termOfEntry(fact, node);
+    return entry != null ? entry : RaftClaimExtractor.leaderOfTerm(fact, node);
   }
 
   @Override

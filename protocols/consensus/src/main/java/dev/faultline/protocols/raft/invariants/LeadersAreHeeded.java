@@ -1,46 +1,27 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftConduct.HeededRival;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Checks that, where configured, a server that leads or hears from a leader ignores candidates,
- * except in a leadership transfer (dissertation, sections 4.2.3 and 9.6). A violation may or may
- * not cost availability, so this check detects the root cause.
+ * Checks leader stickiness, where it is enabled: a server with a live leader ignores candidates,
+ * except in a leadership transfer (dissertation, sections 4.2.3 and 9.6). Without this check, such
+ * a bug would show only in the runs where it costs availability.
  */
-public final class LeadersAreHeeded implements Invariant {
-  @Override
-  public String name() {
-    return "raft/leaders-heeded";
-  }
-
-  @Override
-  public String reason() {
-    return "Replacing a healthy leader interrupts the service, and if it keeps happening, clients"
-        + " get no responses.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.leaderOfTerm(fact, node);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    // BecameLeader is only counted: a check that sees no fact would be reported as not run.
-    return List.of(BecameLeader.class, HeededRival.class);
+public final class LeadersAreHeeded extends ConsensusInvariant.RootCause {
+  public LeadersAreHeeded() {
+    super(
+        "raft/leaders-heeded",
+        "Replacing a healthy leader interrupts the service, and if it keeps happening, clients"
+            + " get no responses.",
+        RaftClaimExtractor::leaderOfTerm,
+        // Observes BecameLeader only because a check that sees no facts counts as undecided.
+        List.of(BecameLeader.class, HeededRival.class));
   }
 
   @Override

@@ -1,42 +1,28 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * If two logs contain an entry with the same index and term, they are identical up to there (paper,
- * figure 3, "Log Matching"). It is enough that any two entries of the same index and term hold the
- * same command and follow entries of the same term: the rest is induction.
+ * Checks that two logs with an entry of the same index and term are identical up to that entry
+ * (paper, figure 3, "Log Matching"). By induction, it suffices to compare that entry's command and
+ * the term of the entry before it.
  */
-public final class LogMatching implements Invariant {
+public final class LogMatching extends ConsensusInvariant {
   private final LogPositionMap<Sighting> first = new LogPositionMap<>();
 
-  @Override
-  public String name() {
-    return "raft/log-matching";
-  }
-
-  @Override
-  public String reason() {
-    return "Servers compare only the last entries of their logs to see that everything before is"
-        + " the same. If that can be wrong, they go on with different data and do not notice.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.commandOfPosition(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Appended.class);
+  public LogMatching() {
+    super(
+        "raft/log-matching",
+        "Servers compare only the last entries of their logs to see that everything before is"
+            + " the same. If that can be wrong, they go on with different data and do not notice.",
+        RaftClaimExtractor::commandOfPosition,
+        List.of(Appended.class));
   }
 
   @Override

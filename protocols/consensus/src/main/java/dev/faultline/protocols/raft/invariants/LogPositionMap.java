@@ -10,7 +10,6 @@ final class LogPositionMap<V> {
 
   private record Position<V>(long term, V value, @Nullable Position<V> other) {}
 
-  /** Returns the value for an index and term, or null. */
   @Nullable V get(long index, long term) {
     Position<V> position = index < positions.size() ? positions.get((int) index) : null;
     while (position != null && position.term() != term) {

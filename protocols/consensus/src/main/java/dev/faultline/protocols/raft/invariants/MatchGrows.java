@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.Configured;
 import dev.faultline.protocols.raft.RaftFact.Matched;
 import dev.faultline.trace.Fact;
@@ -11,35 +10,22 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that within one term, a leader's match index for a follower never decreases (paper, figure
  * 2, "increases monotonically"). In raftos, reordered responses lowered it (issue 25). The index
  * starts anew if the follower leaves and rejoins.
  */
-public final class MatchGrows implements Invariant {
+public final class MatchGrows extends ConsensusInvariant {
   private final Map<NodeId, Map<NodeId, Sighting>> latest = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "raft/match-grows";
-  }
-
-  @Override
-  public String reason() {
-    return "The match index tells the leader how much a follower has stored. If it decreases, the"
-        + " leader waits for replicas that already exist, and so do its clients.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.matchIndexInTerm(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Matched.class, Configured.class);
+  public MatchGrows() {
+    super(
+        "raft/match-grows",
+        "The match index tells the leader how much a follower has stored. If it decreases, the"
+            + " leader waits for replicas that already exist, and so do its clients.",
+        RaftClaimExtractor::matchIndexInTerm,
+        List.of(Matched.class, Configured.class));
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Configured;
 import dev.faultline.protocols.raft.RaftFact.Recovered;
@@ -13,35 +12,22 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that a server uses the newest configuration in its log (dissertation, section 4.1). After
  * it installs a snapshot, it must not keep a configuration from a later, discarded entry, as
  * openraft did (issue 1808).
  */
-public final class MembersFromLog implements Invariant {
+public final class MembersFromLog extends ConsensusInvariant {
   private final Map<NodeId, Sighting> configured = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "raft/members-from-log";
-  }
-
-  @Override
-  public String reason() {
-    return "Servers that disagree about who belongs to the system also disagree about what a"
-        + " majority is, and two groups could decide differently.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.membersOfServer(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Configured.class, Recovered.class, SnapshotInstalled.class);
+  public MembersFromLog() {
+    super(
+        "raft/members-from-log",
+        "Servers that disagree about who belongs to the system also disagree about what a"
+            + " majority is, and two groups could decide differently.",
+        RaftClaimExtractor::membersOfServer,
+        List.of(Configured.class, Recovered.class, SnapshotInstalled.class));
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.FoundBlankDisk;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
@@ -16,15 +15,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that a server that lost its disk votes and accepts entries only once a configuration names
- * its new disk ID (Kafka, KIP-853). It has forgotten its votes and entries, so a violation can lose
- * committed entries, but only much later. This check detects the root cause.
+ * Checks that a server that lost its disk votes and accepts entries only after a configuration
+ * names its new disk ID (Kafka, KIP-853). Without this check, such a bug would show only much
+ * later, as a lost committed entry.
  */
-public final class MembersTakePart implements Invariant {
+public final class MembersTakePart extends ConsensusInvariant.RootCause {
   /** The current identity of each server that started with a blank disk. */
   private final Map<NodeId, Newcomer> newcomers = new HashMap<>();
 
@@ -32,30 +30,13 @@ public final class MembersTakePart implements Invariant {
 
   private record Newcomer(Member member, Sighting blank) {}
 
-  @Override
-  public String name() {
-    return "raft/members-take-part";
-  }
-
-  @Override
-  public String reason() {
-    return "A server that lost its disk has forgotten whom it voted for and what it had stored. If"
-        + " it goes on as before, the others rely on copies that are gone.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.disk(fact, node);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(FoundBlankDisk.class, Appended.class, SnapshotInstalled.class, Voted.class);
+  public MembersTakePart() {
+    super(
+        "raft/members-take-part",
+        "A server that lost its disk has forgotten whom it voted for and what it had stored. If"
+            + " it goes on as before, the others rely on copies that are gone.",
+        RaftClaimExtractor::disk,
+        List.of(FoundBlankDisk.class, Appended.class, SnapshotInstalled.class, Voted.class));
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
 import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
 import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
@@ -13,47 +13,33 @@ import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that no server is left behind: a requester in an older term learns the newer one (paper,
- * section 5.1), a follower that needs compacted entries gets a snapshot (section 7), and later
- * entries fit after it (figure 13, step 7). A stranded server is missed only when others fail, so
- * this check detects the root cause.
+ * Checks that a lagging server can catch up: it is told of a newer term (paper, section 5.1), gets
+ * a snapshot if it needs compacted entries (section 7), and can append after that snapshot (figure
+ * 13, step 7). Without this check, such a bug would show only when other servers fail too.
  */
-public final class NobodyIsLeft implements Invariant {
-  @Override
-  public String name() {
-    return "raft/nobody-left";
+public final class NobodyIsLeft extends ConsensusInvariant.RootCause {
+  public NobodyIsLeft() {
+    super(
+        "raft/nobody-left",
+        "A server that is left behind may never catch up, which goes unnoticed until another"
+            + " one fails.",
+        NobodyIsLeft::extractClaim,
+        // Observes BecameLeader only because a check that sees no facts counts as undecided.
+        List.of(BecameLeader.class, LeftBehind.class, LeftUnanswered.class, KeptOwnEntry.class));
   }
 
-  @Override
-  public String reason() {
-    return "A server that is left behind may never catch up, which goes unnoticed until another"
-        + " one fails.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
     return switch (fact) {
-      case KeptOwnEntry kept -> RaftClaimExtractor.termOfEntry(fact);
-      case Appended appended -> RaftClaimExtractor.termOfEntry(fact);
-      case SnapshotInstalled installed -> RaftClaimExtractor.termOfEntry(fact);
+      case KeptOwnEntry kept -> RaftClaimExtractor.termOfEntry(fact, node);
+      case Appended appended -> RaftClaimExtractor.termOfEntry(fact, node);
+      case SnapshotInstalled installed -> RaftClaimExtractor.termOfEntry(fact, node);
       case LeftBehind left -> RaftClaimExtractor.endOfLog(fact, node);
       case Matched matched -> RaftClaimExtractor.endOfLog(fact, node);
       default -> RaftClaimExtractor.termOfServer(fact, node);
     };
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    // BecameLeader is only counted: a check that sees no fact would be reported as not run.
-    return List.of(BecameLeader.class, LeftBehind.class, LeftUnanswered.class, KeptOwnEntry.class);
   }
 
   @Override

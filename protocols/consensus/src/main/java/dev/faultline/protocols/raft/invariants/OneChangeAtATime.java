@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
@@ -18,17 +17,16 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a leader starts a membership change only once the last one (dissertation, section
- * 4.1) and an entry of its own term (Ongaro, raft-dev 2015) are committed, and changes one voter at
- * a time except by joint consensus (paper, section 6). It must use the new configuration at once,
- * and step down when its removal is committed (section 4.2.2). A violation leads to disjoint
- * majorities only much later, so this check detects the root cause.
+ * Checks the rules for membership changes. A leader starts a change only after the previous one
+ * (dissertation, section 4.1) and an entry of its own term (Ongaro, raft-dev 2015) are committed.
+ * It changes one voter at a time, except by joint consensus (paper, section 6). It uses the new
+ * configuration at once, and steps down when its removal is committed (dissertation, section
+ * 4.2.2). Without this check, such a bug would show only much later, as disjoint majorities.
  */
-public final class OneChangeAtATime implements Invariant {
+public final class OneChangeAtATime extends ConsensusInvariant {
   private final Configuration initial;
   private final Map<NodeId, Configured> configured = new HashMap<>();
   private final Map<NodeId, Leader> leaders = new HashMap<>();
@@ -48,38 +46,20 @@ public final class OneChangeAtATime implements Invariant {
     }
   }
 
-  /**
-   * @param servers the initial members
-   */
-  public OneChangeAtATime(List<NodeId> servers) {
-    initial = Configuration.initial(servers);
-  }
-
-  @Override
-  public String name() {
-    return "raft/one-change-at-a-time";
-  }
-
-  @Override
-  public String reason() {
-    return "The old and the new members must not be able to decide without each other: two groups"
-        + " could confirm different writes.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.changeInTerm(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        BecameLeader.class,
-        BecameFollower.class,
-        Recovered.class,
-        Committed.class,
-        Appended.class,
-        Configured.class);
+  public OneChangeAtATime(List<NodeId> initialMembers) {
+    super(
+        "raft/one-change-at-a-time",
+        "The old and the new members must not be able to decide without each other: two groups"
+            + " could confirm different writes.",
+        RaftClaimExtractor::changeInTerm,
+        List.of(
+            BecameLeader.class,
+            BecameFollower.class,
+            Recovered.class,
+            Committed.class,
+            Appended.class,
+            Configured.class));
+    initial = Configuration.initial(initialMembers);
   }
 
   @Override
@@ -119,24 +99,24 @@ public final class OneChangeAtATime implements Invariant {
     }
     if (appended.command() instanceof Configuration next) {
       leader.changedAt = appended.index();
-      String mistake = mistake(leader, last, next);
-      if (mistake != null) {
-        reportViolation(leader, node, "changes the members " + mistake, verdicts);
+      String violation = violation(leader, last, next);
+      if (violation != null) {
+        reportViolation(leader, node, "changes the members " + violation, verdicts);
       }
     }
   }
 
   private static void reportViolation(
-      Leader leader, NodeId node, String mistake, Verdicts verdicts) {
+      Leader leader, NodeId node, String violation, Verdicts verdicts) {
     verdicts.violated(
         List.of(leader.elected, verdicts.sighting()),
         "%s, leader of term %d, %s",
         node,
         leader.term,
-        mistake);
+        violation);
   }
 
-  private @Nullable String mistake(Leader leader, @Nullable Configured last, Configuration next) {
+  private @Nullable String violation(Leader leader, @Nullable Configured last, Configuration next) {
     if (!leader.ownTermCommitted) {
       return "before it has committed an entry of its term";
     }

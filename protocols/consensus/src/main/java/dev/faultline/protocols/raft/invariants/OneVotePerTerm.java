@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.FoundBlankDisk;
 import dev.faultline.protocols.raft.RaftFact.Voted;
 import dev.faultline.trace.Fact;
@@ -11,40 +10,22 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Checks that a server votes for one candidate per term (paper, section 5.2). A violation seldom
- * leads to two leaders, so this check detects the root cause. A server with a new disk is a new
- * member with its own vote.
+ * Checks that a server votes for at most one candidate per term (paper, section 5.2). Without this
+ * check, such a bug would show only in the rare runs with two leaders. A server with a new disk is
+ * a new member with its own vote.
  */
-public final class OneVotePerTerm implements Invariant {
+public final class OneVotePerTerm extends ConsensusInvariant.RootCause {
   private final Map<NodeId, Sighting> latest = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "raft/one-vote-per-term";
-  }
-
-  @Override
-  public String reason() {
-    return "A server that votes twice can help two rivals to win the same election, and both would"
-        + " accept writes.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.leaderOfTerm(fact, node);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Voted.class, FoundBlankDisk.class);
+  public OneVotePerTerm() {
+    super(
+        "raft/one-vote-per-term",
+        "A server that votes twice can help two rivals to win the same election, and both would"
+            + " accept writes.",
+        RaftClaimExtractor::leaderOfTerm,
+        List.of(Voted.class, FoundBlankDisk.class));
   }
 
   @Override

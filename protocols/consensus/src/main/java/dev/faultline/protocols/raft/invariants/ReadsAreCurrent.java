@@ -1,8 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.CurrentReadsInvariant;
 import dev.faultline.protocols.raft.RaftConduct.ReadByLateLease;
 import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -12,22 +11,19 @@ import dev.faultline.protocols.raft.RaftFact.ReadByLease;
 import dev.faultline.protocols.raft.RaftFact.Recovered;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that a leader serves reads only after committing an entry of its own term, and only with a
- * majority's confirmation (dissertation, section 6.4) or a valid lease (section 6.4.1). A violation
- * seldom shows as a stale read, so this check detects the root cause.
+ * majority's confirmation (dissertation, section 6.4) or a valid lease (section 6.4.1). Without
+ * this check, such a bug would show only in the rare runs with a stale read.
  */
-public final class ReadsAreCurrent implements Invariant {
+public final class ReadsAreCurrent extends CurrentReadsInvariant {
   private final Configuration initial;
-  private final long leaseNanos;
   private final Map<NodeId, Configuration> configurations = new HashMap<>();
 
   /** The last term in which each leader committed an entry of that term. */
@@ -35,46 +31,20 @@ public final class ReadsAreCurrent implements Invariant {
 
   private long newestTerm;
 
-  /**
-   * @param servers the initial members
-   * @param lease the lease duration
-   */
-  public ReadsAreCurrent(List<NodeId> servers, Duration lease) {
-    initial = Configuration.initial(servers);
-    leaseNanos = lease.toNanos();
-  }
-
-  @Override
-  public String name() {
-    return "raft/reads-current";
-  }
-
-  @Override
-  public String reason() {
-    return "A leader that is new, or has been replaced without knowing it, may not have the latest"
-        + " writes: a client could read an old value.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.reads(fact);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        BecameLeader.class,
-        Committed.class,
-        Configured.class,
-        Recovered.class,
-        ReadsBegan.class,
-        ReadByLease.class,
-        ReadByLateLease.class);
+  public ReadsAreCurrent(List<NodeId> initialMembers, Duration lease) {
+    super(
+        "raft/reads-current",
+        lease,
+        RaftClaimExtractor::reads,
+        List.of(
+            BecameLeader.class,
+            Committed.class,
+            Configured.class,
+            Recovered.class,
+            ReadsBegan.class,
+            ReadByLease.class,
+            ReadByLateLease.class));
+    initial = Configuration.initial(initialMembers);
   }
 
   @Override
@@ -108,13 +78,9 @@ public final class ReadsAreCurrent implements Invariant {
   }
 
   private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
-    if (read.handedOver()) {
-      reportViolation(
-          node, read.term(), "by its lease after it told another to take over", verdicts);
-    } else if (read.age() >= leaseNanos) {
-      String length = Durations.format(Duration.ofNanos(leaseNanos));
-      reportViolation(
-          node, read.term(), "by a lease that lasts " + length + " and is older", verdicts);
+    String violation = leaseViolation(read.age(), read.handedOver());
+    if (violation != null) {
+      reportViolation(node, read.term(), violation, verdicts);
     } else if (read.term() < newestTerm) {
       reportViolation(node, read.term(), "by its lease while there is a newer leader", verdicts);
     }

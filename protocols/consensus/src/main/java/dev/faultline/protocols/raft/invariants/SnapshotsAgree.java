@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.OfSnapshot;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
 import dev.faultline.protocols.raft.RaftFact.SnapshotLoaded;
@@ -13,35 +12,18 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/**
- * Checks that snapshots that cover the same entries are equal, whichever server took them (paper,
- * section 7: data still flows only from leaders to followers, and followers reorganize what they
- * have).
- */
-public final class SnapshotsAgree implements Invariant {
+/** Checks that all servers' snapshots of the same entries are equal (paper, section 7). */
+public final class SnapshotsAgree extends ConsensusInvariant {
   private final Map<Long, Sighting> firstByIndex = new HashMap<>();
 
-  @Override
-  public String name() {
-    return "raft/snapshots-agree";
-  }
-
-  @Override
-  public String reason() {
-    return "Servers that applied the same entries must have the same data. If they differ, the"
-        + " answer depends on which server a client asks.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.stateAfterEntry(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(SnapshotTaken.class, SnapshotInstalled.class, SnapshotLoaded.class);
+  public SnapshotsAgree() {
+    super(
+        "raft/snapshots-agree",
+        "Servers that applied the same entries must have the same data. If they differ, the"
+            + " answer depends on which server a client asks.",
+        RaftClaimExtractor::stateAfterEntry,
+        List.of(SnapshotTaken.class, SnapshotInstalled.class, SnapshotLoaded.class));
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Applied;
 import dev.faultline.protocols.raft.RaftFact.OfSnapshot;
@@ -16,14 +15,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * No two servers apply different entries at the same index, and each incarnation of a server
- * applies every entry once, in order, from the first (paper, figure 3, "State Machine Safety", and
- * section 5.3), or from the first after a snapshot (section 7).
+ * Checks that no two servers apply different entries at the same index (paper, figure 3, "State
+ * Machine Safety"). It also checks that each incarnation applies every entry once and in order,
+ * from the start of the log or from a snapshot (sections 5.3 and 7).
  */
-public final class StateMachineSafety implements Invariant {
+public final class StateMachineSafety extends ConsensusInvariant {
   private final List<Sighting> first = new ArrayList<>();
   private final Map<NodeId, Incarnation> incarnations = new HashMap<>();
 
@@ -31,25 +29,13 @@ public final class StateMachineSafety implements Invariant {
     private long lastApplied;
   }
 
-  @Override
-  public String name() {
-    return "raft/state-machine-safety";
-  }
-
-  @Override
-  public String reason() {
-    return "All servers execute the same entries in the same order. If they do not, their data"
-        + " drifts apart, and the answer depends on which server a client asks.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.commandOfEntry(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Applied.class, Recovered.class, SnapshotLoaded.class, SnapshotInstalled.class);
+  public StateMachineSafety() {
+    super(
+        "raft/state-machine-safety",
+        "All servers execute the same entries in the same order. If they do not, their data"
+            + " drifts apart, and the answer depends on which server a client asks.",
+        RaftClaimExtractor::commandOfEntry,
+        List.of(Applied.class, Recovered.class, SnapshotLoaded.class, SnapshotInstalled.class));
   }
 
   @Override

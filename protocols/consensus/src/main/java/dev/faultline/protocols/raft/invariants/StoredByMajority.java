@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
@@ -23,28 +22,26 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a leader commits only what a majority has on stable storage (paper, section 5.3;
- * figure 2, "Persistent state"), or both majorities during joint consensus (section 6). Every
- * counted server must recover those entries: a follower what it acknowledged, and a leader what it
- * committed if its followers alone were no majority. A violation loses a committed entry only much
- * later, so this check detects the root cause.
+ * Checks that a leader commits only entries that a majority has on stable storage (paper, section
+ * 5.3; figure 2, "Persistent state"), or both majorities during joint consensus (section 6). Every
+ * server that was counted must still have the entries after a restart; the leader is counted only
+ * if its followers alone were no majority. Without this check, such a bug would show only much
+ * later, as a lost committed entry.
  *
- * <p>An answer that arrives when its follower is in a newer term proves nothing: the newer leader
- * may have replaced the entries.
+ * <p>An acknowledgement is not checked if its follower has since entered a newer term, because the
+ * newer leader may have replaced the entries.
  */
-public final class StoredByMajority implements Invariant {
+public final class StoredByMajority extends ConsensusInvariant.RootCause {
   private final Configuration initial;
   private final Map<NodeId, Server> servers = new HashMap<>();
 
-  /** The tracked state of a server with its current disk. */
   private static final class Server {
     /**
-     * The server's current term. It is unknown ({@code Long.MAX_VALUE}) until the server
-     * participates, since earlier responses may have come from it before it lost a disk.
+     * The server's current term, or {@code Long.MAX_VALUE} until it reports one. This skips the
+     * check for responses that the server sent before it lost its disk.
      */
     private long term = Long.MAX_VALUE;
 
@@ -64,8 +61,8 @@ public final class StoredByMajority implements Invariant {
     }
 
     /**
-     * Switches to a new configuration. The match indexes of removed members become unknown, since
-     * no facts report their responses.
+     * Switches to a new configuration. Removed members are assumed to hold every entry, because
+     * their acknowledgements are no longer reported as facts.
      */
     void adopt(Configuration next) {
       for (Member member : configuration.members()) {
@@ -104,48 +101,25 @@ public final class StoredByMajority implements Invariant {
     }
   }
 
-  /**
-   * @param servers the initial members
-   */
-  public StoredByMajority(List<NodeId> servers) {
-    initial = Configuration.initial(servers);
-  }
-
-  @Override
-  public String name() {
-    return "raft/stored-by-majority";
-  }
-
-  @Override
-  public String reason() {
-    return "A write is confirmed when most servers have it on disk. If one was counted that does"
-        + " not have it, a few crashes could lose the write.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.endOfLog(fact, node);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        Appended.class,
-        FoundBlankDisk.class,
-        Recovered.class,
-        BecameFollower.class,
-        BecameCandidate.class,
-        BecameLeader.class,
-        Configured.class,
-        Matched.class,
-        Committed.class,
-        Truncated.class,
-        SnapshotInstalled.class);
+  public StoredByMajority(List<NodeId> initialMembers) {
+    super(
+        "raft/stored-by-majority",
+        "A write is confirmed when most servers have it on disk. If one was counted that does"
+            + " not have it, a few crashes could lose the write.",
+        RaftClaimExtractor::endOfLog,
+        List.of(
+            Appended.class,
+            FoundBlankDisk.class,
+            Recovered.class,
+            BecameFollower.class,
+            BecameCandidate.class,
+            BecameLeader.class,
+            Configured.class,
+            Matched.class,
+            Committed.class,
+            Truncated.class,
+            SnapshotInstalled.class));
+    initial = Configuration.initial(initialMembers);
   }
 
   @Override

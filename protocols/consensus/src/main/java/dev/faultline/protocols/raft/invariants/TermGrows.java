@@ -1,9 +1,8 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
@@ -16,15 +15,14 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a server's term never decreases (paper, figure 2, "increases monotonically"). A crash
- * may undo a term that the server had only just entered, but none in which it has voted or led. A
- * server with a new disk counts as a new member.
+ * may undo a term that was not yet durable, but not one in which the server voted or led. A server
+ * with a new disk counts as a new member.
  */
-public final class TermGrows implements Invariant {
+public final class TermGrows extends ConsensusInvariant {
   private final Map<NodeId, Terms> servers = new HashMap<>();
 
   private static final class Terms {
@@ -34,31 +32,19 @@ public final class TermGrows implements Invariant {
     private @Nullable Sighting durableSeen;
   }
 
-  @Override
-  public String name() {
-    return "raft/term-grows";
-  }
-
-  @Override
-  public String reason() {
-    return "The term tells a server which election it has voted in. If it goes back to an earlier"
-        + " one, it could vote there a second time.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.termOfServer(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        BecameFollower.class,
-        BecameCandidate.class,
-        BecameLeader.class,
-        Voted.class,
-        FoundBlankDisk.class,
-        Recovered.class);
+  public TermGrows() {
+    super(
+        "raft/term-grows",
+        "The term tells a server which election it has voted in. If it goes back to an earlier"
+            + " one, it could vote there a second time.",
+        RaftClaimExtractor::termOfServer,
+        List.of(
+            BecameFollower.class,
+            BecameCandidate.class,
+            BecameLeader.class,
+            Voted.class,
+            FoundBlankDisk.class,
+            Recovered.class));
   }
 
   @Override

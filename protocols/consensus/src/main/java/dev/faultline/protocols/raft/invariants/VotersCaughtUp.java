@@ -1,8 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.CaughtUp;
@@ -14,14 +13,13 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Checks that a learner is promoted only once it has caught up, at least to the entry that added it
- * (dissertation, section 4.2.1). An early promotion costs the majority only when another server
- * fails, so this check detects the root cause.
+ * Checks that a learner is promoted only after it has caught up, at least to the entry that added
+ * it (dissertation, section 4.2.1). Without this check, such a bug would show only when another
+ * server fails and the majority is lost.
  */
-public final class VotersCaughtUp implements Invariant {
+public final class VotersCaughtUp extends ConsensusInvariant.RootCause {
   private final Map<NodeId, Leader> leaders = new HashMap<>();
 
   /** A server's configuration and, while it is leader, its learners' match indexes. */
@@ -40,31 +38,14 @@ public final class VotersCaughtUp implements Invariant {
     }
   }
 
-  @Override
-  public String name() {
-    return "raft/voters-caught-up";
-  }
-
-  @Override
-  public String reason() {
-    return "A server that lacks much of the log cannot confirm new entries yet. If it counts as a"
-        + " voter already, one more failure can stop all writes.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.endOfLog(fact, node);
-  }
-
-  @Override
-  public boolean seesCause() {
-    return true;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        Recovered.class, Configured.class, BecameLeader.class, Matched.class, CaughtUp.class);
+  public VotersCaughtUp() {
+    super(
+        "raft/voters-caught-up",
+        "A server that lacks much of the log cannot confirm new entries yet. If it counts as a"
+            + " voter already, one more failure can stop all writes.",
+        RaftClaimExtractor::endOfLog,
+        List.of(
+            Recovered.class, Configured.class, BecameLeader.class, Matched.class, CaughtUp.class));
   }
 
   @Override

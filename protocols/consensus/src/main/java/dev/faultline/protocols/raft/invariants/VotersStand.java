@@ -1,8 +1,7 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
 import dev.faultline.protocols.raft.RaftFact.BecamePreCandidate;
@@ -20,26 +19,24 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks that only voters campaign: voters in the newest configuration in their log or, while that
- * is uncommitted, in an earlier one that may still be active elsewhere (dissertation, section
+ * Checks that only voters start elections. While a server's newest configuration is uncommitted,
+ * being a voter in an earlier one suffices, back to the last committed one (dissertation, section
  * 4.2.2).
  */
-public final class VotersStand implements Invariant {
-  private final List<NodeId> servers;
+public final class VotersStand extends ConsensusInvariant {
+  private final List<NodeId> initialMembers;
   private final Map<NodeId, MembershipView> views = new HashMap<>();
 
-  /** A server's own view of its membership. */
   private static final class MembershipView {
     private final Member self;
 
-    /** The configurations by index; those after the active one are from an earlier incarnation. */
+    /** The configurations by log index. Those after the active one were seen before a restart. */
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
 
-    private long inForce;
+    private long activeIndex;
     private long commitIndex;
 
     MembershipView(Member self, Configuration initial) {
@@ -48,57 +45,39 @@ public final class VotersStand implements Invariant {
     }
 
     void restart() {
-      inForce = 0;
+      activeIndex = 0;
       commitIndex = 0;
     }
 
     void adopt(Configured configured) {
-      inForce = configured.index();
-      configurations.tailMap(inForce, true).clear();
-      configurations.put(inForce, configured.configuration());
+      activeIndex = configured.index();
+      configurations.tailMap(activeIndex, true).clear();
+      configurations.put(activeIndex, configured.configuration());
     }
 
-    boolean mayStand() {
-      long committed = configurations.floorKey(Math.min(commitIndex, inForce));
-      return configurations.subMap(committed, true, inForce, true).values().stream()
+    boolean mayCampaign() {
+      long committed = configurations.floorKey(Math.min(commitIndex, activeIndex));
+      return configurations.subMap(committed, true, activeIndex, true).values().stream()
           .anyMatch(configuration -> configuration.isVoter(self));
     }
   }
 
-  /**
-   * @param servers the initial members
-   */
-  public VotersStand(List<NodeId> servers) {
-    this.servers = List.copyOf(servers);
-  }
-
-  @Override
-  public String name() {
-    return "raft/voters-stand";
-  }
-
-  @Override
-  public String reason() {
-    return "A non-voter may not know what the others decided. If it starts an election, it can"
-        + " depose a healthy leader.";
-  }
-
-  @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaimExtractor.rightToCampaign(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        FoundBlankDisk.class,
-        Recovered.class,
-        Configured.class,
-        Committed.class,
-        SnapshotInstalled.class,
-        SnapshotLoaded.class,
-        BecamePreCandidate.class,
-        BecameCandidate.class);
+  public VotersStand(List<NodeId> initialMembers) {
+    super(
+        "raft/voters-stand",
+        "A non-voter may not know what the others decided. If it starts an election, it can"
+            + " depose a healthy leader.",
+        RaftClaimExtractor::rightToCampaign,
+        List.of(
+            FoundBlankDisk.class,
+            Recovered.class,
+            Configured.class,
+            Committed.class,
+            SnapshotInstalled.class,
+            SnapshotLoaded.class,
+            BecamePreCandidate.class,
+            BecameCandidate.class));
+    this.initialMembers = List.copyOf(initialMembers);
   }
 
   @Override
@@ -118,11 +97,13 @@ public final class VotersStand implements Invariant {
 
   private MembershipView viewOf(NodeId node) {
     return views.computeIfAbsent(
-        node, server -> new MembershipView(Member.initial(server), Configuration.initial(servers)));
+        node,
+        server ->
+            new MembershipView(Member.initial(server), Configuration.initial(initialMembers)));
   }
 
   private void check(long term, NodeId node, Verdicts verdicts) {
-    if (!viewOf(node).mayStand()) {
+    if (!viewOf(node).mayCampaign()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s stands for election in term %d and has no vote",

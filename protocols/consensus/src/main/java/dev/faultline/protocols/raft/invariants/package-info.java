@@ -1,4 +1,6 @@
-/** The invariants of Raft: figure 3 of the paper and the properties that it rests on. */
+/**
+ * The invariants of Raft: those in figure 3 of the paper, and the properties that they depend on.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.raft.invariants;

@@ -15,7 +15,7 @@ import dev.faultline.protocols.replicated.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The coverage goals of Raft: situations from the paper that a campaign should reach. */
+/** The coverage goals of Raft: situations from the paper that fuzzing should reach. */
 final class RaftCoverageGoals {
   private RaftCoverageGoals() {}
 
@@ -23,15 +23,15 @@ final class RaftCoverageGoals {
    * Creates the coverage goals for one run, omitting those that these settings make unreachable.
    */
   static List<Sometimes> of(RaftConfig config) {
-    List<Sometimes> signs = new ArrayList<>(always());
+    List<Sometimes> goals = new ArrayList<>(always());
     if (config.snapshotEvery() > 0) {
-      signs.add(new Sign<>("raft/snapshot-installed", SnapshotInstalled.class));
-      signs.add(new Sign<>("raft/snapshot-loaded", SnapshotLoaded.class));
+      goals.add(new Sign<>("raft/snapshot-installed", SnapshotInstalled.class));
+      goals.add(new Sign<>("raft/snapshot-loaded", SnapshotLoaded.class));
     }
     if (config.reads() == ReadMode.LEASE) {
-      signs.add(new Sign<>("raft/read-by-lease", ReadByLease.class));
+      goals.add(new Sign<>("raft/read-by-lease", ReadByLease.class));
     }
-    return List.copyOf(signs);
+    return List.copyOf(goals);
   }
 
   private static List<Sometimes> always() {

@@ -57,18 +57,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A deployment of Raft: its servers, clients, invariants and fault budget. */
-final class RaftDeployment implements ReplicatedLog<RaftMessage> {
+record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
+    implements ReplicatedLog<RaftMessage> {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
-  private final RaftConfig config;
-  private final List<NodeId> servers;
-  private final RaftRules rules;
-
-  RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules) {
-    this.config = config;
-    this.servers = List.copyOf(servers);
-    this.rules = rules;
+  RaftDeployment {
+    servers = List.copyOf(servers);
   }
 
   @Override
@@ -152,9 +147,9 @@ final class RaftDeployment implements ReplicatedLog<RaftMessage> {
 
   /**
    * A minority may stop or lose its disks; a server with a new disk stays inactive until an admin
-   * command adds it again. Clocks are unconstrained, unless leases rely on their rates. A disk must
-   * keep what it synced: a server halts when it detects a loss, but damage to the last log entries
-   * is indistinguishable from a torn write (Alagappan et al., FAST 2018).
+   * command adds it again. Clocks may drift freely, unless leases are on. Disks must not lose
+   * synced data: a server halts when it detects that, but cannot tell damage to its last entries
+   * from a torn write (Alagappan et al., FAST 2018).
    */
   @Override
   public FaultBudget budget() {

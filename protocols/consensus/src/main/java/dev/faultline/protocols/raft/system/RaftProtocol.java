@@ -1,5 +1,7 @@
 package dev.faultline.protocols.raft.system;
 
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.raft.ComparingRules;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftMessage;
@@ -9,7 +11,6 @@ import dev.faultline.protocols.replicated.ElectionUpgrade;
 import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
@@ -25,16 +26,17 @@ import org.apiguardian.api.API;
 
 /** The entry point of the protocol {@code raft}. */
 @API(status = API.Status.STABLE)
-public final class RaftProtocol implements Protocol<RaftConfig> {
-  @Override
-  public String name() {
-    return "raft";
-  }
-
-  @Override
-  public String about() {
-    return "A replicated log with an elected leader, and a key-value store on top (Ongaro and"
-        + " Ousterhout, USENIX ATC 2014).";
+public final class RaftProtocol extends DeclaredProtocol<RaftConfig>
+    implements Protocol<RaftConfig> {
+  /** Creates the protocol; it has no state. */
+  public RaftProtocol() {
+    super(
+        ProtocolSpec.named(
+                "raft",
+                "A replicated log with an elected leader, and a key-value store on top (Ongaro and"
+                    + " Ousterhout, USENIX ATC 2014).")
+            .services(RaftDeployment.KV, RaftDeployment.REGISTER)
+            .flaws(RaftFlaw.values(), RaftFlaw::flaw, RaftFlaw::rules));
   }
 
   @Override
@@ -45,11 +47,6 @@ public final class RaftProtocol implements Protocol<RaftConfig> {
   @Override
   public RaftConfig defaults(Duration roundTrip) {
     return RaftConfig.fitting(roundTrip);
-  }
-
-  @Override
-  public List<String> services() {
-    return List.of(RaftDeployment.KV, RaftDeployment.REGISTER);
   }
 
   @Override
@@ -83,11 +80,6 @@ public final class RaftProtocol implements Protocol<RaftConfig> {
   }
 
   @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(List.of(RaftFlaw.values()));
-  }
-
-  @Override
   public void check(RaftConfig config) {
     config.check();
   }
@@ -98,8 +90,7 @@ public final class RaftProtocol implements Protocol<RaftConfig> {
     if (nodes.isEmpty()) {
       throw new IllegalArgumentException("raft needs at least one node");
     }
-    RaftRules rules = flaw.map(id -> RaftFlaw.of(id).rules()).orElseGet(RaftRules::new);
-    return new RaftDeployment(config, nodes, rules);
+    return new RaftDeployment(config, nodes, rules(flaw, RaftRules::new));
   }
 
   @Override

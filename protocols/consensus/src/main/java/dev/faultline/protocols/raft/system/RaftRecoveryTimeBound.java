@@ -6,42 +6,34 @@ import dev.faultline.simulation.Recovery;
 import java.time.Duration;
 
 /**
- * The time within which a correct Raft system recovers once a majority is up and the network is
- * fault-free.
+ * Computes the time within which Raft must recover once a majority is up and faults have ended.
  *
- * <p><b>Elections.</b> In the worst case only one of the servers that are up has all committed
- * entries, and it needs the vote of each of the others. Its election timer runs out within the
- * longest timeout, again and again, because a candidate with an older log does not restart it. Its
- * attempt fails only if another server's timer runs out within the time <i>w</i> that it takes to
- * make a term durable and to tell the others, before or after: then one of the others has already
- * given its vote of that term away. With timeouts drawn from a range of width <i>r</i> and <i>s</i>
- * servers up, that is the split vote of the dissertation's section 9.2 with the least possible
- * majority,
+ * <p><b>Elections.</b> In the worst case only one running server has all committed entries, and it
+ * needs every other running server's vote. It starts an election at least once per maximum timeout,
+ * because candidates with older logs do not reset its timer. An attempt fails only if another
+ * server times out within <i>w</i> of it, the time to persist and send a new term. With <i>s</i>
+ * running servers and a timeout range of width <i>r</i>, the probability of this split vote is
+ * (dissertation, section 9.2)
  *
- * <pre>  P = 1 - (1 - l)^s,  l = 2w / r,</pre>
+ * <pre>  P = 1 - (1 - l)^s,  l = 2w / r.</pre>
  *
- * and draws are fresh for each attempt, so that <i>k</i> attempts fail together with probability
- * P<sup>k</sup>. The bound allows the smallest k for which this is below 1e-9, each with the
- * longest timeout, and one more in which the state that the faults left behind clears up: an
- * isolated leader or a server that returns with a newer term. With pre-vote an attempt is one
- * exchange longer, and <i>w</i> with it. While servers ignore candidates because of a recent
- * leader, one more attempt may find them unwilling, and one more may go by until a leader that has
- * just lost its majority notices.
+ * Attempts are independent. The bound allows the smallest number <i>k</i> of attempts with
+ * P<sup>k</sup> below 1e-9, each with the maximum timeout. P is capped at 0.99, because a very
+ * narrow range has no useful bound. One more attempt covers an isolated leader, or a server that
+ * returns with a newer term. Pre-vote adds a round trip to each attempt and to <i>w</i>. Sticky
+ * leaders add two attempts: one that is ignored, and one until a leader notices that it lost its
+ * majority.
  *
- * <p><b>Members.</b> Admin commands may have added members: <i>s</i> is a majority of two more than
- * the system starts with, and clients may have two more to ask. Removed servers that do not know it
- * are ignored while there is a leader. One more attempt is for a leader that is on its way out.
+ * <p><b>Members.</b> The bound allows for two servers that admin commands added, both in <i>s</i>
+ * and in the servers that clients try. One more attempt covers a leader that is being removed.
+ * Removed servers cost nothing, because they are ignored while there is a leader.
  *
- * <p><b>Catching up.</b> The leader brings a majority up to date at a batch per round trip and
- * sync, after a snapshot in chunks where there are snapshots; the bound grows by that with every
- * entry there is.
+ * <p><b>Catching up.</b> A lagging follower gets one batch or snapshot chunk per round trip and
+ * sync, so the bound grows with the number of entries.
  *
- * <p><b>Clients.</b> A client may have to try every server in turn before it meets one that knows
- * the leader, and once more. When there are fewer sessions than clients, one that lost its session
- * waits for its turn; the bound grows with the number of clients.
- *
- * <p>A range of timeouts so narrow that nearly all votes split has no useful bound; P counts as at
- * most 0.99.
+ * <p><b>Clients.</b> A client may have to try every server, and then the leader. With fewer
+ * sessions than clients it may also wait for a session, so the bound grows with the number of
+ * clients.
  */
 final class RaftRecoveryTimeBound {
   private final RaftConfig config;
@@ -56,24 +48,16 @@ final class RaftRecoveryTimeBound {
 
   Recovery recovery() {
     Duration elections = times.elections(contenders(), config.elections().heedsLeader() ? 4 : 2);
-    return times.recovery(elections.plus(clients()), catchUpPerEntry(), core());
+    return times.recovery(elections.plus(clients()), catchUpPerEntry(), requiredServers());
   }
 
-  private int core() {
+  private int requiredServers() {
     return servers / 2 + 1;
   }
 
-  /** Returns the size of a majority after admin commands have added up to two members. */
+  /** Returns the size of a majority if admin commands have added two members. */
   private int contenders() {
-    return core() + 1;
-  }
-
-  /**
-   * Returns the probability that an election attempt fails by a split vote, when only one server is
-   * able to win.
-   */
-  double splitVote() {
-    return times.collision(contenders());
+    return requiredServers() + 1;
   }
 
   private Duration catchUpPerEntry() {

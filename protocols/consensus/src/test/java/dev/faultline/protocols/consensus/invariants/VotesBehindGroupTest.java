@@ -23,7 +23,7 @@ class VotesBehindGroupTest {
   private static final Ballot TWO = new Ballot(2, NodeId.of("n1"), 1);
   private static final Promised PROMISED = new Promised("k", ONE, Optional.empty());
 
-  private final InvariantHarness court =
+  private final InvariantHarness harness =
       new InvariantHarness(
           new VotesBehindGroup(
               "consensus",
@@ -34,35 +34,35 @@ class VotesBehindGroupTest {
   @Test
   @DisplayName("two of three members have voted")
   void enough() {
-    court
+    harness
         .sees("n4", PROMISED)
         .sees("n6", PROMISED)
         .sees("n4", new GroupPromised(2, "k", ONE, members("n4", "n6")));
-    court.findsNothing();
+    harness.findsNothing();
   }
 
   @Test
   @DisplayName("one of three members has voted")
   void tooFew() {
     GroupPromised alone = new GroupPromised(2, "k", ONE, members("n4"));
-    court.sees("n4", PROMISED).sees("n4", alone);
-    court.finds("n4 spoke for group 2 with the votes of [n4] alone", alone);
+    harness.sees("n4", PROMISED).sees("n4", alone);
+    harness.finds("n4 spoke for group 2 with the votes of [n4] alone", alone);
   }
 
   @Test
   @DisplayName("the members have voted in another ballot")
   void otherBallot() {
     GroupPromised other = new GroupPromised(2, "k", TWO, members("n4", "n6"));
-    court.sees("n4", PROMISED).sees("n6", PROMISED).sees("n5", other);
-    court.finds("n5 spoke for group 2 with the votes of [] alone", other);
+    harness.sees("n4", PROMISED).sees("n6", PROMISED).sees("n5", other);
+    harness.finds("n5 spoke for group 2 with the votes of [] alone", other);
   }
 
   @Test
   @DisplayName("the members belong to another group")
   void otherGroup() {
     GroupPromised other = new GroupPromised(1, "k", ONE, members("n4", "n6"));
-    court.sees("n4", PROMISED).sees("n6", PROMISED).sees("n1", other);
-    court.finds("n1 spoke for group 1 with the votes of [n4, n6] alone", other);
+    harness.sees("n4", PROMISED).sees("n6", PROMISED).sees("n1", other);
+    harness.finds("n1 spoke for group 1 with the votes of [n4, n6] alone", other);
   }
 
   @Test
@@ -71,8 +71,8 @@ class VotesBehindGroupTest {
     ProposalAccepted right = new ProposalAccepted("k", new Proposal(ONE, "a"));
     ProposalAccepted wrong = new ProposalAccepted("k", new Proposal(ONE, "b"));
     GroupAccepted group = new GroupAccepted(1, "k", right.proposal(), members("n1", "n2"));
-    court.sees("n1", right).sees("n2", wrong).sees("n1", group);
-    court.finds("n1 spoke for group 1 with the votes of [n1] alone", group);
+    harness.sees("n1", right).sees("n2", wrong).sees("n1", group);
+    harness.finds("n1 spoke for group 1 with the votes of [n1] alone", group);
   }
 
   private static List<NodeId> members(String... names) {

@@ -55,36 +55,38 @@ class CauseInvariantsTest {
   @Nested
   @DisplayName("a leader proposes the highest that a quorum accepted")
   class Highest {
-    private final InvariantHarness court =
+    private final InvariantHarness harness =
         new InvariantHarness(new HighestAccepted(configurations()));
     private final Promised promise = new Promised(DISK, TWO);
 
     @Test
     void nobodyHadAcceptedAnything() {
-      court.sees("n2", promise).sees("n3", promise).sees("n2", new Proposed(1, TWO, A));
-      court.findsNothing();
+      harness.sees("n2", promise).sees("n3", promise).sees("n2", new Proposed(1, TWO, A));
+      harness.findsNothing();
     }
 
     @Test
     void noQuorumPromised() {
-      court.sees("n2", promise, new Proposed(1, TWO, A));
-      court.finds(
+      harness.sees("n2", promise, new Proposed(1, TWO, A));
+      harness.finds(
           "n2 proposed under ballot 2.n2, which only [n2] promised", new Proposed(1, TWO, A));
     }
 
     @Test
     void proposesItAgain() {
-      court.sees("n1", new Promised(DISK, ONE)).sees("n3", new Promised(DISK, ONE));
-      court.sees("n1", new Proposed(1, ONE, A)).sees("n3", new Accepted(DISK, 1, ONE, A), promise);
-      court.sees("n2", promise, new Proposed(1, TWO, A));
-      court.findsNothing();
+      harness.sees("n1", new Promised(DISK, ONE)).sees("n3", new Promised(DISK, ONE));
+      harness
+          .sees("n1", new Proposed(1, ONE, A))
+          .sees("n3", new Accepted(DISK, 1, ONE, A), promise);
+      harness.sees("n2", promise, new Proposed(1, TWO, A));
+      harness.findsNothing();
     }
 
     @Test
     void replacesIt() {
-      court.sees("n3", new Accepted(DISK, 1, ONE, A), promise);
-      court.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
-      court.finds(
+      harness.sees("n3", new Accepted(DISK, 1, ONE, A), promise);
+      harness.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
+      harness.finds(
           "n2 proposed for slot 1 under ballot 2.n2, not what is highest of what a quorum accepted",
           new Proposed(1, TWO, new NoOp()));
     }
@@ -94,30 +96,30 @@ class CauseInvariantsTest {
     void proposesWhatNobodyReported() {
       Ballot three = new Ballot(3, NodeId.of("n2"));
       Promised last = new Promised(DISK, three);
-      court.sees("n1", new Promised(DISK, ONE)).sees("n3", new Promised(DISK, ONE));
-      court.sees("n1", new Proposed(1, ONE, A)).sees("n3", new Accepted(DISK, 1, ONE, A));
-      court.sees("n1", promise).sees("n2", promise, new Proposed(1, TWO, new NoOp()), last);
-      court.sees("n3", last).sees("n2", new Proposed(1, three, new NoOp()));
-      court.findsNothing();
+      harness.sees("n1", new Promised(DISK, ONE)).sees("n3", new Promised(DISK, ONE));
+      harness.sees("n1", new Proposed(1, ONE, A)).sees("n3", new Accepted(DISK, 1, ONE, A));
+      harness.sees("n1", promise).sees("n2", promise, new Proposed(1, TWO, new NoOp()), last);
+      harness.sees("n3", last).sees("n2", new Proposed(1, three, new NoOp()));
+      harness.findsNothing();
     }
 
     @Test
     void needNotHaveHeardOfIt() {
-      court.sees("n3", new Accepted(DISK, 1, ONE, A), promise).sees("n1", promise);
-      court.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
-      court.findsNothing();
+      harness.sees("n3", new Accepted(DISK, 1, ONE, A), promise).sees("n1", promise);
+      harness.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
+      harness.findsNothing();
     }
   }
 
   @Test
   @DisplayName("an acceptor comes back with what it accepted, unless it has another disk")
   void accepted() {
-    InvariantHarness court = new InvariantHarness(new AcceptedIsKept());
+    InvariantHarness harness = new InvariantHarness(new AcceptedIsKept());
     Accepted accepted = new Accepted(DISK, 4, ONE, A);
-    court.sees("n1", accepted, recovered(4), new Recovered(7, ONE, 0, 0, 0));
-    court.findsNothing();
-    court.sees("n1", recovered(3));
-    court.finds(
+    harness.sees("n1", accepted, recovered(4), new Recovered(7, ONE, 0, 0, 0));
+    harness.findsNothing();
+    harness.sees("n1", recovered(3));
+    harness.finds(
         "n1 had accepted a value for slot 4 and came back with slots up to 3",
         accepted,
         recovered(3));
@@ -126,22 +128,22 @@ class CauseInvariantsTest {
   @Nested
   @DisplayName("reads are current")
   class Reads {
-    private final InvariantHarness court =
+    private final InvariantHarness harness =
         new InvariantHarness(new ReadsAreCurrent(configurations(), Duration.ofNanos(150)));
     private final Acknowledged acknowledged = new Acknowledged(SESSION, 1, 5);
 
     @Test
     void leaderKnowsWhatWasAcknowledged() {
-      court.sees("n1", acknowledged).sees("n2", new BecameLeader(TWO, 3));
-      court.sees("n2", new ReadsBegan(TWO, 5, false));
-      court.findsNothing();
+      harness.sees("n1", acknowledged).sees("n2", new BecameLeader(TWO, 3));
+      harness.sees("n2", new ReadsBegan(TWO, 5, false));
+      harness.findsNothing();
     }
 
     @Test
     void leaderLacksWhatWasAcknowledged() {
-      court.sees("n1", acknowledged).sees("n2", new BecameLeader(TWO, 3));
-      court.sees("n2", new ReadsBegan(TWO, 4, false));
-      court.finds(
+      harness.sees("n1", acknowledged).sees("n2", new BecameLeader(TWO, 3));
+      harness.sees("n2", new ReadsBegan(TWO, 4, false));
+      harness.finds(
           "n2, leader with ballot 2.n2, answers reads as of slot 4, and slot 5 was acknowledged",
           acknowledged,
           new ReadsBegan(TWO, 4, false));
@@ -149,42 +151,42 @@ class CauseInvariantsTest {
 
     @Test
     void nobodyConfirmed() {
-      court.sees("n1", new BecameLeader(ONE, 1), new ReadsBegan(ONE, 0, true));
-      court.finds(
+      harness.sees("n1", new BecameLeader(ONE, 1), new ReadsBegan(ONE, 0, true));
+      harness.finds(
           "n1, leader with ballot 1.n1, answers reads and nobody confirmed that it still leads",
           new ReadsBegan(ONE, 0, true));
     }
 
     @Test
     void newerLeaderDecidesNothing() {
-      court.sees("n1", new Executed(1, A)).sees("n2", new BecameLeader(TWO, 1));
-      court.sees("n2", new Chosen(1, TWO, A)).sees("n1", new ReadByLease(ONE));
-      court.findsNothing();
+      harness.sees("n1", new Executed(1, A)).sees("n2", new BecameLeader(TWO, 1));
+      harness.sees("n2", new Chosen(1, TWO, A)).sees("n1", new ReadByLease(ONE));
+      harness.findsNothing();
     }
 
     @Test
     void newerLeaderDecides() {
-      court.sees("n1", new Executed(1, A)).sees("n2", new Chosen(2, TWO, A));
-      court.sees("n1", new ReadByLease(ONE));
-      court.finds(
+      harness.sees("n1", new Executed(1, A)).sees("n2", new Chosen(2, TWO, A));
+      harness.sees("n1", new ReadByLease(ONE));
+      harness.finds(
           "n1, leader with ballot 1.n1, answers reads by its lease while a newer leader decides",
           new ReadByLease(ONE));
     }
 
     @Test
     void leaseIsOver() {
-      court.sees("n1", new ReadByLateLease(ONE, 149, false));
-      court.findsNothing();
-      court.sees("n1", new ReadByLateLease(ONE, 150, false));
-      court.finds(
+      harness.sees("n1", new ReadByLateLease(ONE, 149, false));
+      harness.findsNothing();
+      harness.sees("n1", new ReadByLateLease(ONE, 150, false));
+      harness.finds(
           "n1, leader with ballot 1.n1, answers reads by a lease that lasts 150ns and is older",
           new ReadByLateLease(ONE, 150, false));
     }
 
     @Test
     void leaseWasGivenUp() {
-      court.sees("n1", new ReadByLateLease(ONE, 10, true));
-      court.finds(
+      harness.sees("n1", new ReadByLateLease(ONE, 10, true));
+      harness.finds(
           "n1, leader with ballot 1.n1, answers reads by its lease after it told another to take"
               + " over",
           new ReadByLateLease(ONE, 10, true));
@@ -194,11 +196,11 @@ class CauseInvariantsTest {
   @Test
   @DisplayName("a command takes effect in one slot")
   void once() {
-    InvariantHarness court = new InvariantHarness(new ExecutedOnce());
-    court.sees("n1", new Executed(3, A), new Acknowledged(SESSION, 1, 3), new Executed(4, A));
-    court.findsNothing();
-    court.sees("n1", new Acknowledged(SESSION, 1, 4));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new ExecutedOnce());
+    harness.sees("n1", new Executed(3, A), new Acknowledged(SESSION, 1, 3), new Executed(4, A));
+    harness.findsNothing();
+    harness.sees("n1", new Acknowledged(SESSION, 1, 4));
+    harness.finds(
         "n1 executed c1's command 1 again at 4, which had taken effect at 3",
         new Executed(3, A),
         new Acknowledged(SESSION, 1, 4));
@@ -207,19 +209,19 @@ class CauseInvariantsTest {
   @Nested
   @DisplayName("the members change once the last ones govern")
   class Changes {
-    private final InvariantHarness court = new InvariantHarness(new OneChangeAtATime(WINDOW));
+    private final InvariantHarness harness = new InvariantHarness(new OneChangeAtATime(WINDOW));
 
     @Test
     void lastOnesGovern() {
-      court.sees("n1", new Proposed(3, ONE, MEMBERS), new Executed(3, MEMBERS));
-      court.sees("n1", new Proposed(11, ONE, MEMBERS));
-      court.findsNothing();
+      harness.sees("n1", new Proposed(3, ONE, MEMBERS), new Executed(3, MEMBERS));
+      harness.sees("n1", new Proposed(11, ONE, MEMBERS));
+      harness.findsNothing();
     }
 
     @Test
     void lastOnesAreChosen() {
-      court.sees("n1", new Executed(3, MEMBERS), new Proposed(10, ONE, MEMBERS));
-      court.finds(
+      harness.sees("n1", new Executed(3, MEMBERS), new Proposed(10, ONE, MEMBERS));
+      harness.finds(
           "n1 changes the members in slot 10, before those of slot 3 govern",
           new Executed(3, MEMBERS),
           new Proposed(10, ONE, MEMBERS));
@@ -227,8 +229,8 @@ class CauseInvariantsTest {
 
     @Test
     void lastOnesAreProposed() {
-      court.sees("n1", new Proposed(3, ONE, MEMBERS), new Proposed(4, ONE, MEMBERS));
-      court.finds(
+      harness.sees("n1", new Proposed(3, ONE, MEMBERS), new Proposed(4, ONE, MEMBERS));
+      harness.finds(
           "n1 changes the members in slot 4, before those of slot 3 govern",
           new Proposed(3, ONE, MEMBERS),
           new Proposed(4, ONE, MEMBERS));
@@ -238,32 +240,32 @@ class CauseInvariantsTest {
     @Test
     void earlierLeadersChangeIsProposedAgain() {
       Ballot three = new Ballot(3, NodeId.of("n1"));
-      court.sees("n1", new Proposed(5, ONE, MEMBERS));
-      court.sees("n2", new Proposed(1, TWO, MEMBERS), new Executed(1, MEMBERS));
-      court.sees("n1", new Executed(1, MEMBERS), new Proposed(5, three, MEMBERS));
-      court.findsNothing();
+      harness.sees("n1", new Proposed(5, ONE, MEMBERS));
+      harness.sees("n2", new Proposed(1, TWO, MEMBERS), new Executed(1, MEMBERS));
+      harness.sees("n1", new Executed(1, MEMBERS), new Proposed(5, three, MEMBERS));
+      harness.findsNothing();
     }
   }
 
   @Test
   @DisplayName("a leader proposes no more than a window ahead")
   void window() {
-    InvariantHarness court = new InvariantHarness(new DecidersAreKnown(WINDOW));
-    court.sees("n1", new Executed(3, A), new Proposed(11, ONE, A));
-    court.findsNothing();
-    court.sees("n1", new Proposed(12, ONE, A));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new DecidersAreKnown(WINDOW));
+    harness.sees("n1", new Executed(3, A), new Proposed(11, ONE, A));
+    harness.findsNothing();
+    harness.sees("n1", new Proposed(12, ONE, A));
+    harness.finds(
         "n1 proposed for slot 12, and knows who decides up to slot 11", new Proposed(12, ONE, A));
   }
 
   @Test
   @DisplayName("a leader that finds no quorum steps down")
   void quorum() {
-    InvariantHarness court = new InvariantHarness(new LeaderHasQuorum());
-    court.sees("n1", new BecameLeader(ONE, 1), new LostQuorum(ONE), new LostQuorum(TWO));
-    court.findsNothing();
-    court.sees("n1", new LostQuorum(TWO));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new LeaderHasQuorum());
+    harness.sees("n1", new BecameLeader(ONE, 1), new LostQuorum(ONE), new LostQuorum(TWO));
+    harness.findsNothing();
+    harness.sees("n1", new LostQuorum(TWO));
+    harness.finds(
         "n1 stayed leader with ballot 2.n2 although no quorum answered it",
         new LostQuorum(TWO),
         new LostQuorum(TWO));
@@ -272,11 +274,11 @@ class CauseInvariantsTest {
   @Test
   @DisplayName("nobody helps to replace a leader that it hears")
   void heeded() {
-    InvariantHarness court = new InvariantHarness(new LeadersAreHeeded());
+    InvariantHarness harness = new InvariantHarness(new LeadersAreHeeded());
     HeededRival rival = new HeededRival(ONE, NodeId.of("n2"));
-    court.sees("n2", new BecameLeader(TWO, 1));
-    court.findsNothing();
-    court.sees("n3", rival);
-    court.finds("n3 helps n2 to replace the leader with ballot 1.n1, which it hears", rival);
+    harness.sees("n2", new BecameLeader(TWO, 1));
+    harness.findsNothing();
+    harness.sees("n3", rival);
+    harness.finds("n3 helps n2 to replace the leader with ballot 1.n1, which it hears", rival);
   }
 }

@@ -41,12 +41,12 @@ class InvariantsTest {
   @Test
   @DisplayName("agreement: a server executes another value than was chosen")
   void agreement() {
-    InvariantHarness court = new InvariantHarness(new Agreement());
-    court.sees("n1", new Chosen(1, ONE, A), new Executed(1, A)).sees("n2", new Executed(1, A));
-    court.sees("n2", new Chosen(2, TWO, B));
-    court.findsNothing();
-    court.sees("n3", new Executed(1, B));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new Agreement());
+    harness.sees("n1", new Chosen(1, ONE, A), new Executed(1, A)).sees("n2", new Executed(1, A));
+    harness.sees("n2", new Chosen(2, TWO, B));
+    harness.findsNothing();
+    harness.sees("n3", new Executed(1, B));
+    harness.finds(
         "n1 and n3 know different values as chosen in slot 1",
         new Chosen(1, ONE, A),
         new Executed(1, B));
@@ -55,23 +55,23 @@ class InvariantsTest {
   @Test
   @DisplayName("validity: an acceptor accepts what was proposed for another slot")
   void validity() {
-    InvariantHarness court = new InvariantHarness(new Validity());
-    court.sees("n1", new Proposed(1, ONE, A)).sees("n2", new Accepted(FIRST, 1, ONE, A));
-    court.findsNothing();
+    InvariantHarness harness = new InvariantHarness(new Validity());
+    harness.sees("n1", new Proposed(1, ONE, A)).sees("n2", new Accepted(FIRST, 1, ONE, A));
+    harness.findsNothing();
     Accepted other = new Accepted(FIRST, 2, ONE, A);
-    court.sees("n2", other);
-    court.finds("n2 accepted for slot 2 under ballot 1.n1 what nobody proposed", other);
+    harness.sees("n2", other);
+    harness.finds("n2 accepted for slot 2 under ballot 1.n1 what nobody proposed", other);
   }
 
   @Test
   @DisplayName("one value per ballot: a leader proposes two values for a slot")
   void oneValue() {
-    InvariantHarness court = new InvariantHarness(new OneValuePerBallot());
-    court.sees("n1", new Proposed(1, ONE, A), new Proposed(1, ONE, A), new Proposed(2, ONE, B));
-    court.sees("n2", new Proposed(1, TWO, B));
-    court.findsNothing();
-    court.sees("n1", new Proposed(1, ONE, B));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new OneValuePerBallot());
+    harness.sees("n1", new Proposed(1, ONE, A), new Proposed(1, ONE, A), new Proposed(2, ONE, B));
+    harness.sees("n2", new Proposed(1, TWO, B));
+    harness.findsNothing();
+    harness.sees("n1", new Proposed(1, ONE, B));
+    harness.finds(
         "two values were proposed for slot 1 under ballot 1.n1",
         new Proposed(1, ONE, A),
         new Proposed(1, ONE, B));
@@ -80,26 +80,26 @@ class InvariantsTest {
   @Test
   @DisplayName("promises grow: an acceptor that has its disk answers a lower ballot")
   void promises() {
-    InvariantHarness court = new InvariantHarness(new PromisesGrow());
+    InvariantHarness harness = new InvariantHarness(new PromisesGrow());
     Accepted accepted = new Accepted(FIRST, 1, ONE, A);
-    court.sees("n1", accepted, new Promised(FIRST, TWO), new Promised(FIRST, TWO));
-    court.sees("n1", new Accepted(7, 1, ONE, A)).sees("n2", accepted);
-    court.findsNothing();
-    court.sees("n1", accepted);
-    court.finds(
+    harness.sees("n1", accepted, new Promised(FIRST, TWO), new Promised(FIRST, TWO));
+    harness.sees("n1", new Accepted(7, 1, ONE, A)).sees("n2", accepted);
+    harness.findsNothing();
+    harness.sees("n1", accepted);
+    harness.finds(
         "the promise of n1 went back from ballot 2.n2 to 1.n1", new Promised(FIRST, TWO), accepted);
   }
 
   @Test
   @DisplayName("chosen by quorum: another disk has no vote")
   void chosenByQuorum() {
-    InvariantHarness court = new InvariantHarness(new ChosenByQuorum(configurations()));
+    InvariantHarness harness = new InvariantHarness(new ChosenByQuorum(configurations()));
     Accepted accepted = new Accepted(FIRST, 1, ONE, A);
-    court.sees("n1", accepted).sees("n2", accepted).sees("n1", new Chosen(1, ONE, A));
-    court.findsNothing();
-    court.sees("n1", new Accepted(FIRST, 2, ONE, B)).sees("n2", new Accepted(7, 2, ONE, B));
-    court.sees("n1", new Chosen(2, ONE, B));
-    court.finds(
+    harness.sees("n1", accepted).sees("n2", accepted).sees("n1", new Chosen(1, ONE, A));
+    harness.findsNothing();
+    harness.sees("n1", new Accepted(FIRST, 2, ONE, B)).sees("n2", new Accepted(7, 2, ONE, B));
+    harness.sees("n1", new Chosen(2, ONE, B));
+    harness.finds(
         "n1 takes slot 2 for chosen under ballot 1.n1, which only [n1, n2 with disk 7] accepted",
         new Chosen(2, ONE, B));
   }
@@ -111,19 +111,19 @@ class InvariantsTest {
   @Test
   @DisplayName("quorums intersect: a leader proposes by promises of none that chose the slot")
   void promisedByOthers() {
-    InvariantHarness court = new InvariantHarness(new QuorumsIntersect());
+    InvariantHarness harness = new InvariantHarness(new QuorumsIntersect());
     Accepted accepted = new Accepted(FIRST, 1, ONE, A);
-    court.sees("n1", new Promised(FIRST, ONE), new Proposed(1, ONE, A), accepted);
-    court.sees("n2", accepted, new Promised(FIRST, TWO)).sees("n1", new Chosen(1, ONE, A));
-    court.sees("n2", new Proposed(1, TWO, A));
-    court.findsNothing();
+    harness.sees("n1", new Promised(FIRST, ONE), new Proposed(1, ONE, A), accepted);
+    harness.sees("n2", accepted, new Promised(FIRST, TWO)).sees("n1", new Chosen(1, ONE, A));
+    harness.sees("n2", new Proposed(1, TWO, A));
+    harness.findsNothing();
 
     Ballot three = new Ballot(3, NodeId.of("n3"));
-    court.sees("n3", new Promised(FIRST, three)).sees("n2", new Promised(7, three));
-    court.sees("n3", new Proposed(2, three, B));
-    court.findsNothing();
-    court.sees("n3", new Proposed(1, three, B));
-    court.finds(
+    harness.sees("n3", new Promised(FIRST, three)).sees("n2", new Promised(7, three));
+    harness.sees("n3", new Proposed(2, three, B));
+    harness.findsNothing();
+    harness.sees("n3", new Proposed(1, three, B));
+    harness.finds(
         "n1 and n3 went by quorums for slot 1 that have no member in common",
         new Chosen(1, ONE, A),
         new Proposed(1, three, B));
@@ -132,12 +132,12 @@ class InvariantsTest {
   @Test
   @DisplayName("quorums intersect: a value is chosen by none that promised a later ballot")
   void chosenByOthers() {
-    InvariantHarness court = new InvariantHarness(new QuorumsIntersect());
-    court.sees("n3", new Promised(FIRST, TWO)).sees("n2", new Promised(FIRST, TWO));
-    court.sees("n2", new Proposed(1, TWO, B)).sees("n1", new Accepted(FIRST, 1, ONE, A));
-    court.findsNothing();
-    court.sees("n1", new Chosen(1, ONE, A));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new QuorumsIntersect());
+    harness.sees("n3", new Promised(FIRST, TWO)).sees("n2", new Promised(FIRST, TWO));
+    harness.sees("n2", new Proposed(1, TWO, B)).sees("n1", new Accepted(FIRST, 1, ONE, A));
+    harness.findsNothing();
+    harness.sees("n1", new Chosen(1, ONE, A));
+    harness.finds(
         "n2 and n1 went by quorums for slot 1 that have no member in common",
         new Proposed(1, TWO, B),
         new Chosen(1, ONE, A));
@@ -146,33 +146,33 @@ class InvariantsTest {
   @Test
   @DisplayName("holes are filled: a leader leaves a slot out that it has not executed")
   void holes() {
-    InvariantHarness court = new InvariantHarness(new HolesAreFilled());
-    court.sees("n1", new BecameLeader(ONE, 3), new Proposed(3, ONE, A), new Executed(4, B));
-    court.sees("n1", new Proposed(5, ONE, new NoOp()));
-    court.findsNothing();
-    court.sees("n1", new Proposed(7, ONE, B));
-    court.finds("n1 proposed for slot 7 and left slot 6 empty", new Proposed(7, ONE, B));
+    InvariantHarness harness = new InvariantHarness(new HolesAreFilled());
+    harness.sees("n1", new BecameLeader(ONE, 3), new Proposed(3, ONE, A), new Executed(4, B));
+    harness.sees("n1", new Proposed(5, ONE, new NoOp()));
+    harness.findsNothing();
+    harness.sees("n1", new Proposed(7, ONE, B));
+    harness.finds("n1 proposed for slot 7 and left slot 6 empty", new Proposed(7, ONE, B));
   }
 
   @Test
   @DisplayName("execution in order: a server executes a slot again")
   void execution() {
-    InvariantHarness court = new InvariantHarness(new ExecutionInOrder());
-    court.sees("n1", new Executed(1, A), new InstalledSnapshot(5, 9), new Executed(6, B));
-    court.sees("n1", new Recovered(FIRST, ONE, 5, 6, 6), new Executed(6, B));
-    court.findsNothing();
-    court.sees("n1", new Executed(6, B));
-    court.finds("n1 executed slot 6 after slot 6", new Executed(6, B));
+    InvariantHarness harness = new InvariantHarness(new ExecutionInOrder());
+    harness.sees("n1", new Executed(1, A), new InstalledSnapshot(5, 9), new Executed(6, B));
+    harness.sees("n1", new Recovered(FIRST, ONE, 5, 6, 6), new Executed(6, B));
+    harness.findsNothing();
+    harness.sees("n1", new Executed(6, B));
+    harness.finds("n1 executed slot 6 after slot 6", new Executed(6, B));
   }
 
   @Test
   @DisplayName("acknowledged is chosen: a client is told of a slot that has another value")
   void acknowledged() {
-    InvariantHarness court = new InvariantHarness(new AcknowledgedIsChosen());
-    court.sees("n1", new Chosen(1, ONE, A), new Acknowledged(SESSION, 1, 1));
-    court.findsNothing();
-    court.sees("n1", new Acknowledged(SESSION, 2, 1));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new AcknowledgedIsChosen());
+    harness.sees("n1", new Chosen(1, ONE, A), new Acknowledged(SESSION, 1, 1));
+    harness.findsNothing();
+    harness.sees("n1", new Acknowledged(SESSION, 2, 1));
+    harness.finds(
         "n1 acknowledged c1's command 2 in slot 1, where something else was chosen",
         new Chosen(1, ONE, A),
         new Acknowledged(SESSION, 2, 1));
@@ -181,12 +181,12 @@ class InvariantsTest {
   @Test
   @DisplayName("snapshots agree: two of the same slots differ")
   void snapshots() {
-    InvariantHarness court = new InvariantHarness(new SnapshotsAgree());
-    court.sees("n1", new TookSnapshot(5, 9)).sees("n2", new InstalledSnapshot(5, 9));
-    court.sees("n2", new TookSnapshot(6, 8));
-    court.findsNothing();
-    court.sees("n3", new TookSnapshot(5, 8));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new SnapshotsAgree());
+    harness.sees("n1", new TookSnapshot(5, 9)).sees("n2", new InstalledSnapshot(5, 9));
+    harness.sees("n2", new TookSnapshot(6, 8));
+    harness.findsNothing();
+    harness.sees("n3", new TookSnapshot(5, 8));
+    harness.finds(
         "the snapshots of n1 and n3 up to slot 5 differ",
         new TookSnapshot(5, 9),
         new TookSnapshot(5, 8));

@@ -35,57 +35,58 @@ class InvariantsTest {
   @Test
   @DisplayName("agreement: two learners learn different values for one key")
   void agreement() {
-    InvariantHarness court = new InvariantHarness(new AgreementInvariant("paxos"));
-    court.sees("n1", learned("k", A1)).sees("n2", learned("k", A2), learned("other", B2));
-    court.findsNothing();
-    court.sees("n3", learned("k", B2));
-    court.finds("n1 learned that k is a, and n3 that it is b", learned("k", A1), learned("k", B2));
+    InvariantHarness harness = new InvariantHarness(new AgreementInvariant("paxos"));
+    harness.sees("n1", learned("k", A1)).sees("n2", learned("k", A2), learned("other", B2));
+    harness.findsNothing();
+    harness.sees("n3", learned("k", B2));
+    harness.finds(
+        "n1 learned that k is a, and n3 that it is b", learned("k", A1), learned("k", B2));
   }
 
   @Test
   @DisplayName("validity: a value that nobody proposed, for this key, is issued or learned")
   void validity() {
-    InvariantHarness court = new InvariantHarness(new ValidityInvariant("paxos"));
-    court.sees("n1", new Proposed("k", "a"), new Issued("k", A1)).sees("n2", learned("k", A1));
-    court.findsNothing();
-    court.sees("n2", learned("other", A1));
-    court.finds("n2 took a for other, which nobody had proposed", learned("other", A1));
+    InvariantHarness harness = new InvariantHarness(new ValidityInvariant("paxos"));
+    harness.sees("n1", new Proposed("k", "a"), new Issued("k", A1)).sees("n2", learned("k", A1));
+    harness.findsNothing();
+    harness.sees("n2", learned("other", A1));
+    harness.finds("n2 took a for other, which nobody had proposed", learned("other", A1));
   }
 
   @Test
   @DisplayName("integrity: a learner learns a key twice in one life")
   void integrity() {
-    InvariantHarness court = new InvariantHarness(new LearnOnceInvariant("paxos"));
-    court
+    InvariantHarness harness = new InvariantHarness(new LearnOnceInvariant("paxos"));
+    harness
         .sees("n1", learned("k", A1), new Started(1), learned("k", A1))
         .sees("n2", learned("k", A1));
-    court.findsNothing();
-    court.sees("n1", learned("k", A2));
-    court.finds("n1 learned k twice", learned("k", A1), learned("k", A2));
+    harness.findsNothing();
+    harness.sees("n1", learned("k", A2));
+    harness.finds("n1 learned k twice", learned("k", A1), learned("k", A2));
   }
 
   @Test
   @DisplayName("promises grow: an acceptor answers a lower ballot")
   void answersLower() {
-    InvariantHarness court = new InvariantHarness(new MonotonicPromiseInvariant("paxos"));
+    InvariantHarness harness = new InvariantHarness(new MonotonicPromiseInvariant("paxos"));
     Promised two = new Promised("k", TWO, Optional.empty());
     ProposalAccepted one = new ProposalAccepted("k", A1);
-    court.sees("n1", two, two).sees("n2", one);
-    court.findsNothing();
-    court.sees("n1", one);
-    court.finds("n1 answered ballot 1.n1 after ballot 2.n2", two, one);
+    harness.sees("n1", two, two).sees("n2", one);
+    harness.findsNothing();
+    harness.sees("n1", one);
+    harness.finds("n1 answered ballot 1.n1 after ballot 2.n2", two, one);
   }
 
   @Test
   @DisplayName("promises grow: an acceptor does not tell what it has accepted")
   void keepsSilent() {
-    InvariantHarness court = new InvariantHarness(new MonotonicPromiseInvariant("paxos"));
+    InvariantHarness harness = new InvariantHarness(new MonotonicPromiseInvariant("paxos"));
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
     Promised silent = new Promised("k", TWO, Optional.empty());
-    court.sees("n1", accepted, new Promised("k", TWO, Optional.of(A1)));
-    court.findsNothing();
-    court.sees("n1", silent);
-    court.finds(
+    harness.sees("n1", accepted, new Promised("k", TWO, Optional.of(A1)));
+    harness.findsNothing();
+    harness.sees("n1", silent);
+    harness.finds(
         "n1 promised ballot 2.n2 and did not tell that it had accepted a in ballot 1.n1",
         accepted,
         silent);
@@ -94,11 +95,11 @@ class InvariantsTest {
   @Test
   @DisplayName("one value per ballot: a ballot is issued twice")
   void oneValue() {
-    InvariantHarness court = new InvariantHarness(new OneValuePerBallotInvariant("paxos"));
-    court.sees("n1", new Issued("k", A1), new Issued("k", A2), new Issued("other", B1));
-    court.findsNothing();
-    court.sees("n2", new Issued("k", B1));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new OneValuePerBallotInvariant("paxos"));
+    harness.sees("n1", new Issued("k", A1), new Issued("k", A2), new Issued("other", B1));
+    harness.findsNothing();
+    harness.sees("n2", new Issued("k", B1));
+    harness.finds(
         "n1 and n2 both issued a value for k in ballot 1.n1",
         new Issued("k", A1),
         new Issued("k", B1));
@@ -107,25 +108,25 @@ class InvariantsTest {
   @Test
   @DisplayName("chosen by quorum: acceptances of two ballots do not add up")
   void chosenByQuorum() {
-    InvariantHarness court = new InvariantHarness(new ChosenByQuorumInvariant("paxos", THREE));
-    court.sees("n1", new ProposalAccepted("k", A1)).sees("n2", new ProposalAccepted("k", A2));
-    court.sees("n3", new ProposalAccepted("k", A2), learned("k", A2));
-    court.findsNothing();
-    court.sees("n3", learned("k", A1));
-    court.finds(
+    InvariantHarness harness = new InvariantHarness(new ChosenByQuorumInvariant("paxos", THREE));
+    harness.sees("n1", new ProposalAccepted("k", A1)).sees("n2", new ProposalAccepted("k", A2));
+    harness.sees("n3", new ProposalAccepted("k", A2), learned("k", A2));
+    harness.findsNothing();
+    harness.sees("n3", learned("k", A1));
+    harness.finds(
         "n3 learned that k is a in ballot 1.n1, which no quorum had accepted", learned("k", A1));
   }
 
   @Test
   @DisplayName("chosen stays: another value is issued in a higher ballot")
   void chosenStays() {
-    InvariantHarness court =
+    InvariantHarness harness =
         new InvariantHarness(new ChosenValueStabilityInvariant("paxos", THREE));
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
-    court.sees("n1", new Issued("k", A1), accepted).sees("n2", accepted, new Issued("k", A2));
-    court.findsNothing();
-    court.sees("n2", new Issued("k", B2));
-    court.finds(
+    harness.sees("n1", new Issued("k", A1), accepted).sees("n2", accepted, new Issued("k", A2));
+    harness.findsNothing();
+    harness.sees("n2", new Issued("k", B2));
+    harness.finds(
         "k = a in ballot 1.n1 was chosen, and yet b in ballot 2.n2 was issued",
         accepted,
         new Issued("k", B2));
@@ -134,11 +135,11 @@ class InvariantsTest {
   @Test
   @DisplayName("chosen stays: the other value was issued before this one was chosen")
   void issuedBefore() {
-    InvariantHarness court =
+    InvariantHarness harness =
         new InvariantHarness(new ChosenValueStabilityInvariant("paxos", THREE));
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
-    court.sees("n2", new Issued("k", B2)).sees("n1", accepted).sees("n2", accepted);
-    court.finds(
+    harness.sees("n2", new Issued("k", B2)).sees("n1", accepted).sees("n2", accepted);
+    harness.finds(
         "k = a in ballot 1.n1 was chosen, and yet b in ballot 2.n2 was issued",
         new Issued("k", B2),
         accepted);
@@ -147,22 +148,22 @@ class InvariantsTest {
   @Test
   @DisplayName("highest accepted: a proposer may go by any quorum of those who promised")
   void highestAccepted() {
-    InvariantHarness court =
+    InvariantHarness harness =
         new InvariantHarness(new HighestAcceptedValueInvariant("paxos", THREE));
-    court.sees("n1", new Promised("k", TWO, Optional.of(A1)));
-    court.sees("n2", new Promised("k", TWO, Optional.empty()), new Issued("k", A2));
-    court.sees("n3", new Promised("k", TWO, Optional.empty()), new Issued("k", B2));
-    court.findsNothing();
+    harness.sees("n1", new Promised("k", TWO, Optional.of(A1)));
+    harness.sees("n2", new Promised("k", TWO, Optional.empty()), new Issued("k", A2));
+    harness.sees("n3", new Promised("k", TWO, Optional.empty()), new Issued("k", B2));
+    harness.findsNothing();
   }
 
   @Test
   @DisplayName("highest accepted: a proposer insists on its own value")
   void insists() {
-    InvariantHarness court =
+    InvariantHarness harness =
         new InvariantHarness(new HighestAcceptedValueInvariant("paxos", THREE));
-    court.sees("n1", new Promised("k", TWO, Optional.of(A1)));
-    court.sees("n2", new Promised("k", TWO, Optional.empty()), new Issued("k", B2));
-    court.finds(
+    harness.sees("n1", new Promised("k", TWO, Optional.of(A1)));
+    harness.sees("n2", new Promised("k", TWO, Optional.empty()), new Issued("k", B2));
+    harness.finds(
         "n2 issued k = b in ballot 2.n2, which is not the highest that a quorum told of",
         new Issued("k", B2));
   }
@@ -170,17 +171,17 @@ class InvariantsTest {
   @Test
   @DisplayName("quorums intersect: a value is issued by promises of none that chose another")
   void quorumsIntersect() {
-    InvariantHarness court = new InvariantHarness(new QuorumIntersectionInvariant("paxos"));
+    InvariantHarness harness = new InvariantHarness(new QuorumIntersectionInvariant("paxos"));
     Promised promised = new Promised("k", TWO, Optional.empty());
     ProposalAccepted accepted = new ProposalAccepted("k", A1);
-    court.sees("n1", accepted).sees("n2", accepted, promised, new Issued("k", B2));
-    court.sees("n1", learned("k", A1), new Learned("k", B2, false));
-    court.findsNothing();
+    harness.sees("n1", accepted).sees("n2", accepted, promised, new Issued("k", B2));
+    harness.sees("n1", learned("k", A1), new Learned("k", B2, false));
+    harness.findsNothing();
 
     Ballot three = new Ballot(3, NodeId.of("n3"), 1);
     Issued issued = new Issued("k", new Proposal(three, "c"));
-    court.sees("n3", new Promised("k", three, Optional.empty()), issued);
-    court.finds(
+    harness.sees("n3", new Promised("k", three, Optional.empty()), issued);
+    harness.finds(
         "n1 and n3 went by quorums for k that have no acceptor in common",
         learned("k", A1),
         issued);

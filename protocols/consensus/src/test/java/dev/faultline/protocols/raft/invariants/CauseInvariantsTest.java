@@ -56,89 +56,90 @@ class CauseInvariantsTest {
 
   @Nested
   class OneVotePerTermRule {
-    private final InvariantHarness court = new InvariantHarness(new OneVotePerTerm());
+    private final InvariantHarness harness = new InvariantHarness(new OneVotePerTerm());
 
     @Test
     void votesAgain() {
-      court.sees("n3", new Voted(1, N1), new Voted(1, N1), new Voted(2, N2));
-      court.sees("n2", new Voted(1, N2));
-      court.findsNothing();
+      harness.sees("n3", new Voted(1, N1), new Voted(1, N1), new Voted(2, N2));
+      harness.sees("n2", new Voted(1, N2));
+      harness.findsNothing();
     }
 
     @Test
     void votesForTwo() {
-      court.sees("n3", new Voted(1, N1), new Voted(1, N2));
-      court.finds("n3 voted for n1 and for n2 in term 1", new Voted(1, N1), new Voted(1, N2));
+      harness.sees("n3", new Voted(1, N1), new Voted(1, N2));
+      harness.finds("n3 voted for n1 and for n2 in term 1", new Voted(1, N1), new Voted(1, N2));
     }
 
     @Test
     void anotherDiskIsAnotherMember() {
-      court.sees("n3", new Voted(1, N1), new FoundBlankDisk(7), new Voted(1, N2));
-      court.findsNothing();
+      harness.sees("n3", new Voted(1, N1), new FoundBlankDisk(7), new Voted(1, N2));
+      harness.findsNothing();
     }
   }
 
   @Nested
   class ElectedByMajorityRule {
-    private final InvariantHarness court = new InvariantHarness(new ElectedByMajority(servers(3)));
+    private final InvariantHarness harness =
+        new InvariantHarness(new ElectedByMajority(servers(3)));
 
     private void win(String leader, long term) {
-      court.sees(leader, new BecameLeader(term, 0, 0));
+      harness.sees(leader, new BecameLeader(term, 0, 0));
     }
 
     @Test
     void hasMajority() {
-      court.sees("n1", new Voted(2, N1)).sees("n3", new Voted(2, N1));
+      harness.sees("n1", new Voted(2, N1)).sees("n3", new Voted(2, N1));
       win("n1", 2);
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void countsOneVoteTwice() {
-      court.sees("n1", new Voted(2, N1), new Voted(2, N1));
+      harness.sees("n1", new Voted(2, N1), new Voted(2, N1));
       win("n1", 2);
-      court.finds(
+      harness.finds(
           "n1 became leader of term 2 without the votes of a majority", new BecameLeader(2, 0, 0));
     }
 
     @Test
     void countsVoteOfEarlierTerm() {
-      court.sees("n3", new Voted(1, N1)).sees("n1", new Voted(2, N1));
+      harness.sees("n3", new Voted(1, N1)).sees("n1", new Voted(2, N1));
       win("n1", 2);
-      court.finds(
+      harness.finds(
           "n1 became leader of term 2 without the votes of a majority", new BecameLeader(2, 0, 0));
     }
 
     /** Nobody heard of the terms in which it stood with the disk that it lost. */
     @Test
     void standsInEarlierTermWithAnotherDisk() {
-      court.sees("n1", new Voted(9, N1), new FoundBlankDisk(7), new Voted(3, N1));
-      court.sees("n3", new Voted(3, N1));
+      harness.sees("n1", new Voted(9, N1), new FoundBlankDisk(7), new Voted(3, N1));
+      harness.sees("n3", new Voted(3, N1));
       win("n1", 3);
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void needsBothMajoritiesWhileMembersChangeJointly() {
       Configuration joint =
           Configuration.initial(servers(3)).jointWith(List.of(new Member(NodeId.of("n4"), 4)));
-      court.sees("n1", new Configured(5, joint), new Voted(2, N1)).sees("n2", new Voted(2, N1));
+      harness.sees("n1", new Configured(5, joint), new Voted(2, N1)).sees("n2", new Voted(2, N1));
       win("n1", 2);
-      court.finds(
+      harness.finds(
           "n1 became leader of term 2 without the votes of a majority", new BecameLeader(2, 0, 0));
     }
   }
 
   @Nested
   class MembersTakePartRule {
-    private final InvariantHarness court = new InvariantHarness(new MembersTakePart());
+    private final InvariantHarness harness = new InvariantHarness(new MembersTakePart());
     private final Configuration withNewDisk =
         Configuration.initial(List.of(N1, N2)).withLearners(List.of(new Member(N3, 7)));
 
     @Test
     void votesForWhatItWas() {
-      court.sees("n3", new Voted(1, N1), new FoundBlankDisk(7), new Voted(2, N1));
-      court.finds(
+      harness.sees("n3", new Voted(1, N1), new FoundBlankDisk(7), new Voted(2, N1));
+      harness.finds(
           "n3 takes part with a blank disk that no configuration names",
           new FoundBlankDisk(7),
           new Voted(2, N1));
@@ -146,32 +147,32 @@ class CauseInvariantsTest {
 
     @Test
     void isAddedWithItsDisk() {
-      court.sees("n3", new FoundBlankDisk(7));
-      court.sees("n1", new Appended(4, 1, 1, withNewDisk));
-      court.sees("n3", new Appended(1, 1, 0, new NoOp()));
-      court.findsNothing();
+      harness.sees("n3", new FoundBlankDisk(7));
+      harness.sees("n1", new Appended(4, 1, 1, withNewDisk));
+      harness.sees("n3", new Appended(1, 1, 0, new NoOp()));
+      harness.findsNothing();
     }
   }
 
   @Nested
   class StoredByMajorityRule {
-    private final InvariantHarness court = new InvariantHarness(new StoredByMajority(servers(3)));
+    private final InvariantHarness harness = new InvariantHarness(new StoredByMajority(servers(3)));
 
     StoredByMajorityRule() {
-      court.sees("n1", recovered(0, 0), new BecameLeader(1, 0, 0));
-      court.sees("n2", recovered(0, 6), new BecameFollower(1));
+      harness.sees("n1", recovered(0, 0), new BecameLeader(1, 0, 0));
+      harness.sees("n2", recovered(0, 6), new BecameFollower(1));
     }
 
     @Test
     void comesBackWithWhatItConfirmed() {
-      court.sees("n1", new Matched(1, N2, 5)).sees("n2", recovered(1, 5));
-      court.findsNothing();
+      harness.sees("n1", new Matched(1, N2, 5)).sees("n2", recovered(1, 5));
+      harness.findsNothing();
     }
 
     @Test
     void comesBackWithLess() {
-      court.sees("n1", new Matched(1, N2, 5)).sees("n2", recovered(1, 4));
-      court.finds(
+      harness.sees("n1", new Matched(1, N2, 5)).sees("n2", recovered(1, 4));
+      harness.finds(
           "n2 was counted for entry 5 and came back with entries up to 4",
           new Matched(1, N2, 5),
           recovered(1, 4));
@@ -179,23 +180,23 @@ class CauseInvariantsTest {
 
     @Test
     void newerLeaderReplacedIt() {
-      court.sees("n1", new Matched(1, N2, 5));
-      court.sees("n2", new BecameFollower(2), new Truncated(3));
-      court.sees("n1", new Matched(1, N2, 6)).sees("n2", recovered(2, 2));
-      court.findsNothing();
+      harness.sees("n1", new Matched(1, N2, 5));
+      harness.sees("n2", new BecameFollower(2), new Truncated(3));
+      harness.sees("n1", new Matched(1, N2, 6)).sees("n2", recovered(2, 2));
+      harness.findsNothing();
     }
 
     @Test
     void snapshotReplacedIt() {
-      court.sees("n1", new Matched(1, N2, 5));
-      court.sees("n2", new SnapshotInstalled(3, 2, 0), recovered(1, 3));
-      court.findsNothing();
+      harness.sees("n1", new Matched(1, N2, 5));
+      harness.sees("n2", new SnapshotInstalled(3, 2, 0), recovered(1, 3));
+      harness.findsNothing();
     }
 
     @Test
     void leaderCountedItself() {
-      court.sees("n1", new Matched(1, N2, 5), new Committed(5, 1, 1, true), recovered(1, 3));
-      court.finds(
+      harness.sees("n1", new Matched(1, N2, 5), new Committed(5, 1, 1, true), recovered(1, 3));
+      harness.finds(
           "n1 was counted for entry 5 and came back with entries up to 3",
           new Committed(5, 1, 1, true),
           recovered(1, 3));
@@ -203,8 +204,8 @@ class CauseInvariantsTest {
 
     @Test
     void noMajorityConfirmed() {
-      court.sees("n1", new Committed(5, 1, 1, true));
-      court.finds(
+      harness.sees("n1", new Committed(5, 1, 1, true));
+      harness.finds(
           "n1, leader of term 1, committed entry 5, which no majority has confirmed",
           new Committed(5, 1, 1, true));
     }
@@ -213,84 +214,84 @@ class CauseInvariantsTest {
     void needsBothMajoritiesWhileMembersChangeJointly() {
       Configuration joint =
           Configuration.initial(servers(3)).jointWith(List.of(new Member(NodeId.of("n4"), 4)));
-      court.sees("n1", new Configured(4, joint), new Matched(1, N2, 5));
-      court.sees("n1", new Committed(5, 1, 1, true));
-      court.finds(
+      harness.sees("n1", new Configured(4, joint), new Matched(1, N2, 5));
+      harness.sees("n1", new Committed(5, 1, 1, true));
+      harness.finds(
           "n1, leader of term 1, committed entry 5, which no majority has confirmed",
           new Committed(5, 1, 1, true));
     }
 
     @Test
     void whoComesBackMayHaveConfirmedUnseen() {
-      court.sees("n1", new Configured(4, Configuration.initial(List.of(N1, N3))));
-      court.sees("n1", new Configured(5, Configuration.initial(servers(3))));
-      court.sees("n1", new Committed(6, 1, 1, true));
-      court.findsNothing();
+      harness.sees("n1", new Configured(4, Configuration.initial(List.of(N1, N3))));
+      harness.sees("n1", new Configured(5, Configuration.initial(servers(3))));
+      harness.sees("n1", new Committed(6, 1, 1, true));
+      harness.findsNothing();
     }
 
     @Test
     void leaderWasNotNeeded() {
-      court.sees("n1", new Matched(1, N2, 5), new Matched(1, N3, 5));
-      court.sees("n1", new Committed(5, 1, 1, true), recovered(1, 3));
-      court.findsNothing();
+      harness.sees("n1", new Matched(1, N2, 5), new Matched(1, N3, 5));
+      harness.sees("n1", new Committed(5, 1, 1, true), recovered(1, 3));
+      harness.findsNothing();
     }
   }
 
   @Nested
   class ReadsAreCurrentRule {
-    private final InvariantHarness court =
+    private final InvariantHarness harness =
         new InvariantHarness(new ReadsAreCurrent(servers(3), Duration.ofNanos(150)));
 
     @Test
     void hasCommittedInItsTerm() {
-      court.sees("n1", new BecameLeader(2, 4, 1), new Committed(5, 2, 2, true));
-      court.sees("n1", new ReadsBegan(2, false), new ReadByLateLease(2, 149, false));
-      court.findsNothing();
+      harness.sees("n1", new BecameLeader(2, 4, 1), new Committed(5, 2, 2, true));
+      harness.sees("n1", new ReadsBegan(2, false), new ReadByLateLease(2, 149, false));
+      harness.findsNothing();
     }
 
     @Test
     void doesNotKnowWhatIsCommitted() {
-      court.sees("n1", new Committed(4, 1, 1, false), new ReadsBegan(2, false));
-      court.finds(
+      harness.sees("n1", new Committed(4, 1, 1, false), new ReadsBegan(2, false));
+      harness.finds(
           "n1, leader of term 2, answers reads before it has committed an entry of its term",
           new ReadsBegan(2, false));
     }
 
     @Test
     void asksNobody() {
-      court.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
-      court.finds(
+      harness.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
+      harness.finds(
           "n1, leader of term 2, answers reads and nobody confirmed that it still leads",
           new ReadsBegan(2, true));
     }
 
     @Test
     void lastServerNeedsNobody() {
-      court.sees("n1", new Configured(3, Configuration.initial(servers(1))));
-      court.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
-      court.findsNothing();
+      harness.sees("n1", new Configured(3, Configuration.initial(servers(1))));
+      harness.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
+      harness.findsNothing();
     }
 
     @Test
     void leaseOutlastsTheLeader() {
-      court.sees("n2", new BecameLeader(3, 0, 0)).sees("n1", new ReadByLateLease(2, 140, false));
-      court.finds(
+      harness.sees("n2", new BecameLeader(3, 0, 0)).sees("n1", new ReadByLateLease(2, 140, false));
+      harness.finds(
           "n1, leader of term 2, answers reads by its lease while there is a newer leader",
           new ReadByLateLease(2, 140, false));
     }
 
     @Test
     void leaseIsOver() {
-      court.sees("n1", new ReadByLateLease(2, 150, false));
-      court.finds(
+      harness.sees("n1", new ReadByLateLease(2, 150, false));
+      harness.finds(
           "n1, leader of term 2, answers reads by a lease that lasts 150ns and is older",
           new ReadByLateLease(2, 150, false));
     }
 
     @Test
     void leaseIsGivenUp() {
-      court.sees("n1", new ReadByLateLease(2, 10, true));
-      court.finds(
+      harness.sees("n1", new ReadByLateLease(2, 10, true));
+      harness.finds(
           "n1, leader of term 2, answers reads by its lease after it told another to take over",
           new ReadByLateLease(2, 10, true));
     }
@@ -298,22 +299,22 @@ class CauseInvariantsTest {
 
   @Nested
   class ExecutedOnceRule {
-    private final InvariantHarness court = new InvariantHarness(new ExecutedOnce());
+    private final InvariantHarness harness = new InvariantHarness(new ExecutedOnce());
     private final Session session = new Session(NodeId.of("c1"), 1);
     private final Write write = new Write(session, 5, new Put("k", "v"));
 
     @Test
     void answersAgain() {
-      court.sees("n1", new Applied(1, 1, write), new Acknowledged(session, 5, 1));
-      court.sees("n1", new Applied(2, 1, write), new Acknowledged(session, 5, 1));
-      court.findsNothing();
+      harness.sees("n1", new Applied(1, 1, write), new Acknowledged(session, 5, 1));
+      harness.sees("n1", new Applied(2, 1, write), new Acknowledged(session, 5, 1));
+      harness.findsNothing();
     }
 
     @Test
     void executesAgain() {
-      court.sees("n1", new Applied(1, 1, write), new Applied(2, 1, write));
-      court.sees("n1", new Acknowledged(session, 5, 2));
-      court.finds(
+      harness.sees("n1", new Applied(1, 1, write), new Applied(2, 1, write));
+      harness.sees("n1", new Acknowledged(session, 5, 2));
+      harness.finds(
           "n1 executed c1's command 5 again at 2, which had taken effect at 1",
           new Applied(1, 1, write),
           new Acknowledged(session, 5, 2));
@@ -322,25 +323,25 @@ class CauseInvariantsTest {
 
   @Nested
   class VotersCaughtUpRule {
-    private final InvariantHarness court = new InvariantHarness(new VotersCaughtUp());
+    private final InvariantHarness harness = new InvariantHarness(new VotersCaughtUp());
     private final Configured learning =
         new Configured(
             7, Configuration.initial(List.of(N1, N2)).withLearners(List.of(new Member(N3, 3))));
 
     VotersCaughtUpRule() {
-      court.sees("n1", learning, new BecameLeader(2, 7, 1));
+      harness.sees("n1", learning, new BecameLeader(2, 7, 1));
     }
 
     @Test
     void hasCaughtUp() {
-      court.sees("n1", new Matched(2, N3, 7), new CaughtUp(2, N3));
-      court.findsNothing();
+      harness.sees("n1", new Matched(2, N3, 7), new CaughtUp(2, N3));
+      harness.findsNothing();
     }
 
     @Test
     void lacksWhatMadeItLearn() {
-      court.sees("n1", new Matched(2, N3, 6), new CaughtUp(2, N3));
-      court.finds("n1 gives n3 a vote, which has entries up to 6 of 7", new CaughtUp(2, N3));
+      harness.sees("n1", new Matched(2, N3, 6), new CaughtUp(2, N3));
+      harness.finds("n1 gives n3 a vote, which has entries up to 6 of 7", new CaughtUp(2, N3));
     }
   }
 
@@ -348,11 +349,11 @@ class CauseInvariantsTest {
   class ConductRules {
     @Test
     void leaderStaysWithoutMajority() {
-      InvariantHarness court = new InvariantHarness(new LeaderHasMajority());
-      court.sees("n1", new LostQuorum(2), new LostQuorum(3));
-      court.findsNothing();
-      court.sees("n1", new LostQuorum(3));
-      court.finds(
+      InvariantHarness harness = new InvariantHarness(new LeaderHasMajority());
+      harness.sees("n1", new LostQuorum(2), new LostQuorum(3));
+      harness.findsNothing();
+      harness.sees("n1", new LostQuorum(3));
+      harness.finds(
           "n1 stayed leader of term 3 although no majority answered it",
           new LostQuorum(3),
           new LostQuorum(3));
@@ -360,11 +361,11 @@ class CauseInvariantsTest {
 
     @Test
     void helpsRival() {
-      InvariantHarness court = new InvariantHarness(new LeadersAreHeeded());
-      court.sees("n1", new HeededRival(2, N3, true));
-      court.findsNothing();
-      court.sees("n1", new HeededRival(2, N3, false));
-      court.finds(
+      InvariantHarness harness = new InvariantHarness(new LeadersAreHeeded());
+      harness.sees("n1", new HeededRival(2, N3, true));
+      harness.findsNothing();
+      harness.sees("n1", new HeededRival(2, N3, false));
+      harness.finds(
           "n1 helps n3 to replace the leader of term 2, which it hears",
           new HeededRival(2, N3, false));
     }

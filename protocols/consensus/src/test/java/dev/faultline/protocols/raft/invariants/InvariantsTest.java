@@ -42,18 +42,18 @@ class InvariantsTest {
 
   @Nested
   class ElectionSafetyRule {
-    private final InvariantHarness court = new InvariantHarness(new ElectionSafety());
+    private final InvariantHarness harness = new InvariantHarness(new ElectionSafety());
 
     @Test
     void oneLeaderPerTerm() {
-      court.sees("n1", new BecameLeader(1, 0, 0)).sees("n2", new BecameLeader(2, 0, 0));
-      court.findsNothing();
+      harness.sees("n1", new BecameLeader(1, 0, 0)).sees("n2", new BecameLeader(2, 0, 0));
+      harness.findsNothing();
     }
 
     @Test
     void twoLeadersOfATerm() {
-      court.sees("n1", new BecameLeader(3, 0, 0)).sees("n2", new BecameLeader(3, 1, 1));
-      court.finds(
+      harness.sees("n1", new BecameLeader(3, 0, 0)).sees("n2", new BecameLeader(3, 1, 1));
+      harness.finds(
           "term 3 has two leaders, n1 and n2",
           new BecameLeader(3, 0, 0),
           new BecameLeader(3, 1, 1));
@@ -61,8 +61,8 @@ class InvariantsTest {
 
     @Test
     void leadsTwice() {
-      court.sees("n1", new BecameLeader(3, 0, 0)).sees("n1", new BecameLeader(3, 0, 0));
-      court.finds(
+      harness.sees("n1", new BecameLeader(3, 0, 0)).sees("n1", new BecameLeader(3, 0, 0));
+      harness.finds(
           "n1 was elected leader of term 3 twice",
           new BecameLeader(3, 0, 0),
           new BecameLeader(3, 0, 0));
@@ -71,21 +71,21 @@ class InvariantsTest {
 
   @Nested
   class LeaderAppendOnlyRule {
-    private final InvariantHarness court = new InvariantHarness(new LeaderAppendOnly());
+    private final InvariantHarness harness = new InvariantHarness(new LeaderAppendOnly());
 
     @Test
     void followersCut() {
-      court
+      harness
           .sees("n1", new BecameLeader(1, 0, 0), new BecameFollower(2), new Truncated(3))
           .sees("n2", new BecameLeader(2, 0, 0), recovered(2, 0, 0), new Truncated(1))
           .sees("n3", new BecameLeader(3, 0, 0), new BecameCandidate(4), new Truncated(1));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void aLeaderCuts() {
-      court.sees("n1", new BecameLeader(1, 5, 1), new Truncated(4));
-      court.finds(
+      harness.sees("n1", new BecameLeader(1, 5, 1), new Truncated(4));
+      harness.finds(
           "n1 removed entries from 4 on while it was leader",
           new BecameLeader(1, 5, 1),
           new Truncated(4));
@@ -94,20 +94,20 @@ class InvariantsTest {
 
   @Nested
   class LogMatchingRule {
-    private final InvariantHarness court = new InvariantHarness(new LogMatching());
+    private final InvariantHarness harness = new InvariantHarness(new LogMatching());
 
     @Test
     void differentTermsAtAnIndex() {
-      court
+      harness
           .sees("n1", new Appended(1, 1, 0, NO_OP), new Appended(2, 1, 1, WRITE))
           .sees("n2", new Appended(1, 1, 0, NO_OP), new Appended(2, 2, 1, NO_OP));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void differentCommands() {
-      court.sees("n1", new Appended(1, 1, 0, NO_OP)).sees("n2", new Appended(1, 1, 0, WRITE));
-      court.finds(
+      harness.sees("n1", new Appended(1, 1, 0, NO_OP)).sees("n2", new Appended(1, 1, 0, WRITE));
+      harness.finds(
           "the logs of n1 and n2 differ at or before entry 1 of term 1, which both hold",
           new Appended(1, 1, 0, NO_OP),
           new Appended(1, 1, 0, WRITE));
@@ -115,8 +115,8 @@ class InvariantsTest {
 
     @Test
     void differentPasts() {
-      court.sees("n1", new Appended(2, 3, 1, NO_OP)).sees("n2", new Appended(2, 3, 2, NO_OP));
-      court.finds(
+      harness.sees("n1", new Appended(2, 3, 1, NO_OP)).sees("n2", new Appended(2, 3, 2, NO_OP));
+      harness.finds(
           "the logs of n1 and n2 differ at or before entry 2 of term 3, which both hold",
           new Appended(2, 3, 1, NO_OP),
           new Appended(2, 3, 2, NO_OP));
@@ -125,24 +125,24 @@ class InvariantsTest {
 
   @Nested
   class LeaderCompletenessRule {
-    private final InvariantHarness court = new InvariantHarness(new LeaderCompleteness());
+    private final InvariantHarness harness = new InvariantHarness(new LeaderCompleteness());
     private final Appended first = new Appended(1, 1, 0, NO_OP);
     private final Appended second = new Appended(2, 1, 1, WRITE);
     private final Committed committed = new Committed(2, 1, 1, true);
 
     @Test
     void laterLeadersHaveIt() {
-      court
+      harness
           .sees("n1", new BecameLeader(1, 0, 0), first, second, committed)
           .sees("n2", first, second, new Appended(3, 1, 1, NO_OP), new Truncated(3))
           .sees("n2", new BecameLeader(2, 2, 1));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void theNextLeaderLacksIt() {
-      court.sees("n1", first, second, committed).sees("n2", first, new BecameLeader(2, 1, 1));
-      court.finds(
+      harness.sees("n1", first, second, committed).sees("n2", first, new BecameLeader(2, 1, 1));
+      harness.finds(
           "entry 2 of term 1 was committed, and the later leader n2 does not have it",
           committed,
           new BecameLeader(2, 1, 1));
@@ -150,11 +150,11 @@ class InvariantsTest {
 
     @Test
     void theNextLeaderHasAnotherInItsPlace() {
-      court
+      harness
           .sees("n1", first, second, committed)
           .sees("n2", first, new Appended(2, 2, 1, NO_OP), new Appended(3, 2, 2, NO_OP))
           .sees("n2", new BecameLeader(3, 3, 2));
-      court.finds(
+      harness.finds(
           "entry 2 of term 1 was committed, and the later leader n2 does not have it",
           committed,
           new BecameLeader(3, 3, 2));
@@ -163,11 +163,11 @@ class InvariantsTest {
     @Test
     @DisplayName("an old leader commits what the leader of a later term, elected before, lacks")
     void committedTooLate() {
-      court
+      harness
           .sees("n1", first, second)
           .sees("n2", first, new BecameLeader(2, 1, 1))
           .sees("n1", committed);
-      court.finds(
+      harness.finds(
           "entry 2 of term 1 was committed, and the later leader n2 does not have it",
           new BecameLeader(2, 1, 1),
           committed);
@@ -176,27 +176,27 @@ class InvariantsTest {
     @Test
     @DisplayName("a leader of an earlier term, elected late, need not have it")
     void lateElection() {
-      court
+      harness
           .sees("n1", first, new Appended(2, 3, 1, NO_OP), new Committed(2, 3, 3, true))
           .sees("n2", first, new BecameLeader(2, 1, 1));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     @DisplayName("two leaders of one term are another rule's business")
     void sameTerm() {
-      court
+      harness
           .sees("n1", first, new Appended(2, 3, 1, NO_OP), new Committed(2, 3, 3, true))
           .sees("n2", first, new BecameLeader(3, 1, 1));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void aCrashLostIt() {
-      court
+      harness
           .sees("n1", first, second, committed)
           .sees("n2", first, second, recovered(1, 1, 1), new BecameLeader(2, 1, 1));
-      court.finds(
+      harness.finds(
           "entry 2 of term 1 was committed, and the later leader n2 does not have it",
           committed,
           new BecameLeader(2, 1, 1));
@@ -205,21 +205,21 @@ class InvariantsTest {
 
   @Nested
   class StateMachineSafetyRule {
-    private final InvariantHarness court = new InvariantHarness(new StateMachineSafety());
+    private final InvariantHarness harness = new InvariantHarness(new StateMachineSafety());
 
     @Test
     void sameEntries() {
-      court
+      harness
           .sees("n1", new Applied(1, 1, NO_OP), new Applied(2, 1, WRITE))
           .sees("n2", new Applied(1, 1, NO_OP))
           .sees("n1", recovered(1, 2, 1), new Applied(1, 1, NO_OP));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void differentEntries() {
-      court.sees("n1", new Applied(1, 1, NO_OP)).sees("n2", new Applied(1, 2, NO_OP));
-      court.finds(
+      harness.sees("n1", new Applied(1, 1, NO_OP)).sees("n2", new Applied(1, 2, NO_OP));
+      harness.finds(
           "n1 and n2 applied different entries at 1",
           new Applied(1, 1, NO_OP),
           new Applied(1, 2, NO_OP));
@@ -227,38 +227,38 @@ class InvariantsTest {
 
     @Test
     void leftOut() {
-      court.sees("n1", new Applied(1, 1, NO_OP), new Applied(3, 1, NO_OP));
-      court.finds("n1 applied entry 3 after entry 1", new Applied(3, 1, NO_OP));
+      harness.sees("n1", new Applied(1, 1, NO_OP), new Applied(3, 1, NO_OP));
+      harness.finds("n1 applied entry 3 after entry 1", new Applied(3, 1, NO_OP));
     }
 
     @Test
     void twice() {
-      court.sees("n1", new Applied(1, 1, NO_OP), new Applied(1, 1, NO_OP));
-      court.finds("n1 applied entry 1 after entry 1", new Applied(1, 1, NO_OP));
+      harness.sees("n1", new Applied(1, 1, NO_OP), new Applied(1, 1, NO_OP));
+      harness.finds("n1 applied entry 1 after entry 1", new Applied(1, 1, NO_OP));
     }
   }
 
   @Nested
   class TermGrowsRule {
-    private final InvariantHarness court = new InvariantHarness(new TermGrows());
+    private final InvariantHarness harness = new InvariantHarness(new TermGrows());
 
     @Test
     void aTermOnlyEnteredMayBeLost() {
-      court.sees("n1", new Voted(3, NodeId.of("c1")), new BecameFollower(4), recovered(3, 0, 0));
-      court.findsNothing();
+      harness.sees("n1", new Voted(3, NodeId.of("c1")), new BecameFollower(4), recovered(3, 0, 0));
+      harness.findsNothing();
     }
 
     @Test
     void shrinksInALife() {
-      court.sees("n1", new BecameCandidate(4), new BecameFollower(3));
-      court.finds(
+      harness.sees("n1", new BecameCandidate(4), new BecameFollower(3));
+      harness.finds(
           "the term of n1 went back from 4 to 3", new BecameCandidate(4), new BecameFollower(3));
     }
 
     @Test
     void aTermVotedInIsLost() {
-      court.sees("n1", new Voted(3, NodeId.of("c1")), recovered(2, 0, 0));
-      court.finds(
+      harness.sees("n1", new Voted(3, NodeId.of("c1")), recovered(2, 0, 0));
+      harness.finds(
           "the term of n1 went back from 3 to 2",
           new Voted(3, NodeId.of("c1")),
           recovered(2, 0, 0));
@@ -267,19 +267,19 @@ class InvariantsTest {
 
   @Nested
   class CommitGrowsRule {
-    private final InvariantHarness court = new InvariantHarness(new CommitGrows());
+    private final InvariantHarness harness = new InvariantHarness(new CommitGrows());
 
     @Test
     void startsAgainInANewLife() {
-      court.sees(
+      harness.sees(
           "n1", new Committed(3, 1, 1, true), recovered(1, 5, 1), new Committed(2, 1, 1, false));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void shrinks() {
-      court.sees("n1", new Committed(3, 1, 1, true), new Committed(2, 1, 1, false));
-      court.finds(
+      harness.sees("n1", new Committed(3, 1, 1, true), new Committed(2, 1, 1, false));
+      harness.finds(
           "the commit index of n1 went from 3 to 2",
           new Committed(3, 1, 1, true),
           new Committed(2, 1, 1, false));
@@ -288,22 +288,22 @@ class InvariantsTest {
 
   @Nested
   class MatchGrowsRule {
-    private final InvariantHarness court = new InvariantHarness(new MatchGrows());
+    private final InvariantHarness harness = new InvariantHarness(new MatchGrows());
     private final NodeId n2 = NodeId.of("n2");
 
     @Test
     void startsAgainInANewTerm() {
-      court
+      harness
           .sees("n1", new Matched(1, n2, 5), new Matched(1, NodeId.of("n3"), 2))
           .sees("n1", new Matched(1, n2, 6), new Matched(3, n2, 4))
           .sees("n4", new Matched(2, n2, 1));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void shrinks() {
-      court.sees("n1", new Matched(1, n2, 5), new Matched(1, n2, 4));
-      court.finds(
+      harness.sees("n1", new Matched(1, n2, 5), new Matched(1, n2, 4));
+      harness.finds(
           "in term 1, leader n1 lowered the match index of n2 from 5 to 4",
           new Matched(1, n2, 5),
           new Matched(1, n2, 4));
@@ -312,18 +312,18 @@ class InvariantsTest {
 
   @Nested
   class CommitOwnTermRule {
-    private final InvariantHarness court = new InvariantHarness(new CommitOwnTerm());
+    private final InvariantHarness harness = new InvariantHarness(new CommitOwnTerm());
 
     @Test
     void followersAreToldOfOlderEntries() {
-      court.sees("n1", new Committed(3, 2, 2, true)).sees("n2", new Committed(3, 2, 4, false));
-      court.findsNothing();
+      harness.sees("n1", new Committed(3, 2, 2, true)).sees("n2", new Committed(3, 2, 4, false));
+      harness.findsNothing();
     }
 
     @Test
     void countsAnOlderEntry() {
-      court.sees("n1", new Committed(3, 2, 4, true));
-      court.finds(
+      harness.sees("n1", new Committed(3, 2, 4, true));
+      harness.finds(
           "n1, leader of term 4, committed entry 3 of term 2 by counting",
           new Committed(3, 2, 4, true));
     }
@@ -332,7 +332,7 @@ class InvariantsTest {
   @Nested
   class OneChangeAtATimeRule {
     private final List<NodeId> servers = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
-    private final InvariantHarness court = new InvariantHarness(new OneChangeAtATime(servers));
+    private final InvariantHarness harness = new InvariantHarness(new OneChangeAtATime(servers));
     private final BecameLeader elected = new BecameLeader(4, 2, 3);
     private final Configuration two = Configuration.initial(servers.subList(0, 2));
     private final Configuration one = Configuration.initial(servers.subList(0, 1));
@@ -340,15 +340,15 @@ class InvariantsTest {
 
     @Test
     void inTurn() {
-      court.sees("n1", elected, new Committed(3, 4, 4, true), change, new Configured(4, two));
-      court.sees("n1", new Committed(4, 4, 4, true), new Appended(5, 4, 4, one));
-      court.findsNothing();
+      harness.sees("n1", elected, new Committed(3, 4, 4, true), change, new Configured(4, two));
+      harness.sees("n1", new Committed(4, 4, 4, true), new Appended(5, 4, 4, one));
+      harness.findsNothing();
     }
 
     @Test
     void beforeAnOwnCommit() {
-      court.sees("n1", elected, new Committed(2, 3, 4, false), change);
-      court.finds(
+      harness.sees("n1", elected, new Committed(2, 3, 4, false), change);
+      harness.finds(
           "n1, leader of term 4, changes the members before it has committed an entry of its term",
           elected,
           change);
@@ -357,8 +357,9 @@ class InvariantsTest {
     @Test
     void beforeTheLastChangeIsCommitted() {
       Appended next = new Appended(5, 4, 4, one);
-      court.sees("n1", elected, new Committed(3, 4, 4, true), change, new Configured(4, two), next);
-      court.finds(
+      harness.sees(
+          "n1", elected, new Committed(3, 4, 4, true), change, new Configured(4, two), next);
+      harness.finds(
           "n1, leader of term 4, changes the members before the last change is committed",
           elected,
           next);
@@ -367,8 +368,8 @@ class InvariantsTest {
     @Test
     void twoVotesAtOnce() {
       Appended both = new Appended(4, 4, 4, one);
-      court.sees("n1", elected, new Committed(3, 4, 4, true), both);
-      court.finds(
+      harness.sees("n1", elected, new Committed(3, 4, 4, true), both);
+      harness.finds(
           "n1, leader of term 4, changes the members so that two majorities need not overlap",
           elected,
           both);
@@ -377,57 +378,57 @@ class InvariantsTest {
     @Test
     void anyNumberByJointConsensus() {
       Configuration joint = Configuration.initial(servers).jointWith(one.voters());
-      court.sees("n1", elected, new Committed(3, 4, 4, true), new Appended(4, 4, 4, joint));
-      court.sees("n1", new Configured(4, joint), new Committed(4, 4, 4, true));
-      court.sees("n1", new Appended(5, 4, 4, one));
-      court.findsNothing();
+      harness.sees("n1", elected, new Committed(3, 4, 4, true), new Appended(4, 4, 4, joint));
+      harness.sees("n1", new Configured(4, joint), new Committed(4, 4, 4, true));
+      harness.sees("n1", new Appended(5, 4, 4, one));
+      harness.findsNothing();
     }
   }
 
   @Nested
   class VotersStandRule {
     private final List<NodeId> servers = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
-    private final InvariantHarness court = new InvariantHarness(new VotersStand(servers));
+    private final InvariantHarness harness = new InvariantHarness(new VotersStand(servers));
     private final Configured without =
         new Configured(4, Configuration.initial(servers.subList(0, 2)));
     private final BecameCandidate candidate = new BecameCandidate(5);
 
     @Test
     void members() {
-      court.sees("n1", candidate).sees("n2", without, new Committed(4, 4, 4, false), candidate);
-      court.findsNothing();
+      harness.sees("n1", candidate).sees("n2", without, new Committed(4, 4, 4, false), candidate);
+      harness.findsNothing();
     }
 
     @Test
     void oneWhoseRemovalIsNotCommitted() {
-      court.sees("n3", without, new Committed(3, 3, 4, false), candidate);
-      court.sees("n3", recovered(5, 4, 4), without, new BecamePreCandidate(5));
-      court.findsNothing();
+      harness.sees("n3", without, new Committed(3, 3, 4, false), candidate);
+      harness.sees("n3", recovered(5, 4, 4), without, new BecamePreCandidate(5));
+      harness.findsNothing();
     }
 
     @Test
     void oneWhoseRemovalIsCommitted() {
-      court.sees("n3", without, new Committed(4, 4, 4, false), candidate);
-      court.finds("n3 stands for election in term 5 and has no vote", candidate);
+      harness.sees("n3", without, new Committed(4, 4, 4, false), candidate);
+      harness.finds("n3 stands for election in term 5 and has no vote", candidate);
     }
 
     @Test
     void oneWhoseSnapshotKnowsOfItsRemoval() {
-      court.sees("n3", recovered(4, 5, 4), without, new SnapshotLoaded(5, 4, 0), candidate);
-      court.finds("n3 stands for election in term 5 and has no vote", candidate);
+      harness.sees("n3", recovered(4, 5, 4), without, new SnapshotLoaded(5, 4, 0), candidate);
+      harness.finds("n3 stands for election in term 5 and has no vote", candidate);
     }
 
     @Test
     void oneThatLostItsDisk() {
-      court.sees("n3", new FoundBlankDisk(7), recovered(0, 0, 0));
-      court.sees("n3", new Configured(3, Configuration.initial(servers)), candidate);
-      court.finds("n3 stands for election in term 5 and has no vote", candidate);
+      harness.sees("n3", new FoundBlankDisk(7), recovered(0, 0, 0));
+      harness.sees("n3", new Configured(3, Configuration.initial(servers)), candidate);
+      harness.finds("n3 stands for election in term 5 and has no vote", candidate);
     }
   }
 
   @Nested
   class CommitFollowsMajorityRule {
-    private final InvariantHarness court =
+    private final InvariantHarness harness =
         new InvariantHarness(
             new CommitFollowsMajority(Stream.of("n1", "n2", "n3").map(NodeId::of).toList()));
     private final BecameLeader elected = new BecameLeader(4, 2, 3);
@@ -437,34 +438,34 @@ class InvariantsTest {
 
     @Test
     void inTime() {
-      court.sees("n1", elected, second, third, new Committed(3, 4, 4, true), next);
-      court.findsNothing();
+      harness.sees("n1", elected, second, third, new Committed(3, 4, 4, true), next);
+      harness.findsNothing();
     }
 
     @Test
     void notAMajority() {
-      court.sees("n1", elected, second, next, new Matched(4, NodeId.of("n2"), 5), next);
-      court.findsNothing();
+      harness.sees("n1", elected, second, next, new Matched(4, NodeId.of("n2"), 5), next);
+      harness.findsNothing();
     }
 
     @Test
     void onlyEntriesOfEarlierTerms() {
       Matched old = new Matched(4, NodeId.of("n3"), 2);
-      court.sees("n1", elected, second, old, next);
-      court.findsNothing();
+      harness.sees("n1", elected, second, old, next);
+      harness.findsNothing();
     }
 
     @Test
     void noLongerLeader() {
-      court.sees("n1", elected, second, third, new BecameFollower(5), next);
-      court.sees("n1", elected, second, third, recovered(5, 4, 4), next);
-      court.findsNothing();
+      harness.sees("n1", elected, second, third, new BecameFollower(5), next);
+      harness.sees("n1", elected, second, third, recovered(5, 4, 4), next);
+      harness.findsNothing();
     }
 
     @Test
     void tooLate() {
-      court.sees("n1", elected, second, third, next);
-      court.finds(
+      harness.sees("n1", elected, second, third, next);
+      harness.finds(
           "n1, leader of term 4, knows entry 3 on a majority and does not commit it",
           second,
           third);
@@ -473,10 +474,10 @@ class InvariantsTest {
     @Test
     void notFarEnough() {
       Matched further = new Matched(4, NodeId.of("n2"), 4);
-      court.sees("n1", elected, second, third, new Committed(3, 4, 4, true), further);
-      court.findsNothing();
-      court.sees("n1", next);
-      court.finds(
+      harness.sees("n1", elected, second, third, new Committed(3, 4, 4, true), further);
+      harness.findsNothing();
+      harness.sees("n1", next);
+      harness.finds(
           "n1, leader of term 4, knows entry 4 on a majority and does not commit it",
           further,
           third);
@@ -485,34 +486,36 @@ class InvariantsTest {
 
   @Nested
   class AcknowledgedIsCommittedRule {
-    private final InvariantHarness court = new InvariantHarness(new AcknowledgedIsCommitted());
+    private final InvariantHarness harness = new InvariantHarness(new AcknowledgedIsCommitted());
     private final Applied applied = new Applied(1, 1, WRITE);
     private final Committed committed = new Committed(1, 1, 1, true);
     private final Acknowledged acknowledged = new Acknowledged(SESSION, 5, 1);
 
     @Test
     void afterCommitAndByAnotherLeader() {
-      court.sees("n1", committed, applied, acknowledged).sees("n2", acknowledged);
-      court.findsNothing();
+      harness.sees("n1", committed, applied, acknowledged).sees("n2", acknowledged);
+      harness.findsNothing();
     }
 
     @Test
     void before() {
-      court.sees("n1", acknowledged);
-      court.finds("n1 acknowledged c1's command 5 at 1, and commits reach only to 0", acknowledged);
+      harness.sees("n1", acknowledged);
+      harness.finds(
+          "n1 acknowledged c1's command 5 at 1, and commits reach only to 0", acknowledged);
     }
 
     @Test
     void ofAnotherLife() {
       Acknowledged other = new Acknowledged(new Session(NodeId.of("c1"), 2), 5, 1);
-      court.sees("n1", committed, applied, other);
-      court.finds("n1 acknowledged c1's command 5 at 1, where another was applied", applied, other);
+      harness.sees("n1", committed, applied, other);
+      harness.finds(
+          "n1 acknowledged c1's command 5 at 1, where another was applied", applied, other);
     }
 
     @Test
     void notThatCommand() {
-      court.sees("n1", committed, applied, new Acknowledged(SESSION, 4, 1));
-      court.finds(
+      harness.sees("n1", committed, applied, new Acknowledged(SESSION, 4, 1));
+      harness.finds(
           "n1 acknowledged c1's command 4 at 1, where another was applied",
           applied,
           new Acknowledged(SESSION, 4, 1));

@@ -53,9 +53,9 @@ class RaftClaimExtractorTest {
   @DisplayName("a leader speaks of its follower's log, and the follower of its own")
   void logsByTwoAccounts() {
     assertThat(RaftClaimExtractor.endOfLog(new Matched(4, N1, 15), N2))
-        .contains(new Claim("the log of n1", "up to 15"));
+        .isEqualTo(new Claim("the log of n1", "up to 15"));
     assertThat(RaftClaimExtractor.endOfLog(new Recovered(4, Optional.empty(), 12, 3), N1))
-        .contains(new Claim("the log of n1", "up to 12"));
+        .isEqualTo(new Claim("the log of n1", "up to 12"));
   }
 
   @Test

@@ -19,21 +19,21 @@ class SnapshotInvariantsTest {
 
   @Nested
   class SnapshotsAgreeRule {
-    private final InvariantHarness court = new InvariantHarness(new SnapshotsAgree());
+    private final InvariantHarness harness = new InvariantHarness(new SnapshotsAgree());
 
     @Test
     void sameIndexSameState() {
-      court
+      harness
           .sees("n1", new SnapshotTaken(3, 1, 7), new SnapshotTaken(6, 2, 8))
           .sees("n2", new SnapshotTaken(3, 1, 7), new SnapshotInstalled(6, 2, 8))
           .sees("n1", new SnapshotLoaded(6, 2, 8));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     void anotherState() {
-      court.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotLoaded(3, 1, 9));
-      court.finds(
+      harness.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotLoaded(3, 1, 9));
+      harness.finds(
           "the snapshots of entries 1 to 3 that n1 and n2 have differ",
           new SnapshotTaken(3, 1, 7),
           new SnapshotLoaded(3, 1, 9));
@@ -41,8 +41,8 @@ class SnapshotInvariantsTest {
 
     @Test
     void anotherTerm() {
-      court.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotInstalled(3, 2, 7));
-      court.finds(
+      harness.sees("n1", new SnapshotTaken(3, 1, 7)).sees("n2", new SnapshotInstalled(3, 2, 7));
+      harness.finds(
           "the snapshots of entries 1 to 3 that n1 and n2 have differ",
           new SnapshotTaken(3, 1, 7),
           new SnapshotInstalled(3, 2, 7));
@@ -51,7 +51,7 @@ class SnapshotInvariantsTest {
 
   @Nested
   class LeaderCompletenessRule {
-    private final InvariantHarness court = new InvariantHarness(new LeaderCompleteness());
+    private final InvariantHarness harness = new InvariantHarness(new LeaderCompleteness());
     private final Appended first = new Appended(1, 1, 0, NO_OP);
     private final Appended second = new Appended(2, 1, 1, NO_OP);
     private final Committed committed = new Committed(2, 1, 1, true);
@@ -59,27 +59,27 @@ class SnapshotInvariantsTest {
     @Test
     @DisplayName("a snapshot brings the entries that it stands for (figure 13)")
     void snapshotHasIt() {
-      court
+      harness
           .sees("n1", new BecameLeader(1, 0, 0), first, second, committed)
           .sees("n2", new SnapshotInstalled(2, 1, 7), new BecameLeader(2, 2, 1));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     @DisplayName("a snapshot of fewer entries takes the place of a log that differs")
     void snapshotInsteadOfOthers() {
-      court
+      harness
           .sees("n1", first, second, committed)
           .sees("n2", new Appended(1, 3, 0, NO_OP), new Appended(2, 3, 3, NO_OP))
           .sees("n2", new SnapshotInstalled(1, 1, 7));
-      court.findsNothing();
+      harness.findsNothing();
     }
 
     @Test
     @DisplayName("a snapshot takes no newer entries from a log that agrees with it")
     void snapshotTakesNewer() {
-      court.sees("n1", first, second).sees("n1", new SnapshotInstalled(1, 1, 7));
-      court.finds(
+      harness.sees("n1", first, second).sees("n1", new SnapshotInstalled(1, 1, 7));
+      harness.finds(
           "n1 gave up its entries from 2 to 2 for a snapshot that its log agrees with",
           new SnapshotInstalled(1, 1, 7));
     }

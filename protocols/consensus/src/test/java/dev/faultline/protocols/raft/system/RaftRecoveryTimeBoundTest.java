@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.protocols.raft.RaftConfig;
+import dev.faultline.protocols.replicated.CalmTimes;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
@@ -14,7 +15,8 @@ class RaftRecoveryTimeBoundTest {
   @Test
   @DisplayName("with 150..300 ms and a window of 21 ms each way: P = 1 - (1 - 42/150)^4")
   void splitVote() {
-    assertThat(new RaftRecoveryTimeBound(RaftConfig.DEFAULT, 5).splitVote())
+    RaftConfig config = RaftConfig.DEFAULT;
+    assertThat(new CalmTimes(config.elections(), config.clientRetry(), 0).collision(4))
         .isCloseTo(0.731261, within(1e-6));
   }
 
