@@ -31,7 +31,7 @@ final class SnapshotTransfer {
     Piece wanted = question.from();
     List<Item> items = snapshot.items();
     int start = wanted.slot() == snapshot.slot() ? Math.min(wanted.offset(), items.size()) : 0;
-    int end = Math.min(items.size(), start + itemsPerMessage);
+    int end = start + Math.min(itemsPerMessage, items.size() - start);
     return new SnapshotPart(
         question.number(),
         new Piece(snapshot.slot(), start),

@@ -326,7 +326,7 @@ final class Replication implements LeaderReads.Leadership {
     }
     List<Item> items = snapshot.items();
     int start = (int) Math.min(follower.offset(), items.size());
-    int end = Math.min(items.size(), start + snapshotChunk);
+    int end = start + Math.min(snapshotChunk, items.size() - start);
     context.send(
         follower.follower(),
         new InstallSnapshot(

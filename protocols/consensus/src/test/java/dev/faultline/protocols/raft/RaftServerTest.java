@@ -17,6 +17,7 @@ import dev.faultline.protocols.raft.RaftMessage.SnapshotWanted;
 import dev.faultline.protocols.raft.RaftMessage.Vote;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Configuration;
+import dev.faultline.protocols.replicated.Item;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.service.KvOperation.Get;
 import dev.faultline.service.KvOperation.Put;
@@ -373,6 +374,30 @@ class RaftServerTest {
     assertThat(server.view().role()).isEqualTo(Role.HALTED);
     assertThat(context.takeSent()).isEmpty();
     assertThat(context.timer("election timeout").isRunning()).isFalse();
+  }
+
+  @Test
+  @DisplayName("a snapshot transfer resumes in the middle, even with the largest chunk size")
+  void resumesSnapshot() {
+    server =
+        new RaftNode(
+            context, RaftConfig.DEFAULT.withSnapshots(0, Integer.MAX_VALUE), new RaftRules());
+    server.start();
+    Configuration members = Configuration.initial(servers);
+    Item second = new Item.Pair("b", "2");
+    List<Item> items = List.of(new Item.Pair("a", "1"), second);
+    receive("n2", new InstallSnapshot(1, 0, 5, 1, members, 0, 0, items, true, 0));
+    context.timer("election timeout").fire();
+    context.fakeDisk().completeSyncs();
+    receive("n2", new Vote(2, true));
+    receive("n3", new Vote(2, true));
+    receive("n4", new AppendRejected(2, 5, 0, 1, 0));
+    context.takeSent();
+
+    receive("n4", new SnapshotWanted(2, 5, 1, 0));
+
+    assertThat(onlySent().message())
+        .isEqualTo(new InstallSnapshot(2, 0, 5, 1, members, 0, 1, List.of(second), true, 0));
   }
 
   private void campaign() {
