@@ -46,11 +46,7 @@ public final class Faultline {
     this.environment = environment;
   }
 
-  /**
-   * Runs a command.
-   *
-   * @return the exit code
-   */
+  /** Runs a command and returns its exit code. */
   int run(String... arguments) {
     int code = execute(arguments);
     boolean lost = environment.out().checkError();
@@ -61,10 +57,7 @@ public final class Faultline {
     return lost ? ExitCode.INTERNAL_ERROR : code;
   }
 
-  /**
-   * Executes a command and returns its exit code. It also catches JVM errors such as a stack
-   * overflow, which bypass picocli's exception handlers.
-   */
+  /** Also catches JVM errors such as a stack overflow, which bypass picocli's handlers. */
   private int execute(String... arguments) {
     try {
       return command().execute(arguments);
@@ -134,13 +127,9 @@ public final class Faultline {
               + " fewer jobs at once (--jobs)");
       return ExitCode.INTERNAL_ERROR;
     }
-    environment.complain(
-        "faultline: internal error: " + firstLine(exception) + saveStackTrace(exception));
+    String firstLine = exception.toString().lines().findFirst().orElse("");
+    environment.complain("faultline: internal error: " + firstLine + saveStackTrace(exception));
     return ExitCode.INTERNAL_ERROR;
-  }
-
-  private static String firstLine(Throwable exception) {
-    return exception.toString().lines().findFirst().orElse("");
   }
 
   private static String saveStackTrace(Throwable exception) {

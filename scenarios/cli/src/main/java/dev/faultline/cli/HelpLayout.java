@@ -19,7 +19,6 @@ final class HelpLayout {
 
   private HelpLayout() {}
 
-  /** Returns the command names, grouped by purpose. */
   private static Map<String, List<String>> groups() {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     groups.put("Run", List.of("run", "replay", "compare", "sweep"));

@@ -17,11 +17,11 @@ public final class LastWords {
   /**
    * Executes a run with the hook installed. Never returns if the run exits the JVM.
    *
-   * @param words supplies the message at shutdown; empty if the system did not cause the exit
+   * @param message is called at shutdown; returns empty if the system did not cause the exit
    */
-  public static <T> T during(Supplier<T> run, Supplier<Optional<String>> words) {
+  public static <T> T during(Supplier<T> run, Supplier<Optional<String>> message) {
     FutureTask<?> hookTask =
-        new FutureTask<>(() -> words.get().ifPresent(LastWords::printAndHalt), null);
+        new FutureTask<>(() -> message.get().ifPresent(LastWords::printAndHalt), null);
     Thread hook = new Thread(hookTask, "last words");
     Runtime.getRuntime().addShutdownHook(hook);
     try {
@@ -31,8 +31,8 @@ public final class LastWords {
     }
   }
 
-  private static void printAndHalt(String words) {
-    System.err.println(words);
+  private static void printAndHalt(String message) {
+    System.err.println(message);
     Runtime.getRuntime().halt(ExitCode.NOT_AS_EXPECTED);
   }
 
@@ -44,9 +44,7 @@ public final class LastWords {
     }
   }
 
-  /**
-   * Waits for the running shutdown hook, so that the caller does not report the same failure again.
-   */
+  /** Waits for the running hook, so that the caller does not report the same failure again. */
   private static void await(Future<?> hookTask) {
     try {
       hookTask.get();

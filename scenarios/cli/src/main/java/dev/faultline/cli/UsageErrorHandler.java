@@ -1,10 +1,10 @@
 package dev.faultline.cli;
 
 import dev.faultline.scenario.tree.Spelling;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -17,8 +17,8 @@ final class UsageErrorHandler {
 
   static String explain(ParameterException exception, String program) {
     CommandLine command = exception.getCommandLine();
-    String qualified = command.getCommandSpec().qualifiedName();
-    String help = qualified.replaceFirst("^faultline", program.replace("$", "\\$")) + " --help";
+    String help =
+        program + (command.getParent() == null ? "" : " " + command.getCommandName()) + " --help";
     return "faultline: " + problem(exception, command) + " ('" + help + "' explains)";
   }
 
@@ -40,19 +40,18 @@ final class UsageErrorHandler {
 
   private static String unknown(String word, CommandLine command) {
     if (word.startsWith("-")) {
-      List<String> names = new ArrayList<>();
-      command
-          .getCommandSpec()
-          .options()
-          .forEach(option -> names.addAll(Arrays.asList(option.names())));
+      List<String> names =
+          command.getCommandSpec().options().stream()
+              .filter(option -> !option.hidden())
+              .flatMap(option -> Arrays.stream(option.names()))
+              .toList();
       return "there is no option '" + word + "'" + Spelling.hint(word, names);
     }
-    return command.getSubcommands().isEmpty()
+    // The help omits hidden commands.
+    Set<String> names = command.getHelp().subcommands().keySet();
+    return names.isEmpty()
         ? "'" + word + "' is one argument too many"
-        : "there is no command '"
-            + word
-            + "'"
-            + Spelling.hint(word, command.getSubcommands().keySet());
+        : "there is no command '" + word + "'" + Spelling.hint(word, names);
   }
 
   private static String notAmong(ArgSpec argument, String word) {

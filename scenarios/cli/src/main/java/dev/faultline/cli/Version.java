@@ -14,7 +14,6 @@ import java.util.Properties;
 public record Version(String number, String commit) {
   private static final String UNKNOWN = "unknown";
 
-  /** Returns the version of the running program. */
   public static Version current() {
     Properties properties = new Properties();
     try (InputStream file = Version.class.getResourceAsStream("version.properties")) {

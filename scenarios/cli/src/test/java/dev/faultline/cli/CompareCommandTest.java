@@ -277,4 +277,18 @@ class CompareCommandTest {
     assertThat(compare(scenario, scenario.toString()).err())
         .isEqualTo("'" + scenario + "' is there twice; nothing to compare\n");
   }
+
+  @Test
+  void anUnsignedSeedIsReadAsRunReadsIt() {
+    Answer answer =
+        shell.probe(
+            "compare",
+            shell.scenarioOfThree(SOUND),
+            "--with=system.serviceTime=3ms",
+            "--seed=18446744073709551615",
+            "--no-files");
+
+    assertThat(answer.code()).isZero();
+    assertThat(answer.out()).contains("seed -1 ");
+  }
 }

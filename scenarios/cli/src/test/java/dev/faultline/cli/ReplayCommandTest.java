@@ -221,13 +221,17 @@ class ReplayCommandTest {
     assertThat(answer.code()).isZero();
     assertThat(answer.out())
         .startsWith("sound  seed 1  system.serviceTime=3ms\n")
+        .containsPattern("recorded +modified +difference\n")
         .containsPattern("latency p50 +2 ms +5 ms +\\+3 ms\n")
         .containsPattern("available +100 % +100 % +the same\n")
         .containsPattern("fingerprint +different, as expected: [0-9a-f]{16} instead of ")
         .containsPattern("first differs +in event [0-9]+ at 0\\.01[0-9] s\n")
         .contains(" --set system.serviceTime=3ms --classpath ");
     Path results = shell.file("out/sound/what-if-seed-1");
-    assertThat(results.resolve("comparison.svg")).content().contains("as it would have been: pass");
+    assertThat(results.resolve("comparison.svg"))
+        .content()
+        .contains("recorded: pass", "modified: pass")
+        .doesNotContain("as it w");
     assertThat(shell.probe("replay", results.resolve("2-as-it-would-have-been")).out())
         .contains("the same run");
   }
@@ -254,8 +258,8 @@ class ReplayCommandTest {
 
     assertThat(mended.code()).isZero();
     assertThat(mended.out())
-        .contains("as it was              VIOLATION: probe/versions-grow\n")
-        .contains("as it would have been  PASS\n");
+        .contains("recorded  VIOLATION: probe/versions-grow\n")
+        .contains("modified  PASS\n");
 
     shell.probe("run", shell.scenario(SOUND));
     assertThat(whatIf("sound", "system.config.behaviour=forgetting").code()).isEqualTo(1);

@@ -209,4 +209,12 @@ class UsageTest {
         .containsPattern("run .*fuzz .*replay .*shrink .*bisect .*list .*new .*generate-completion")
         .contains("--keep-going");
   }
+
+  @Test
+  void hiddenCommandsAndOptionsAreNotSuggested() {
+    assertThat(shell.run("canery").err()).contains("no command 'canery'").doesNotContain("canary");
+    assertThat(shell.run("trace", "x", "--stori").err())
+        .contains("no option '--stori'")
+        .doesNotContain("--story");
+  }
 }

@@ -30,4 +30,30 @@ class TwinOutputTest {
       assertThat(new String(twin.output().readAllBytes(), UTF_8)).contains("k\u009b", "v\u001b");
     }
   }
+
+  @Test
+  void isInUtf8WhateverTheLocale(@TempDir Path folder) throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("s.yaml"),
+            """
+            duration: 1s
+            system: { protocol: raft }
+            operations: [{ at: 500ms, client: c1, put: { key: k, value: Zürich } }]
+            """);
+    Process twin =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Dstdout.encoding=US-ASCII",
+                "-cp",
+                System.getProperty("java.class.path"),
+                DeterminismCheckJvm.MAIN,
+                "twin",
+                scenario.toString(),
+                Verification.STEPS)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+
+    assertThat(new String(twin.getInputStream().readAllBytes(), UTF_8)).contains("Zürich");
+  }
 }

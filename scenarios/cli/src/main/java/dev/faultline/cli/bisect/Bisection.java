@@ -28,7 +28,6 @@ public final class Bisection {
   private final Consumer<String> progress;
   private final BooleanSupplier interruption;
 
-  /** The result of a bisection. */
   public sealed interface Answer {
     /** This commit introduced the failure. */
     record First(String commit) implements Answer {}
@@ -43,8 +42,8 @@ public final class Bisection {
   /**
    * Creates a bisection.
    *
-   * @param step maps a check name to the command that tests the checked-out commit and prints the
-   *     line from {@link #told}
+   * @param step maps the name of the failing check to the command that {@code git bisect run}
+   *     executes for each commit
    * @param progress receives a line for each tested commit
    * @param interruption returns true when the user wants to stop with a partial result
    */
@@ -67,10 +66,7 @@ public final class Bisection {
     this(tree, trial, step, progress, () -> false);
   }
 
-  /**
-   * Returns the progress line that one bisection step prints: the commit that is checked out in the
-   * current folder, and its test outcome.
-   */
+  /** Returns the progress line for the commit checked out in the working directory. */
   public static String told(Outcome outcome) throws IOException {
     return PREFIX + line(new Git(Path.of("").toAbsolutePath()), "HEAD", outcome);
   }
@@ -102,17 +98,17 @@ public final class Bisection {
   }
 
   private Answer search(String bad, Optional<String> good) throws IOException {
-    return switch (attempt(bad)) {
+    return switch (test(bad)) {
       case Passes passes -> new Answer.None("the failure does not happen at the bad revision");
       case Skipped skipped -> new Answer.None("the bad revision cannot be tested");
       case Fails(List<String> checks) ->
           good.isPresent()
               ? from(good.get(), bad, checks.getFirst())
-              : goBack(bad, checks.getFirst());
+              : searchBackwards(bad, checks.getFirst());
     };
   }
 
-  private Outcome attempt(String commit) throws IOException {
+  private Outcome test(String commit) throws IOException {
     Outcome none = new Skipped("interrupted");
     if (interruption.getAsBoolean()) {
       return none;
@@ -127,23 +123,20 @@ public final class Bisection {
   }
 
   private Answer from(String good, String bad, String check) throws IOException {
-    return switch (attempt(good).about(check)) {
+    return switch (test(good).about(check)) {
       case Passes passes -> between(good, bad, check);
       case Skipped skipped -> new Answer.None("the good revision cannot be tested");
       case Fails fails -> new Answer.None("the failure happens at the good revision too");
     };
   }
 
-  /**
-   * Searches for a good commit by going 1, 2, 4, … commits back, then bisects between it and the
-   * bad commit.
-   */
-  private Answer goBack(String bad, String check) throws IOException {
+  /** Goes back 1, 2, 4, … commits until one passes, then bisects from there. */
+  private Answer searchBackwards(String bad, String check) throws IOException {
     List<String> history = tree.git().firstParents(bad);
     int last = history.size() - 1;
     for (int back = 1; back < 2 * last; back *= 2) {
       String older = history.get(Math.min(back, last));
-      if (attempt(older).about(check) instanceof Passes) {
+      if (test(older).about(check) instanceof Passes) {
         return between(older, bad, check);
       }
     }

@@ -7,17 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Runs the Git commands that a bisection needs.
- *
- * @param folder the working directory of the commands
- */
+/** Runs the Git commands that a bisection needs, with {@code folder} as working directory. */
 public record Git(Path folder) {
-  /**
-   * Finds the repository that contains a folder.
-   *
-   * @throws ScenarioException when there is none
-   */
+  /** Finds the repository that contains a folder, or throws {@link ScenarioException}. */
   public static Git around(Path folder) throws IOException {
     ProcessResult root = new Git(folder).run("rev-parse", "--show-toplevel");
     if (root.code() != 0) {
@@ -26,11 +18,7 @@ public record Git(Path folder) {
     return new Git(Path.of(root.output().strip()).toRealPath());
   }
 
-  /**
-   * Resolves a revision to its full commit hash.
-   *
-   * @throws ScenarioException when there is no such revision
-   */
+  /** Resolves a revision to its full commit hash, or throws {@link ScenarioException}. */
   public String commit(String revision) throws IOException {
     ProcessResult found = run("rev-parse", "--verify", "--quiet", revision + "^{commit}");
     if (found.code() != 0) {
@@ -61,11 +49,7 @@ public record Git(Path folder) {
     return !require("status", "--porcelain", "--untracked-files=no").isBlank();
   }
 
-  /**
-   * Runs a command that has to succeed.
-   *
-   * @throws IOException when it does not
-   */
+  /** Runs a command and returns its output; throws if its exit code is not 0. */
   String require(String... arguments) throws IOException {
     ProcessResult finished = run(arguments);
     if (finished.code() != 0) {

@@ -1,6 +1,5 @@
 package dev.faultline.cli.bisect;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -45,13 +44,9 @@ public sealed interface Outcome {
    * because a run stops at its first violation.
    */
   default Outcome about(String check) {
-    return switch (this) {
-      case Fails(List<String> checks) when !checks.contains(check) ->
-          new Skipped("breaks " + String.join(", ", checks) + " instead");
-      case Fails fails -> fails;
-      case Passes passes -> passes;
-      case Skipped skipped -> skipped;
-    };
+    return this instanceof Fails(List<String> checks) && !checks.contains(check)
+        ? new Skipped("breaks " + String.join(", ", checks) + " instead")
+        : this;
   }
 
   /** Reads the result of {@code run --json}. */
@@ -70,11 +65,9 @@ public sealed interface Outcome {
   }
 
   private static List<String> checks(JsonNode result) {
-    List<String> checks = new ArrayList<>();
-    result
-        .path("violations")
-        .forEach(violation -> checks.add(violation.path("check").asString("")));
-    return checks;
+    return result.path("violations").values().stream()
+        .map(violation -> violation.path("check").asString(""))
+        .toList();
   }
 
   private static String reasons(JsonNode result) {

@@ -8,32 +8,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * The result of a child process.
- *
- * @param code its exit code
- * @param output its standard output
- * @param errors its standard error
- */
+/** The exit code, standard output and standard error of a child process. */
 record ProcessResult(int code, String output, String errors) {
   /** The exit codes of a process ended by SIGINT or SIGTERM. */
   private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
 
-  /**
-   * Runs a command and waits for it.
-   *
-   * @throws IOException when it cannot be started
-   */
+  /** Runs a command and waits for it. */
   static ProcessResult of(Path folder, List<String> command) throws IOException {
     StringBuilder output = new StringBuilder();
-    return of(folder, command, line -> output.append(line).append('\n')).printed(output.toString());
+    ProcessResult result = of(folder, command, line -> output.append(line).append('\n'));
+    return new ProcessResult(result.code, output.toString(), result.errors);
   }
 
   /**
    * Runs a command and waits for it. The command is killed if this JVM exits first.
    *
    * @param lines receives the standard output line by line, instead of {@link #output}
-   * @throws IOException when it cannot be started
    */
   static ProcessResult of(Path folder, List<String> command, Consumer<String> lines)
       throws IOException {
@@ -69,10 +59,6 @@ record ProcessResult(int code, String output, String errors) {
 
   boolean isInterrupted() {
     return INTERRUPTED.contains(code);
-  }
-
-  private ProcessResult printed(String text) {
-    return new ProcessResult(code, text, errors);
   }
 
   /** Returns the last line of stderr, or else of stdout, or else the exit code. */

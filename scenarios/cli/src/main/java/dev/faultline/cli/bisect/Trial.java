@@ -29,25 +29,21 @@ public record Trial(
     program = List.copyOf(program);
   }
 
-  /** Builds the revision and runs the scenario. */
   public Outcome outcome() {
     if (!Files.isDirectory(folder)) {
       return new Outcome.Skipped("has no folder " + folder.getFileName());
     }
     try {
-      Optional<String> error = buildError();
-      return error.isPresent() ? new Outcome.Skipped("does not build: " + error.get()) : run();
+      if (build.isPresent()) {
+        ProcessResult built = ProcessResult.of(folder, List.of("sh", "-c", build.get()));
+        if (built.code() != 0) {
+          return new Outcome.Skipped("does not build: " + built.lastLine());
+        }
+      }
+      return run();
     } catch (IOException e) {
       return new Outcome.Skipped("cannot be run: " + e.getMessage());
     }
-  }
-
-  private Optional<String> buildError() throws IOException {
-    if (build.isEmpty()) {
-      return Optional.empty();
-    }
-    ProcessResult built = ProcessResult.of(folder, List.of("sh", "-c", build.get()));
-    return built.code() == 0 ? Optional.empty() : Optional.of(built.lastLine());
   }
 
   private Outcome run() throws IOException {

@@ -45,11 +45,7 @@ public final class WorkTree implements AutoCloseable {
         : place;
   }
 
-  /**
-   * Applies {@link #counterpart} to each entry of a class path.
-   *
-   * @param here the base of relative entries
-   */
+  /** Applies {@link #counterpart} to each class path entry, resolved against {@code here}. */
   public String counterparts(Path here, String classPath) {
     return parts(classPath)
         .map(part -> counterpart(here.resolve(part).normalize()).toString())

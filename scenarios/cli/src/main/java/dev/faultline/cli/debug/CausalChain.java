@@ -14,19 +14,18 @@ import java.util.stream.LongStream;
 
 /** Prints the chain of causes of an event, back to the start or to a scheduled event. */
 final class CausalChain {
-  /** The most causes that one command prints. */
+  /** The most causes that one {@code why} command prints. */
   private static final int MAX_LINKS = 10;
 
   private final DebuggedRun debugged;
   private final EventPrinter printer;
-  private final Map<Long, DebuggerStep> known = new HashMap<>();
+  private final Map<Long, DebuggerStep> cachedSteps = new HashMap<>();
 
   CausalChain(DebuggedRun debugged, EventPrinter printer) {
     this.debugged = debugged;
     this.printer = printer;
   }
 
-  /** Prints the chain, starting with the given event. */
   void print(long number) {
     long next = number;
     int links = 0;
@@ -34,16 +33,12 @@ final class CausalChain {
     while (next > 0 && links < MAX_LINKS) {
       Handled event = event(next);
       printer.print(event, step(next));
-      long cause = beforeRepeats(event);
+      long cause = causeBeforeRepeats(event);
       shown.add(event.node());
-      restarts(event, shown)
-          .forEach(start ->
-              printer.printFaint(
-                  "(meanwhile "
-                      + start.node()
-                      + " crashed and started again, #"
-                      + start.id()
-                      + ")"));
+      for (Handled start : restarts(event, shown)) {
+        printer.printFaint(
+            "(meanwhile " + start.node() + " crashed and started again, #" + start.id() + ")");
+      }
       printer.printFaint(cause == event.cause() ? link(event) : "and has repeated ever since");
       next = cause;
       links++;
@@ -54,8 +49,8 @@ final class CausalChain {
   }
 
   /**
-   * Returns the restarts of these nodes between an event and its cause, since a restart may lose
-   * state. Returns none for a timer event, which restarts of other nodes do not affect.
+   * Returns the restarts of these nodes between an event and its cause, which may have lost state.
+   * Returns none for a timer event, which restarts of other nodes do not affect.
    */
   private List<Handled> restarts(Handled event, Set<NodeId> nodes) {
     if (event.cause() == 0 || event.kind() == EventKind.TIMER) {
@@ -73,7 +68,7 @@ final class CausalChain {
    * Returns the number of the event that caused this one. For a periodic timer, it skips earlier
    * firings that reported no facts.
    */
-  private long beforeRepeats(Handled event) {
+  private long causeBeforeRepeats(Handled event) {
     long cause = event.cause();
     while (event.kind() == EventKind.TIMER && cause > 0) {
       Handled earlier = event(cause);
@@ -94,13 +89,13 @@ final class CausalChain {
   }
 
   private DebuggerStep step(long number) {
-    if (!known.containsKey(number)) {
+    if (!cachedSteps.containsKey(number)) {
       // Most causes are among the cached steps; the others need another replay.
       for (DebuggerStep step : debugged.stepsUpTo(number)) {
-        step.events().forEach(event -> known.put(event.id(), step));
+        step.events().forEach(event -> cachedSteps.put(event.id(), step));
       }
     }
-    return known.getOrDefault(number, new DebuggerStep(new ArrayList<>()));
+    return cachedSteps.getOrDefault(number, new DebuggerStep(new ArrayList<>()));
   }
 
   /** Returns the phrase that links an event to its cause. */

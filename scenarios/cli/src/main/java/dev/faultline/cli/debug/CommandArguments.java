@@ -26,21 +26,16 @@ final class CommandArguments {
     return isEmpty() ? Optional.empty() : Optional.of(words.get(next++));
   }
 
-  /**
-   * Consumes the next word, which is required.
-   *
-   * @param what describes the expected word, for the error message
-   */
+  /** Consumes the next word, or throws an error saying that {@code what} was expected. */
   String next(String what) {
     return next().orElseThrow(() -> new CommandException("expected " + what));
   }
 
   /** Throws if any word is left. */
   void end() {
-    next()
-        .ifPresent(word -> {
-          throw new CommandException("'" + word + "' is one word too many");
-        });
+    if (!isEmpty()) {
+      throw new CommandException("'" + words.get(next) + "' is one word too many");
+    }
   }
 
   /** Parses a positive integer. */
@@ -64,19 +59,20 @@ final class CommandArguments {
   /** Resolves a word against the known names, accepting a unique prefix in any case. */
   static String known(String word, String what, Collection<String> known) {
     Optional<String> same = known.stream().filter(each -> each.equalsIgnoreCase(word)).findFirst();
-    String begun = word.toLowerCase(Locale.ROOT);
-    List<String> meant =
+    String prefix = word.toLowerCase(Locale.ROOT);
+    List<String> matches =
         same.map(List::of)
             .orElseGet(() ->
                 known.stream()
-                    .filter(each -> each.toLowerCase(Locale.ROOT).startsWith(begun))
+                    .filter(each -> each.toLowerCase(Locale.ROOT).startsWith(prefix))
                     .toList());
-    return switch (meant.size()) {
+    return switch (matches.size()) {
       case 0 ->
           throw new CommandException(
               "there is no " + what + " '" + word + "'" + Spelling.hint(word, known));
-      case 1 -> meant.getFirst();
-      default -> throw new CommandException("'" + word + "' may be " + String.join(" or ", meant));
+      case 1 -> matches.getFirst();
+      default ->
+          throw new CommandException("'" + word + "' may be " + String.join(" or ", matches));
     };
   }
 

@@ -23,10 +23,7 @@ import java.util.function.Predicate;
  * replayed to the same position, so no other state needs saving.
  */
 final class DebuggedRun implements AutoCloseable {
-  /**
-   * How many events the debugger looks back from a message's send, to find the other messages sent
-   * at the same virtual time.
-   */
+  /** How many events before a send are searched for other sends at the same virtual time. */
   private static final int MAX_SIMULTANEOUS = 1000;
 
   private final Scenario original;
@@ -35,9 +32,6 @@ final class DebuggedRun implements AutoCloseable {
   private ManualFaults edits = ManualFaults.NONE;
   private volatile RunCursor cursor;
 
-  /**
-   * @param hangTimeout how long code may run or block before it counts as hung
-   */
   DebuggedRun(Scenario original, Protocols protocols, Duration hangTimeout) {
     this.original = original;
     this.protocols = protocols;
@@ -60,17 +54,13 @@ final class DebuggedRun implements AutoCloseable {
     return edits.in(original);
   }
 
-  /** Returns the result that the run has without further changes. */
-  RunResult end() {
+  /** Returns the result of running to the end without further changes. The cursor stays. */
+  RunResult finalResult() {
     return cursor.inspectAt(Long.MAX_VALUE, StopCondition.NEVER, run -> run.result().orElseThrow());
   }
 
-  /**
-   * Returns the scenario with the user's changes as YAML.
-   *
-   * @param end the result of running it
-   */
-  String text(RunResult end) {
+  /** Returns the scenario with the user's changes as YAML, given the result of running it. */
+  String yaml(RunResult end) {
     Scenario kept =
         scenario()
             .edited(draft ->
@@ -95,10 +85,11 @@ final class DebuggedRun implements AutoCloseable {
       throw new CommandException(node + " is up; 'crash " + node + "' stops it");
     }
     long now = faultTime();
-    ManualFaults held = edits.isDown(node) ? edits : edits.and(new ManualFault.Stopped(node, now));
+    ManualFaults crashed =
+        edits.isDown(node) ? edits : edits.and(new ManualFault.Stopped(node, now));
     long later = edits.isDown(node) ? now : now + 1;
     change(
-        held.and(new ManualFault.Started(node, later)),
+        crashed.and(new ManualFault.Started(node, later)),
         later,
         run -> run.isUp(node),
         "a fault of the scenario keeps " + node + " down");
@@ -108,7 +99,6 @@ final class DebuggedRun implements AutoCloseable {
     return here().query(run -> run.isUp(node));
   }
 
-  /** Drops a message in flight. */
   void drop(Flight flight) {
     cursor.requireMore();
     redirect(batch(flight).dropping(flight.sent()), flight, here().time());
@@ -162,7 +152,7 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   /** Returns the event that completed an operation, if any, without moving the cursor. */
-  OptionalLong ending(Operation operation) {
+  OptionalLong completionEvent(Operation operation) {
     return cursor
         .inspectAt(0, StopCondition.atTime(operation.completed()), PausableRun::steps)
         .stream()
@@ -178,7 +168,7 @@ final class DebuggedRun implements AutoCloseable {
             flight.event() - MAX_SIMULTANEOUS,
             StopCondition.atEvent(flight.event(), MAX_SIMULTANEOUS),
             past -> batch(flight, past));
-    return edits.about(batch).map(batch::expeditedLike).orElse(batch);
+    return edits.earlierVersionOf(batch).map(batch::expeditedLike).orElse(batch);
   }
 
   private static MessageBatch batch(Flight flight, PausableRun past) {
@@ -194,10 +184,7 @@ final class DebuggedRun implements AutoCloseable {
     return MessageBatch.of(flight.from(), flight.to(), at, steps, arrivals);
   }
 
-  /**
-   * Returns the virtual time at which to inject a new fault: one nanosecond after the last event so
-   * far.
-   */
+  /** Returns the virtual time for a new fault: one nanosecond after the last event. */
   private long faultTime() {
     cursor.requireMore();
     long faultTime = here().time() + 1;
@@ -207,7 +194,7 @@ final class DebuggedRun implements AutoCloseable {
     return faultTime;
   }
 
-  /** Undoes the last intervention. */
+  /** Undoes the user's last change. */
   void undo() {
     if (edits.all().isEmpty()) {
       throw new CommandException("there is nothing to undo");
@@ -220,10 +207,9 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   /**
-   * Replaces the user's interventions: replays the run with the new ones up to the current
-   * position, and then on to {@code until}.
+   * Replaces the user's changes: replays the run with the new ones up to the current position, and
+   * then on to {@code until}, in virtual nanoseconds.
    *
-   * @param until virtual nanoseconds
    * @param worked tests whether the change had the intended effect
    * @param refusal the error message if the change had no such effect, or altered earlier events
    */
@@ -260,20 +246,21 @@ final class DebuggedRun implements AutoCloseable {
   /** Returns the last event without its number and cause, which added faults may shift. */
   private static Optional<Handled> latest(RunCursor cursor) {
     List<DebuggerStep> steps = cursor.here().steps();
-    return steps.isEmpty()
-        ? Optional.empty()
-        : Optional.of(steps.getLast().events().getLast())
-            .map(event ->
-                new Handled(
-                    0,
-                    event.time(),
-                    event.kind(),
-                    event.node(),
-                    event.peer(),
-                    event.type(),
-                    event.content(),
-                    0,
-                    event.message()));
+    if (steps.isEmpty()) {
+      return Optional.empty();
+    }
+    Handled last = steps.getLast().events().getLast();
+    return Optional.of(
+        new Handled(
+            0,
+            last.time(),
+            last.kind(),
+            last.node(),
+            last.peer(),
+            last.type(),
+            last.content(),
+            0,
+            last.message()));
   }
 
   @Override

@@ -35,31 +35,23 @@ final class EventPrinter {
     this.ink = screen.ink();
   }
 
-  /** Prints a wrapped line. */
   void println(String text) {
     println("", text, UnaryOperator.identity());
   }
 
-  /** Prints an indented line. */
   void printDetail(String text) {
     println(INDENT, text, UnaryOperator.identity());
   }
 
-  /** Prints an indented, dimmed line. */
   void printFaint(String text) {
     println(INDENT, text, ink::faint);
   }
 
-  /**
-   * Prints wrapped text.
-   *
-   * @param indent the prefix of each line
-   * @param look the style of each line
-   */
-  void println(String indent, String text, UnaryOperator<String> look) {
+  /** Prints wrapped text, with each line indented and styled. */
+  void println(String indent, String text, UnaryOperator<String> style) {
     int columns = Math.max(MIN_WIDTH, screen.width().getAsInt()) - indent.length();
     for (String line : Rows.wrap(ink.legible(text), columns)) {
-      out.println(indent + look.apply(line));
+      out.println(indent + style.apply(line));
     }
     out.flush();
   }
@@ -70,11 +62,7 @@ final class EventPrinter {
     out.flush();
   }
 
-  /**
-   * Prints a name and a value in two columns.
-   *
-   * @param column how wide the column of names is
-   */
+  /** Prints a name and a value in two columns, the first of them {@code column} wide. */
   void row(String name, int column, String value) {
     int columns = Math.max(MIN_WIDTH, screen.width().getAsInt()) - column - 2;
     String margin = name + " ".repeat(column - name.length() + 2);
@@ -182,15 +170,8 @@ final class EventPrinter {
       printDetail(violation.message());
     }
     for (Sighting fact : violation.evidence()) {
-      printDetail(
-          "#"
-              + fact.event()
-              + "  "
-              + Figures.moment(fact.time())
-              + "  "
-              + fact.node()
-              + " "
-              + fact.fact().inWords());
+      String place = "#" + fact.event() + "  " + Figures.moment(fact.time());
+      printDetail(place + "  " + fact.node() + " " + fact.fact().inWords());
     }
   }
 }

@@ -4,12 +4,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/**
- * A breakpoint on a fact.
- *
- * @param name the simple name of its class
- * @param node the node that must report it; empty for any node
- */
+/** A breakpoint on the fact class with this simple name, at one node or, if empty, at any. */
 record FactBreakpoint(String name, Optional<NodeId> node) {
   boolean isMetBy(Fact fact, NodeId reporter) {
     return fact.getClass().getSimpleName().equals(name) && node.map(reporter::equals).orElse(true);

@@ -37,11 +37,8 @@ final class InspectCommands {
             "why [#EVENT]", "shows the causes of the last event, or of another", this::why));
   }
 
-  /**
-   * Takes new snapshots of the nodes' states for {@code diff}, if the last command changed the
-   * position in the run.
-   */
-  void noteMove() {
+  /** Takes new snapshots of the nodes for {@code diff}, if the last command moved the cursor. */
+  void updateSnapshots() {
     if (!place().equals(place)) {
       place = place();
       before = now;
@@ -108,12 +105,8 @@ final class InspectCommands {
 
   private void show(CommandArguments words) {
     if (words.isEmpty()) {
-      debugged
-          .here()
-          .steps()
-          .getLast()
-          .entries()
-          .forEach(entry -> printer.println(StepText.of(entry)));
+      DebuggerStep last = debugged.here().steps().getLast();
+      last.entries().forEach(entry -> printer.println(StepText.of(entry)));
     } else {
       Flight flight = debugged.flight(words);
       printer.println(flight.message().toString());

@@ -10,20 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The debugger commands that change a run, and {@code inflight} and {@code save}. */
-final class InterventionCommands {
-  private final DebuggedRun debugged;
-  private final EventPrinter printer;
-  private final NodeAndFactNames runNames;
-  private final Archive archive;
-
-  InterventionCommands(
-      DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames, Archive archive) {
-    this.debugged = debugged;
-    this.printer = printer;
-    this.runNames = runNames;
-    this.archive = archive;
-  }
+/** The debugger commands that change a run, list its messages in flight, or save it. */
+record InterventionCommands(
+    DebuggedRun debugged, EventPrinter printer, NodeAndFactNames runNames, Archive archive) {
 
   List<Command> commands() {
     return List.of(
@@ -47,13 +36,10 @@ final class InterventionCommands {
     if (flights.isEmpty()) {
       printer.println("no message is in flight");
     }
-    flights.forEach(flight ->
-        printer.println(
-            flight.sent()
-                + "  "
-                + EventPrinter.text(flight)
-                + ", arrives at "
-                + Figures.moment(flight.arrives())));
+    for (Flight flight : flights) {
+      String arrives = Figures.moment(flight.arrives());
+      printer.println(flight.sent() + "  " + EventPrinter.text(flight) + ", arrives at " + arrives);
+    }
   }
 
   private void drop(Flight flight) {
@@ -74,13 +60,8 @@ final class InterventionCommands {
             .flatMap(step -> step.events().stream())
             .anyMatch(event -> event.message() == flight.sent());
     if (loss.isPresent()) {
-      printer.println(
-          "message "
-              + flight.sent()
-              + " is lost, because "
-              + reason(loss.get())
-              + ": "
-              + EventPrinter.text(flight));
+      String lost = "message " + flight.sent() + " is lost, because " + reason(loss.get());
+      printer.println(lost + ": " + EventPrinter.text(flight));
     } else if (!handled) {
       printer.println(
           "message " + flight.sent() + " waits until " + flight.to() + " can handle it");
@@ -117,9 +98,9 @@ final class InterventionCommands {
   private void save(CommandArguments words) {
     String file = words.next("the name of a file");
     words.end();
-    RunResult end = debugged.end();
+    RunResult end = debugged.finalResult();
     try {
-      String command = archive.keep(file, debugged.text(end));
+      String command = archive.keep(file, debugged.yaml(end));
       printer.printUnwrapped(command);
     } catch (IOException e) {
       throw new CommandException(String.valueOf(e.getMessage()));

@@ -12,9 +12,7 @@ public final class Lines implements Prompt {
   private final PrintWriter out;
   private final boolean echo;
 
-  /**
-   * @param echo whether to print each command; a terminal echoes input itself
-   */
+  /** Creates a prompt; {@code echo} prints each command, which a terminal does by itself. */
   public Lines(BufferedReader in, PrintWriter out, boolean echo) {
     this.in = in;
     this.out = out;

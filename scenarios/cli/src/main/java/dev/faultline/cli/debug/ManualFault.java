@@ -4,7 +4,6 @@ import dev.faultline.values.NodeId;
 
 /** A change that the user made to a run. Times are virtual nanoseconds. */
 sealed interface ManualFault {
-  /** Returns the virtual time of the change. */
   long when();
 
   /** The user crashed a node. */

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * reproduces the debugged run.
  */
 record ManualFaults(List<ManualFault> all) {
-  /** The id prefix of the faults that represent interventions. */
-  private static final String ID = "by-hand-";
+  /** The id prefix of the scenario faults that represent the user's changes. */
+  private static final String ID_PREFIX = "by-hand-";
 
   /** The duration of a message fault, short enough to affect no later send. */
   private static final Duration MOMENT = Duration.ofNanos(1);
@@ -33,8 +33,8 @@ record ManualFaults(List<ManualFault> all) {
   }
 
   /**
-   * Returns a copy with one more intervention. It discards those at later times, which belong to an
-   * abandoned future, and any earlier change to the same messages.
+   * Returns a copy with one more change. It drops any change at a later time, which the user has
+   * gone back from, and any earlier change to the same messages.
    */
   ManualFaults and(ManualFault edit) {
     Stream<ManualFault> earlier =
@@ -56,30 +56,28 @@ record ManualFaults(List<ManualFault> all) {
 
   /** Returns whether the user crashed this node and has not restarted it. */
   boolean isDown(NodeId node) {
-    return all.stream()
-        .flatMap(edit ->
-            switch (edit) {
-              case ManualFault.Stopped(NodeId which, long when) when which.equals(node) ->
-                  Stream.of(true);
-              case ManualFault.Started(NodeId which, long when) when which.equals(node) ->
-                  Stream.of(false);
-              default -> Stream.<Boolean>empty();
-            })
-        .reduce(false, (before, after) -> after);
+    for (ManualFault edit : all.reversed()) {
+      if (edit instanceof ManualFault.Stopped stopped && stopped.node().equals(node)) {
+        return true;
+      }
+      if (edit instanceof ManualFault.Started started && started.node().equals(node)) {
+        return false;
+      }
+    }
+    return false;
   }
 
   /** Returns the earlier change to the same batch of messages, if any. */
-  Optional<MessageBatch> about(MessageBatch batch) {
-    return all.stream()
-        .flatMap(edit ->
-            edit instanceof ManualFault.Redirected(MessageBatch before, long when)
-                ? Stream.of(before)
-                : Stream.of())
-        .filter(batch::isSame)
-        .findFirst();
+  Optional<MessageBatch> earlierVersionOf(MessageBatch batch) {
+    for (ManualFault edit : all) {
+      if (edit instanceof ManualFault.Redirected earlier && batch.isSame(earlier.batch())) {
+        return Optional.of(earlier.batch());
+      }
+    }
+    return Optional.empty();
   }
 
-  /** Returns the scenario with the interventions added as faults. */
+  /** Returns the scenario with the changes added as faults. */
   Scenario in(Scenario scenario) {
     List<Fault> faults = new ArrayList<>(scenario.faults());
     Set<String> taken = faults.stream().map(Fault::id).collect(Collectors.toSet());
@@ -87,16 +85,13 @@ record ManualFaults(List<ManualFault> all) {
     for (FaultAction action : actions()) {
       do {
         number++;
-      } while (taken.contains(ID + number));
-      faults.add(new Fault.Once(action).named(ID + number));
+      } while (taken.contains(ID_PREFIX + number));
+      faults.add(new Fault.Once(action).named(ID_PREFIX + number));
     }
     return scenario.edited(draft -> draft.faults = faults);
   }
 
-  /**
-   * Counts the events that the interventions add to the run up to the given time: one for each
-   * fault's start and one for its end.
-   */
+  /** Counts the events up to this time that the changes add: each fault's start and end. */
   long eventsUpTo(long nanos) {
     return actions().stream()
         .mapToLong(action -> {

@@ -93,10 +93,7 @@ record MessageBatch(NodeId from, NodeId to, long at, List<Message> messages, boo
     return new MessageBatch(from, to, at, others, faster);
   }
 
-  /**
-   * Returns the faults to inject at the send time, so that each message arrives or is lost as this
-   * batch specifies.
-   */
+  /** Returns the faults that make each message arrive or be lost as this batch specifies. */
   List<Effect> effects() {
     List<Effect> effects = new ArrayList<>();
     if (expedited) {
@@ -104,8 +101,7 @@ record MessageBatch(NodeId from, NodeId to, long at, List<Message> messages, boo
     }
     for (int i = 0; i < messages.size(); i++) {
       String type = messages.get(i).type();
-      // Faults match messages of a type in order, so each message before an affected one needs
-      // one.
+      // Faults match messages of a type in order, so the earlier ones need a fault too.
       if (messages.stream()
           .skip(i)
           .anyMatch(each -> each.type().equals(type) && needsFault(each))) {

@@ -71,7 +71,7 @@ final class NavigationCommands {
     if (toTheEnd) {
       nextViolation();
     } else {
-      debugged.cursor().resume(StopCondition.atFact(List.of(wanted(first, words))));
+      debugged.cursor().resume(StopCondition.atFact(List.of(breakpoint(first, words))));
       print();
     }
   }
@@ -85,7 +85,7 @@ final class NavigationCommands {
       long event =
           violation
               .anomaly()
-              .map(anomaly -> debugged.ending(anomaly.offender()).orElse(0))
+              .map(anomaly -> debugged.completionEvent(anomaly.offender()).orElse(0))
               .orElse(0L);
       if (event > from) {
         debugged.cursor().goTo(event);
@@ -98,11 +98,11 @@ final class NavigationCommands {
   }
 
   /** Parses {@code [NODE] FACT}. */
-  private FactBreakpoint wanted(String first, CommandArguments words) {
+  private FactBreakpoint breakpoint(String first, CommandArguments words) {
     Optional<NodeId> node = words.isEmpty() ? Optional.empty() : Optional.of(runNames.node(first));
-    FactBreakpoint wanted = new FactBreakpoint(runNames.fact(words.next().orElse(first)), node);
+    FactBreakpoint breakpoint = new FactBreakpoint(runNames.fact(words.next().orElse(first)), node);
     words.end();
-    return wanted;
+    return breakpoint;
   }
 
   private void goTo(CommandArguments words) {
@@ -125,16 +125,16 @@ final class NavigationCommands {
     }
     String first = words.next("'when'");
     String word = first.equals("when") ? words.next("a fact such as BecameLeader") : first;
-    FactBreakpoint wanted = wanted(word, words);
-    breakpoints.add(wanted);
-    printer.println("'run' stops when " + wanted);
+    FactBreakpoint breakpoint = breakpoint(word, words);
+    breakpoints.add(breakpoint);
+    printer.println("'run' stops when " + breakpoint);
   }
 
   private void run(CommandArguments words) {
     words.end();
-    debugged
-        .cursor()
-        .resume(breakpoints.isEmpty() ? StopCondition.NEVER : StopCondition.atFact(breakpoints));
+    StopCondition stop =
+        breakpoints.isEmpty() ? StopCondition.NEVER : StopCondition.atFact(breakpoints);
+    debugged.cursor().resume(stop);
     print();
   }
 

@@ -13,11 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A snapshot of the view that a node exposes of its state.
- *
- * @param parts the field names and values, in order; empty while the node is down
- */
+/** A snapshot of a node's view as ordered field names and values; empty while it is down. */
 record NodeState(Map<String, String> parts) {
   static NodeState of(NodeId node, Simulation run) {
     Map<String, String> parts = new LinkedHashMap<>();
@@ -65,7 +61,6 @@ record NodeState(Map<String, String> parts) {
     return own.isEmpty() ? "like the others" : inLine(own);
   }
 
-  /** Formats fields on one line. */
   static String inLine(Map<String, String> parts) {
     return parts.entrySet().stream()
         .map(part -> part.getKey() + " " + part.getValue())

@@ -54,11 +54,7 @@ final class PausableRun implements AutoCloseable {
   private long events;
   private long time;
 
-  /**
-   * Starts the run and pauses it once its nodes have started.
-   *
-   * @param hangTimeout how long code may run or block before it counts as hung
-   */
+  /** Starts the run and pauses it once its nodes have started. */
   PausableRun(Scenario scenario, Protocols protocols, Duration hangTimeout) {
     this.scenario = scenario;
     this.protocols = protocols;
@@ -122,12 +118,12 @@ final class PausableRun implements AutoCloseable {
 
   /** Resumes the run and waits until it meets the condition or ends. */
   void resume(StopCondition to) {
-    send(to);
+    resumeAsync(to);
     awaitPause();
   }
 
   /** Resumes the run without waiting. Call {@link #awaitPause} before using it again. */
-  void send(StopCondition to) {
+  void resumeAsync(StopCondition to) {
     interrupted = false;
     paused = new CompletableFuture<>();
     requests.add(() -> {
@@ -149,35 +145,35 @@ final class PausableRun implements AutoCloseable {
   }
 
   /** Evaluates a query on the run's thread while the run is paused. */
-  <T> T query(Function<Simulation, T> question) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
+  <T> T query(Function<Simulation, T> query) {
+    CompletableFuture<T> response = new CompletableFuture<>();
     requests.add(() -> {
       try {
-        answer.complete(question.apply(simulation()));
+        response.complete(query.apply(simulation()));
       } catch (RuntimeException | Error e) {
-        answer.completeExceptionally(e);
+        response.completeExceptionally(e);
       }
     });
-    return await(answer);
+    return await(response);
   }
 
   private Simulation simulation() {
-    return Objects.requireNonNull(simulation, "set up before it first stands");
+    return Objects.requireNonNull(simulation, "the run is set up before it first pauses");
   }
 
-  private <T> T await(CompletableFuture<T> answer) {
+  private <T> T await(CompletableFuture<T> response) {
     try {
-      return answer.get(FAST_PATH_MILLIS, TimeUnit.MILLISECONDS);
+      return response.get(FAST_PATH_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      return watch(answer);
+      return watch(response);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CancellationException();
     }
   }
 
-  private <T> T watch(CompletableFuture<T> answer) {
-    return switch (task.await(hangTimeout, answer::isDone)) {
+  private <T> T watch(CompletableFuture<T> response) {
+    return switch (task.await(hangTimeout, response::isDone)) {
       case Shift.End.Stuck<RunResult>(Hang hang) -> {
         close();
         throw new Stuck(hang);
@@ -186,12 +182,11 @@ final class PausableRun implements AutoCloseable {
         close();
         throw WatchdogTaskRunner.unchecked(thrown);
       }
-      case Shift.End.Done<RunResult> done -> answer.join();
-      case Shift.End.Skipped<RunResult> skipped -> answer.join();
+      case Shift.End.Done<RunResult> done -> response.join();
+      case Shift.End.Skipped<RunResult> skipped -> response.join();
     };
   }
 
-  /** Returns the number of events so far. */
   long events() {
     return events;
   }
@@ -206,18 +201,12 @@ final class PausableRun implements AutoCloseable {
     return Optional.ofNullable(result);
   }
 
-  /**
-   * Returns the most recent steps since the run was last resumed, and the messages lost after its
-   * last event.
-   */
+  /** See {@link StepLog#newSteps}. */
   List<DebuggerStep> newSteps() {
     return log.newSteps();
   }
 
-  /**
-   * Returns the most recent steps that led to the current pause; empty if the last event was not
-   * traced.
-   */
+  /** See {@link StepLog#steps}. */
   List<DebuggerStep> steps() {
     return log.steps();
   }

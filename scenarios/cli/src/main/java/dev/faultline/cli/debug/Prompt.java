@@ -17,13 +17,8 @@ public interface Prompt {
   /** Registers the handler for Ctrl-C, which stops the current command. */
   default void onInterruption(Runnable stop) {}
 
-  /** A source of tab completions. */
   interface Choices {
-    /**
-     * Returns the completions of the next word, each with a description that may be empty.
-     *
-     * @param words the preceding words
-     */
+    /** Maps each completion of the word after {@code words} to a description, possibly empty. */
     Map<String, String> after(List<String> words);
   }
 }

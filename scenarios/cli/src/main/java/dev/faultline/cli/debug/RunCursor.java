@@ -8,23 +8,16 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * The user's position in a run. Moving backwards replays the run, from the start or from a standby
- * run.
- */
+/** The user's position in a run. Moving back replays it, from the start or a standby run. */
 final class RunCursor implements AutoCloseable {
   private final Protocols protocols;
   private final Duration hangTimeout;
   private final Scenario scenario;
   private final long beginning;
-  private final CheckpointRunPool standby;
+  private final StandbyRunPool standby;
   private volatile PausableRun here;
 
-  /**
-   * Starts a run, paused at its beginning.
-   *
-   * @param hangTimeout how long code may run or block before it counts as hung
-   */
+  /** Starts a run, paused at its beginning. */
   RunCursor(Scenario scenario, Protocols protocols, Duration hangTimeout) {
     this.scenario = scenario;
     this.protocols = protocols;
@@ -32,8 +25,8 @@ final class RunCursor implements AutoCloseable {
     this.here = start();
     this.beginning = here.events();
     this.standby =
-        new CheckpointRunPool(
-            this::start, CheckpointRunPool.SPACING, isBuiltIn(protocols) ? Long.MAX_VALUE : 0);
+        new StandbyRunPool(
+            this::start, StandbyRunPool.SPACING, isBuiltIn(protocols) ? Long.MAX_VALUE : 0);
   }
 
   /**
@@ -61,12 +54,12 @@ final class RunCursor implements AutoCloseable {
 
   /** Advances the standby runs in the background while the debugger waits for input. */
   void startPrefetch() {
-    standby.send(here.events());
+    standby.startPrefetch(here.events());
   }
 
   /** Pauses the standby runs, to free the CPU for the next command. */
   void stopPrefetch() {
-    standby.halt();
+    standby.stopPrefetch();
   }
 
   /** Resumes the run. If code hangs, the cursor ends up just before the hanging event. */
@@ -100,10 +93,9 @@ final class RunCursor implements AutoCloseable {
     goTo(Math.max(beginning, Math.min(here.events() - count, first - 1)));
   }
 
-  /** Goes to the event of this number. */
   void goTo(long event) {
     long before = here.events();
-    change(PausableRun::events, event);
+    switchToNearestRun(PausableRun::events, event);
     if (here.events() < event && here.result().isEmpty()) {
       moveTo(StopCondition.atEvent(event));
     }
@@ -118,7 +110,7 @@ final class RunCursor implements AutoCloseable {
   /** Moves to just after the last event at or before the given time. */
   void goToTime(long nanos) {
     long before = here.events();
-    change(PausableRun::time, nanos);
+    switchToNearestRun(PausableRun::time, nanos);
     if (here.result().isEmpty()) {
       moveTo(StopCondition.atTime(nanos));
     }
@@ -137,22 +129,21 @@ final class RunCursor implements AutoCloseable {
     }
   }
 
-  private void change(ToLongFunction<PausableRun> measure, long target) {
-    standby.give(here);
+  private void switchToNearestRun(ToLongFunction<PausableRun> measure, long target) {
+    standby.add(here);
     here = standby.take(measure, target);
   }
 
   /**
-   * Inspects another position of the run without moving the cursor.
+   * Applies a function to the run paused at {@code to}, without moving the cursor.
    *
-   * @param from the number of the event after which {@code look} may need the trace
-   * @param to the position to inspect
+   * @param from the number of the event after which the function may need the trace
    */
-  <T> T inspectAt(long from, StopCondition to, Function<PausableRun, T> look) {
+  <T> T inspectAt(long from, StopCondition to, Function<PausableRun, T> inspection) {
     PausableRun other = standby.take(PausableRun::events, from);
     other.resume(to);
-    T seen = look.apply(other);
-    standby.give(other);
+    T seen = inspection.apply(other);
+    standby.add(other);
     return seen;
   }
 

@@ -4,9 +4,5 @@ import dev.faultline.cli.terminal.Ink;
 import java.io.PrintWriter;
 import java.util.function.IntSupplier;
 
-/**
- * The debugger's output.
- *
- * @param width supplies the current width in columns, since the window may be resized
- */
+/** The debugger's output. The width, in columns, is a supplier since the window may be resized. */
 public record Screen(PrintWriter out, Ink ink, IntSupplier width) {}

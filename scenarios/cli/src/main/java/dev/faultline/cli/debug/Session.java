@@ -19,7 +19,7 @@ public final class Session implements AutoCloseable {
   private boolean active = true;
 
   /**
-   * Sets the run up.
+   * Starts the run, paused at its beginning.
    *
    * @param hangTimeout how long code may run or block before it counts as hung
    * @param archive receives the scenarios that the user saves
@@ -68,16 +68,16 @@ public final class Session implements AutoCloseable {
     } catch (CommandException error) {
       printer.println(String.valueOf(error.getMessage()));
     }
-    inspection.noteMove();
+    inspection.updateSnapshots();
   }
 
   /** Resolves a command name. A single letter selects the first command that starts with it. */
   private Command command(String word) {
     List<String> names = commands.stream().map(Command::name).toList();
-    List<String> meant = names.stream().filter(name -> name.startsWith(word)).limit(1).toList();
+    List<String> matches = names.stream().filter(name -> name.startsWith(word)).limit(1).toList();
     String name =
         CommandArguments.known(
-            word, "command", word.length() == 1 && !meant.isEmpty() ? meant : names);
+            word, "command", word.length() == 1 && !matches.isEmpty() ? matches : names);
     return commands.get(names.indexOf(name));
   }
 

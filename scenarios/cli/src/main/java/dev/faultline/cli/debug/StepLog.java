@@ -18,9 +18,9 @@ final class StepLog implements Tape {
   static final int MAX_STEPS = 5_000;
 
   private final Deque<DebuggerStep> steps = new ArrayDeque<>();
-  private final List<Happening> present = new ArrayList<>();
+  private final List<Happening> current = new ArrayList<>();
   private final List<Long> ended = new ArrayList<>();
-  private boolean isOld;
+  private boolean stale;
 
   @Override
   public void handled(
@@ -33,24 +33,24 @@ final class StepLog implements Tape {
       @Nullable Object content,
       long cause,
       long message) {
-    present.add(
+    current.add(
         new Happening.Step(event, time, kind, node, peer, type.name(), content, cause, message));
   }
 
   @Override
   public void reported(TraceEntry.Reported fact) {
-    present.add(new Happening.Told(fact));
+    current.add(new Happening.Told(fact));
   }
 
   @Override
   public void sent(
       long event, long time, NodeId from, NodeId to, String type, Object content, long number) {
-    present.add(new Happening.Sending(event, time, from, to, type, content, number));
+    current.add(new Happening.Sending(event, time, from, to, type, content, number));
   }
 
   @Override
   public void lost(TraceEntry.Lost message) {
-    present.add(new Happening.Told(message));
+    current.add(new Happening.Told(message));
   }
 
   @Override
@@ -59,18 +59,18 @@ final class StepLog implements Tape {
   }
 
   /**
-   * Ends the current step when the run reaches a point where it can pause. If the step has no event
-   * yet, its trace entries are carried over to the next step.
+   * Ends the current step; called wherever the run can pause. If the step has no event yet, its
+   * trace entries are carried over to the next step.
    */
   void endStep() {
-    boolean shown = present.stream().anyMatch(Happening.Step.class::isInstance);
-    if (isOld || !shown) {
+    boolean hasEvent = current.stream().anyMatch(Happening.Step.class::isInstance);
+    if (stale || !hasEvent) {
       steps.clear();
     }
-    if (shown) {
-      steps.add(new DebuggerStep(present, ended));
-      present.clear();
-      isOld = false;
+    if (hasEvent) {
+      steps.add(new DebuggerStep(current, ended));
+      current.clear();
+      stale = false;
       if (steps.size() > MAX_STEPS) {
         steps.remove();
       }
@@ -80,27 +80,21 @@ final class StepLog implements Tape {
 
   /** Marks the logged steps as stale; the next event discards them. */
   void beginMove() {
-    isOld = true;
+    stale = true;
   }
 
   /** Returns whether a step was logged since the run resumed. */
   boolean hasNewSteps() {
-    return !isOld && !steps.isEmpty();
+    return !stale && !steps.isEmpty();
   }
 
-  /**
-   * Returns the most recent steps since the run was last resumed, and the messages lost after its
-   * last event.
-   */
+  /** Returns the steps logged since the run resumed, and the messages lost after its last event. */
   List<DebuggerStep> newSteps() {
-    Stream<DebuggerStep> shown = isOld ? Stream.empty() : steps.stream();
-    return Stream.concat(shown, Stream.of(new DebuggerStep(present))).toList();
+    Stream<DebuggerStep> logged = stale ? Stream.empty() : steps.stream();
+    return Stream.concat(logged, Stream.of(new DebuggerStep(current))).toList();
   }
 
-  /**
-   * Returns the most recent steps that led to the current pause; empty if the last event was not
-   * traced.
-   */
+  /** Returns the last steps before the current pause; empty if the last event was not traced. */
   List<DebuggerStep> steps() {
     return List.copyOf(steps);
   }

@@ -18,10 +18,7 @@ interface StopCondition {
    */
   boolean isReached(long events, long next);
 
-  /**
-   * Returns whether the run is about to reach this condition. Tracing is off until then, to save
-   * time.
-   */
+  /** Returns whether the condition is about to be met. Until then tracing is off, to save time. */
   default boolean isNear(long events, long next) {
     return true;
   }
@@ -35,11 +32,7 @@ interface StopCondition {
     return atEvent(number, 64);
   }
 
-  /**
-   * Stops after the event with this number.
-   *
-   * @param shown the least number of preceding events to trace
-   */
+  /** Stops after the event with this number, and traces at least {@code shown} events before it. */
   static StopCondition atEvent(long number, int shown) {
     return new StopCondition() {
       @Override

@@ -14,7 +14,6 @@ public final class Stuck extends CommandException {
     this.hang = hang;
   }
 
-  /** Returns the details of the hang. */
   public Hang hang() {
     return hang;
   }

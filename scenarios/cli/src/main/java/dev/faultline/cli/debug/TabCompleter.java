@@ -5,16 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Tab completion, derived from each command's usage string. */
-final class TabCompleter implements Prompt.Choices {
-  private final List<Command> commands;
-  private final DebuggedRun debugged;
-  private final NodeAndFactNames runNames;
-
-  TabCompleter(List<Command> commands, DebuggedRun debugged, NodeAndFactNames runNames) {
-    this.commands = commands;
-    this.debugged = debugged;
-    this.runNames = runNames;
-  }
+record TabCompleter(List<Command> commands, DebuggedRun debugged, NodeAndFactNames runNames)
+    implements Prompt.Choices {
 
   @Override
   public Map<String, String> after(List<String> words) {

@@ -40,10 +40,8 @@ public final class CampaignFolder implements AutoCloseable {
   }
 
   /**
-   * Creates the folder if necessary, and locks it.
+   * Creates the scenario's campaign folder below {@code out} if necessary, and locks it.
    *
-   * @param out the root output folder
-   * @param scenario the name of the scenario
    * @throws IOException when another campaign holds the lock, or it cannot be written
    */
   public static CampaignFolder open(Path out, String scenario) throws IOException {
@@ -51,7 +49,6 @@ public final class CampaignFolder implements AutoCloseable {
     return new CampaignFolder(folder, FolderLock.take(folder, "campaign"));
   }
 
-  /** Returns the path of the folder. */
   public Path path() {
     return folder;
   }
@@ -61,11 +58,7 @@ public final class CampaignFolder implements AutoCloseable {
     return folder.resolve(finding);
   }
 
-  /**
-   * Writes the files of a finding, replacing any earlier ones.
-   *
-   * @param files the contents by file name
-   */
+  /** Writes the files of a finding, given as contents by file name, replacing any earlier ones. */
   public void write(String finding, Map<String, String> files) throws IOException {
     WholeFolder.write(
         of(finding),
@@ -96,10 +89,7 @@ public final class CampaignFolder implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether a path is the folder of a finding. Hidden folders are not: they are left over
-   * from interrupted writes.
-   */
+  /** Returns whether a path is a finding's folder. Hidden ones are left by interrupted writes. */
   private static boolean isFinding(Path entry) {
     return !entry.getFileName().toString().startsWith(".")
         && Files.isRegularFile(entry.resolve(TEXT));

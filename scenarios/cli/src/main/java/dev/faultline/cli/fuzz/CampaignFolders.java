@@ -13,10 +13,8 @@ public final class CampaignFolders implements AutoCloseable {
   private CampaignFolders() {}
 
   /**
-   * Creates the folders if necessary, and locks them.
+   * Creates the named scenarios' campaign folders below {@code out} if necessary, and locks them.
    *
-   * @param out the root output folder
-   * @param scenarios their names
    * @throws IOException when one is locked or cannot be written; all locks are then released
    */
   public static CampaignFolders open(Path out, Collection<String> scenarios) throws IOException {
@@ -32,7 +30,6 @@ public final class CampaignFolders implements AutoCloseable {
     }
   }
 
-  /** The folder of a scenario. */
   public CampaignFolder of(String scenario) {
     CampaignFolder folder = folders.get(scenario);
     if (folder == null) {

@@ -7,16 +7,12 @@ import dev.faultline.campaign.publish.Finding;
 import dev.faultline.cli.record.JsonText;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.reports.page.JsonValues;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import tools.jackson.core.JsonGenerator;
 
-/**
- * The output of {@code fuzz --json}. Seeds are strings, because JavaScript numbers cannot hold 64
- * bits.
- */
+/** The output of {@code fuzz --json}. Seeds are strings, as JavaScript numbers lack 64 bits. */
 public final class CampaignJson {
   private final JsonGenerator json;
 
@@ -26,19 +22,11 @@ public final class CampaignJson {
 
   /** Returns the JSON object, followed by a newline. */
   public static String of(List<CampaignReport> reports) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JsonText.pretty(text)) {
-      json.writeStartObject();
-      json.writeArrayPropertyStart("campaigns");
-      reports.forEach(new CampaignJson(json)::write);
-      json.writeEndArray();
-      json.writeEndObject();
-    }
-    return text.append('\n').toString();
+    return JsonText.document(
+        json -> JsonText.objects(json, "campaigns", reports, new CampaignJson(json)::write));
   }
 
   private void write(CampaignReport report) {
-    json.writeStartObject();
     json.writeStringProperty("scenario", report.scenario());
     json.writeStringProperty("version", report.version());
     json.writeStringProperty("strategy", report.strategy());
@@ -54,14 +42,11 @@ public final class CampaignJson {
         "simulatedMillis", JsonValues.millis(report.result().simulatedNanos()));
     json.writeNumberProperty("wallMillis", report.result().wallNanos() / 1_000_000);
     json.writeNumberProperty("clientBusy", report.result().clientBusy());
-    json.writeArrayPropertyStart("findings");
-    report.findings().forEach(this::finding);
-    json.writeEndArray();
-    texts("doubts", report.verdict().doubts());
-    texts("notes", report.notes());
+    JsonText.objects(json, "findings", report.findings(), this::finding);
+    JsonText.strings(json, "doubts", report.verdict().doubts());
+    JsonText.strings(json, "notes", report.notes());
     coverage(report.result().coverage());
     json.writeStringProperty("again", report.rerun());
-    json.writeEndObject();
   }
 
   /** Returns why the campaign ended, such as {@code all-seeds} or {@code time-up}. */
@@ -82,26 +67,17 @@ public final class CampaignJson {
   }
 
   private void finding(Finding finding) {
-    json.writeStartObject();
     json.writeStringProperty("kind", finding.kind().name().toLowerCase(Locale.ROOT));
     json.writeStringProperty("name", finding.name());
     json.writeStringProperty("check", finding.check());
     json.writeStringProperty("message", finding.message());
     json.writeNumberProperty("count", finding.count());
-    texts("seeds", finding.seeds().stream().map(seed -> Long.toString(seed)).toList());
-    if (finding.steps().isPresent()) {
-      json.writeNumberProperty("steps", finding.steps().getAsInt());
-    }
+    JsonText.strings(
+        json, "seeds", finding.seeds().stream().map(seed -> Long.toString(seed)).toList());
+    finding.steps().ifPresent(steps -> json.writeNumberProperty("steps", steps));
     json.writeStringProperty("folder", finding.folder().toString());
     json.writeStringProperty("replay", finding.replay());
     finding.goOn().ifPresent(command -> json.writeStringProperty("goOn", command));
-    json.writeEndObject();
-  }
-
-  private void texts(String name, List<String> texts) {
-    json.writeArrayPropertyStart(name);
-    texts.forEach(json::writeString);
-    json.writeEndArray();
   }
 
   private void coverage(Coverage coverage) {

@@ -33,7 +33,6 @@ public final class CampaignSummary {
     this.rows = new Rows(ink);
   }
 
-  /** Returns the summary as multi-line text. */
   public static String of(CampaignReport report, Ink ink) {
     CampaignSummary summary = new CampaignSummary(report, ink);
     summary.write();
@@ -47,9 +46,7 @@ public final class CampaignSummary {
     rows.gap();
     rows.row("seeds", seeds());
     Clients.inAll(report.result().clientBusy()).ifPresent(busy -> rows.row("clients", busy));
-    if (!report.verdict().doubts().isEmpty()) {
-      rows.row("doubts", report.verdict().doubts());
-    }
+    rows.row("doubts", report.verdict().doubts());
     // Coverage shows how much a pass proves; it is noise after a stop at a failure.
     if (report.result().counts().total() > 0
         && !(report.result().end() instanceof CampaignEnd.EnoughFailures)) {

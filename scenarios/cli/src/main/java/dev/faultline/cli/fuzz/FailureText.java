@@ -31,11 +31,7 @@ public final class FailureText {
     return of(hang, HANG_AFTER);
   }
 
-  /**
-   * Formats a hang with its stack trace.
-   *
-   * @param limit the name of the setting for the hang timeout
-   */
+  /** Formats a hang with its stack trace; {@code limit} names the hang timeout's setting. */
   public static String of(Hang hang, String limit) {
     Rows rows = new Rows(INK);
     rows.line(2, message(hang, limit)).gap();
@@ -48,11 +44,7 @@ public final class FailureText {
     return message(hang, HANG_AFTER);
   }
 
-  /**
-   * Describes a hang in one sentence.
-   *
-   * @param limit the name of the setting for the hang timeout
-   */
+  /** Describes a hang in one sentence; {@code limit} names the hang timeout's setting. */
   public static String message(Hang hang, String limit) {
     return hang.describe(limit);
   }

@@ -26,9 +26,7 @@ public final class Graveyard {
 
   private final Path folder;
 
-  /**
-   * @param folder the corpus folder, which need not exist
-   */
+  /** Opens the corpus in a folder, which need not exist. */
   public Graveyard(Path folder) {
     this.folder = folder;
   }

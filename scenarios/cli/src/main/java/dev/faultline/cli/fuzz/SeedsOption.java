@@ -42,11 +42,7 @@ public final class SeedsOption {
     return new Seeds(first(base), count);
   }
 
-  /**
-   * All seeds from a base seed on.
-   *
-   * @param base as for {@link #parse}
-   */
+  /** Returns an endless range of seeds from a base seed, which is given as for {@link #parse}. */
   public static Seeds from(Optional<String> base) {
     return new Seeds(first(base), Long.MAX_VALUE);
   }

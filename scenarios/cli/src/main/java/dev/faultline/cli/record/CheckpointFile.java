@@ -11,16 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes and reads {@code checkpoints.txt}: whether the run continued after violations, then a line
- * for each checkpoint with its virtual time in nanoseconds, the number of events so far and their
- * fingerprint. A replay compares them to say where it first differed.
- *
- * @param keepGoing whether the run continued after violations
- * @param checkpoints in order
+ * The contents of {@code checkpoints.txt}, by which a replay locates its first difference. The
+ * first line says whether the run continued after violations. Each further line is a checkpoint:
+ * virtual nanoseconds, the number of events so far, and their fingerprint.
  */
 public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
   private static final String STOPS = "stops-at-violation";
-  private static final String GOES_ON = "keeps-going";
+  private static final String KEEPS_GOING = "keeps-going";
 
   public CheckpointFile {
     checkpoints = List.copyOf(checkpoints);
@@ -28,18 +25,14 @@ public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
 
   static void write(Path file, CompletedRun run) throws IOException {
     List<String> lines = new ArrayList<>();
-    lines.add(run.keepGoing() ? GOES_ON : STOPS);
+    lines.add(run.keepGoing() ? KEEPS_GOING : STOPS);
     for (Checkpoint each : run.checkpoints()) {
       lines.add(each.time() + " " + each.events() + " " + Fingerprints.text(each.fingerprint()));
     }
     Files.write(file, lines, StandardCharsets.US_ASCII);
   }
 
-  /**
-   * Reads the file.
-   *
-   * @throws IOException when it is missing or malformed
-   */
+  /** Reads the file, or throws if it is missing or malformed. */
   public static CheckpointFile read(Path file) throws IOException {
     List<String> lines = RecordedRun.lines(file);
     try {
@@ -58,7 +51,7 @@ public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
 
   private static boolean keptGoing(String line) {
     return switch (line) {
-      case GOES_ON -> true;
+      case KEEPS_GOING -> true;
       case STOPS -> false;
       default -> throw new IllegalArgumentException(line);
     };

@@ -5,12 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SequencedMap;
-import tools.jackson.core.exc.JacksonIOException;
 
-/**
- * Writes the files of a comparison: {@code comparison.json}, the chart, and a replayable folder for
- * each run.
- */
+/** Writes a comparison's {@code comparison.json}, its chart, and a replayable folder per run. */
 public final class ComparisonFolder {
   public static final String COMPARISON = "comparison.json";
 
@@ -26,7 +22,6 @@ public final class ComparisonFolder {
    *
    * @param json the contents of {@code comparison.json}
    * @param runs the files of each run, keyed by the folder from {@link #ofRun}
-   * @throws IOException when the disk is full or cannot be written
    */
   public static void write(
       Path folder,
@@ -34,20 +29,16 @@ public final class ComparisonFolder {
       SequencedMap<Path, RunFolder.Contents> runs,
       RunFolder.Illustrator illustrator)
       throws IOException {
-    try {
-      WholeFolder.write(
-          folder,
-          fresh -> {
-            Files.writeString(fresh.resolve(COMPARISON), json, StandardCharsets.UTF_8);
-            for (var run : runs.entrySet()) {
-              Path inside = fresh.resolve(folder.relativize(run.getKey()));
-              Files.createDirectories(inside);
-              RunFolder.fill(inside, run.getValue());
-            }
-            illustrator.draw(fresh);
-          });
-    } catch (JacksonIOException e) {
-      throw e.getCause();
-    }
+    WholeFolder.write(
+        folder,
+        fresh -> {
+          Files.writeString(fresh.resolve(COMPARISON), json, StandardCharsets.UTF_8);
+          for (var run : runs.entrySet()) {
+            Path inside = fresh.resolve(folder.relativize(run.getKey()));
+            Files.createDirectories(inside);
+            RunFolder.fill(inside, run.getValue());
+          }
+          illustrator.draw(fresh);
+        });
   }
 }

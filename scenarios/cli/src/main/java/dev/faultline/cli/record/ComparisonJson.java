@@ -8,7 +8,6 @@ import dev.faultline.execution.FirstDifference;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
@@ -22,35 +21,27 @@ public final class ComparisonJson {
   }
 
   /**
-   * Writes the object, with a newline at the end.
+   * Returns the JSON object, followed by a newline.
    *
    * @param sides the runs, at least one
    * @param difference the first difference between the first two runs, if it was computed
-   * @param version the version of Faultline
    * @param command the command that repeats the comparison
    */
   public static String of(
       List<Side> sides, Optional<FirstDifference> difference, String version, String command) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JsonText.pretty(text)) {
-      json.writeStartObject();
+    return JsonText.document(json -> {
+      ComparisonJson writer = new ComparisonJson(json);
       json.writeStringProperty("version", version);
       json.writeStringProperty("seed", Long.toString(sides.getFirst().run().result().seed()));
-      json.writeArrayPropertyStart("runs");
-      ComparisonJson writer = new ComparisonJson(json);
-      sides.forEach(writer::run);
-      json.writeEndArray();
+      JsonText.objects(json, "runs", sides, writer::run);
       difference.ifPresent(writer::difference);
       json.writeStringProperty("replay", command);
-      json.writeEndObject();
-    }
-    return text.append('\n').toString();
+    });
   }
 
   private void run(Side side) {
     RunResult result = side.run().result();
     Measures measures = side.measures();
-    json.writeStartObject();
     json.writeStringProperty("name", side.name());
     json.writeStringProperty("scenario", side.run().scenario().name());
     json.writeStringProperty("protocol", side.run().scenario().system().protocol());
@@ -75,32 +66,21 @@ public final class ComparisonJson {
         .symptoms()
         .writesLost()
         .ifPresent(lost -> json.writeNumberProperty("writesLost", lost.total()));
-    levels(measures.levels());
+    if (!measures.levels().isEmpty()) {
+      JsonText.objects(json, "levels", measures.levels(), this::gauge);
+    }
     WarmUpAndServerLoadJson.write(json, result.readings());
-    json.writeEndObject();
   }
 
-  /**
-   * Writes the array {@code levels}: the gauges that the comparison shows, each as time per
-   * operation. Writes nothing if the nodes report none.
-   */
-  private void levels(List<LevelMeasure> levels) {
-    if (!levels.isEmpty()) {
-      json.writeArrayPropertyStart("levels");
-      for (LevelMeasure level : levels) {
-        json.writeStartObject();
-        json.writeStringProperty("name", level.level());
-        json.writeStringProperty("comparedAs", level.heading());
-        JsonText.millis(json, "millisPerOperation", level.nanosPerOperation());
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-    }
+  private void gauge(LevelMeasure level) {
+    json.writeStringProperty("name", level.level());
+    json.writeStringProperty("comparedAs", level.heading());
+    JsonText.millis(json, "millisPerOperation", level.nanosPerOperation());
   }
 
   private void number(String name, Optional<Double> value) {
     value.ifPresentOrElse(
-        number -> json.writeNumberProperty(name, JsonText.fine(number)),
+        number -> json.writeNumberProperty(name, JsonText.truncated(number, 6)),
         () -> json.writeNullProperty(name));
   }
 

@@ -12,23 +12,17 @@ import tools.jackson.core.JsonGenerator;
 final class FaultImpactJson {
   private FaultImpactJson() {}
 
-  /**
-   * Writes the impact of each fault. The run's totals of duplicate executions and lost writes are
-   * included only if the system reports them.
-   */
+  /** Also writes the totals of duplicate executions and lost writes, if the system reports them. */
   static void write(JsonGenerator json, RunResult result) {
     Symptoms symptoms = result.readings().symptoms();
     counts(
         json,
         symptoms.executedTwice().map(Symptoms.Counts::total),
         symptoms.writesLost().map(Symptoms.Counts::total));
-    json.writeArrayPropertyStart("faults");
-    result.impacts().forEach(impact -> fault(json, impact));
-    json.writeEndArray();
+    JsonText.objects(json, "faults", result.impacts(), impact -> fault(json, impact));
   }
 
   private static void fault(JsonGenerator json, FaultImpact impact) {
-    json.writeStartObject();
     json.writeStringProperty("id", impact.fault().id());
     json.writeStringProperty("kind", impact.fault().kind());
     json.writeStringProperty("fault", impact.fault().label());
@@ -41,12 +35,11 @@ final class FaultImpactJson {
     json.writeName("share");
     impact
         .share()
-        .ifPresentOrElse(share -> json.writeNumber(JsonText.fine(share)), json::writeNull);
+        .ifPresentOrElse(share -> json.writeNumber(JsonText.truncated(share, 6)), json::writeNull);
     ResultJson.outages(json, impact.outages());
     time(json, "detect", impact.detect());
     time(json, "recover", impact.recover());
     counts(json, impact.executedTwice(), impact.writesLost());
-    json.writeEndObject();
   }
 
   private static void time(JsonGenerator json, String name, TimeTo time) {

@@ -23,7 +23,7 @@ public final class FolderLock implements AutoCloseable {
   /**
    * Creates the folder if necessary, and locks it.
    *
-   * @param writer what writes such folders, for the message: {@code sweep}
+   * @param writer names the command in the error message, such as {@code sweep}
    * @throws IOException when another command holds the lock; a {@link
    *     java.nio.file.FileSystemException} when the folder cannot be written
    */

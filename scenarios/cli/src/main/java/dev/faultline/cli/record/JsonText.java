@@ -1,10 +1,13 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.reports.page.JsonValues;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.PrettyPrinter;
@@ -26,14 +29,43 @@ public final class JsonText {
     return factory().createGenerator(new Lines(), writer);
   }
 
-  /** Returns a pretty-printing generator. */
   public static JsonGenerator pretty(Writer writer) {
-    return factory().createGenerator(new Spread(), writer);
+    return factory().createGenerator(new Pretty(), writer);
   }
 
   /** Terminates the last line of a JSON Lines file. */
   static void end(JsonGenerator lines) {
     lines.writeRaw('\n');
+  }
+
+  /** Returns a pretty-printed object with the given members, followed by a newline. */
+  public static String document(Consumer<JsonGenerator> members) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = pretty(text)) {
+      json.writeStartObject();
+      members.accept(json);
+      json.writeEndObject();
+    }
+    return text.append('\n').toString();
+  }
+
+  /** Writes an array with an object for each item; {@code members} fills that object. */
+  public static <T> void objects(
+      JsonGenerator json, String name, List<T> items, Consumer<T> members) {
+    json.writeArrayPropertyStart(name);
+    for (T item : items) {
+      json.writeStartObject();
+      members.accept(item);
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  /** Writes an array of strings. */
+  public static void strings(JsonGenerator json, String name, List<String> strings) {
+    json.writeArrayPropertyStart(name);
+    strings.forEach(json::writeString);
+    json.writeEndArray();
   }
 
   private static JsonFactory factory() {
@@ -50,7 +82,7 @@ public final class JsonText {
     }
   }
 
-  private static final class Spread extends ObjectWriteContext.Base {
+  private static final class Pretty extends ObjectWriteContext.Base {
     @Override
     public PrettyPrinter getPrettyPrinter() {
       DefaultIndenter lines = new DefaultIndenter("  ", "\n");
@@ -66,14 +98,9 @@ public final class JsonText {
     }
   }
 
-  /** Truncates a number to two decimal places. */
-  static BigDecimal rounded(double number) {
-    return BigDecimal.valueOf(number).setScale(2, RoundingMode.DOWN).stripTrailingZeros();
-  }
-
-  /** Truncates a number to six decimal places. */
-  static BigDecimal fine(double number) {
-    return BigDecimal.valueOf(number).setScale(6, RoundingMode.DOWN).stripTrailingZeros();
+  /** Rounds a number towards zero, and drops trailing zeros. */
+  static BigDecimal truncated(double number, int decimals) {
+    return BigDecimal.valueOf(number).setScale(decimals, RoundingMode.DOWN).stripTrailingZeros();
   }
 
   /** Writes nanoseconds as milliseconds; null where there was nothing to measure. */

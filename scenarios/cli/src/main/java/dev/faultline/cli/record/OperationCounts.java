@@ -20,18 +20,13 @@ public record OperationCounts(long ok, long failed, long unknown, long clientBus
     this(ok, failed, unknown, 0);
   }
 
-  /**
-   * Counts the operations of a history by outcome.
-   *
-   * @param until operations scheduled after this time, in virtual nanoseconds, are ignored
-   */
+  /** Counts by outcome the operations scheduled up to {@code until}, in virtual nanoseconds. */
   public static OperationCounts of(List<Operation> history, long until) {
     Tally.Outcomes counted = Traffic.of(history, Readings.NONE, until, until).outcomes();
     return new OperationCounts(
         counted.ok(), counted.failed(), counted.unknown(), counted.clientBusy());
   }
 
-  /** Returns the sum of all counts. */
   public long total() {
     return ok + failed + unknown + clientBusy;
   }

@@ -27,12 +27,7 @@ import java.util.Optional;
 public final class PageRuns {
   private PageRuns() {}
 
-  /**
-   * Returns the page of a recorded run.
-   *
-   * @param version the version of Faultline
-   * @param replay the command that replays the run
-   */
+  /** Returns the page of a recorded run, with Faultline's version and the replay command. */
   public static PageRun of(RunRecording recorded, String version, String replay) {
     CompletedRun run = recorded.run();
     Scenario scenario = run.scenario();
@@ -60,10 +55,7 @@ public final class PageRuns {
     return of(new RunRecording(run, recording, prepared, protocols), version, replay);
   }
 
-  /**
-   * Maps each server to the name of the first server group that contains it; empty if there is only
-   * one group.
-   */
+  /** Maps each server to the first group that contains it; empty if there is only one group. */
   private static Map<NodeId, String> tiers(Map<String, List<NodeId>> groups) {
     Map<NodeId, String> tiers = new HashMap<>();
     if (groups.size() > 1) {
@@ -89,11 +81,7 @@ public final class PageRuns {
     return run.asExpected() ? "as expected" : "not as expected";
   }
 
-  /**
-   * Writes the page of one run into a folder.
-   *
-   * @throws IOException when the disk is full or cannot be written
-   */
+  /** Writes the page of one run into a folder. */
   public static void write(Path folder, PageRun run) throws IOException {
     ReportPage.write(
         folder.resolve(ReportPage.FILE), run.scenario(), List.of(PackedRun.of(run, 1)));

@@ -24,10 +24,7 @@ import tools.jackson.core.JsonGenerator;
  * for each gauge, and a bar for each fault.
  */
 final class PerfettoTrace implements TraceFormat {
-  /**
-   * The length with which a handler is drawn, since handlers take no virtual time. The slice is
-   * shorter if the next handler starts sooner.
-   */
+  /** The longest that a handler's slice is drawn; handlers themselves take no virtual time. */
   private static final long SLICE_NANOS = 50_000;
 
   /**
@@ -44,8 +41,7 @@ final class PerfettoTrace implements TraceFormat {
     try (JsonGenerator json = JsonText.lines(text)) {
       json.writeStartObject();
       json.writeStringProperty("displayTimeUnit", "ms");
-      json.writeName("traceEvents");
-      json.writeStartArray();
+      json.writeArrayPropertyStart("traceEvents");
       new Timeline(json, entries).write();
       json.writeEndArray();
       json.writeEndObject();
@@ -72,10 +68,7 @@ final class PerfettoTrace implements TraceFormat {
     private final List<TraceEntry> entries;
     private final Map<NodeId, Integer> processes = new TreeMap<>();
 
-    /**
-     * The drawn slice of each handler, by event number. The map is never iterated, so its order
-     * cannot affect the output.
-     */
+    /** The drawn slice of each handler, by event number. Never iterated. */
     private final Map<Long, Slice> slices = new HashMap<>();
 
     Timeline(JsonGenerator json, List<TraceEntry> entries) {
@@ -108,10 +101,7 @@ final class PerfettoTrace implements TraceFormat {
       }
     }
 
-    /**
-     * Returns the time at which to draw something that a handler did: no earlier than the start of
-     * the handler's slice.
-     */
+    /** Returns when to draw an action of a handler: no earlier than the start of its slice. */
     private long drawnAt(long event, NodeId node, long time) {
       Slice slice = slices.get(event);
       return slice != null && slice.handled.node().equals(node)
@@ -127,13 +117,10 @@ final class PerfettoTrace implements TraceFormat {
           case Handled handled when TraceNodes.isFault(handled) -> fault(handled);
           case Handled handled -> slice(handled);
           case Reported reported -> fact(reported);
-          case Sent sent ->
-              flow(
-                  "s",
-                  sent.type(),
-                  sent.from(),
-                  drawnAt(sent.event(), sent.from(), sent.time()),
-                  sent.message());
+          case Sent sent -> {
+            long time = drawnAt(sent.event(), sent.from(), sent.time());
+            flow("s", sent.type(), sent.from(), time, sent.message());
+          }
           case Lost lost -> {
             String name = lost.type() + " to " + lost.to() + ": " + lost.why();
             begin("i", name, lost.from(), lost.event(), lost.time());
@@ -149,8 +136,7 @@ final class PerfettoTrace implements TraceFormat {
       json.writeStringProperty("ph", "M");
       json.writeStringProperty("name", "process_name");
       json.writeNumberProperty("pid", process);
-      json.writeName("args");
-      json.writeStartObject();
+      json.writeObjectPropertyStart("args");
       json.writeStringProperty("name", name);
       json.writeEndObject();
       json.writeEndObject();
@@ -160,8 +146,7 @@ final class PerfettoTrace implements TraceFormat {
       Slice slice = Objects.requireNonNull(slices.get(handled.id()));
       start("X", handled.type(), process(handled.node()), slice.start);
       json.writeNumberProperty("dur", micros(slice.length));
-      json.writeName("args");
-      json.writeStartObject();
+      json.writeObjectPropertyStart("args");
       json.writeNumberProperty("event", handled.id());
       json.writeStringProperty("content", handled.content());
       json.writeEndObject();
@@ -174,8 +159,7 @@ final class PerfettoTrace implements TraceFormat {
     private void fact(Reported reported) {
       if (reported.fact() instanceof Level level) {
         begin("C", level.level(), reported.node(), reported.event(), reported.time());
-        json.writeName("args");
-        json.writeStartObject();
+        json.writeObjectPropertyStart("args");
         json.writeNumberProperty("value", level.value());
         json.writeEndObject();
       } else {

@@ -21,11 +21,7 @@ public final class RecordedRun {
     this.trace = trace;
   }
 
-  /**
-   * Reads the files next to a recorded scenario.
-   *
-   * @throws IOException when a file is unreadable or malformed
-   */
+  /** Reads the files next to a recorded scenario; throws if one is unreadable or malformed. */
   public static RecordedRun beside(Path scenario) throws IOException {
     Path checkpoints = scenario.resolveSibling(RunFolder.CHECKPOINTS);
     Path trace = scenario.resolveSibling(RunFolder.TRACE);
@@ -53,11 +49,7 @@ public final class RecordedRun {
     return trace.isEmpty() ? Optional.empty() : Optional.of(new TraceComparison(trace));
   }
 
-  /**
-   * Finds the two checkpoints between which another run first differs.
-   *
-   * @return empty when there are no checkpoints, or none differs
-   */
+  /** Finds the two checkpoints between which another run first differs, if there are such. */
   public Optional<Parting> parting(CompletedRun other) {
     if (checkpoints == null) {
       return Optional.empty();
@@ -74,11 +66,6 @@ public final class RecordedRun {
     return Optional.empty();
   }
 
-  /**
-   * The interval of a recorded run in which another run first differs.
-   *
-   * @param same the last checkpoint that matches
-   * @param different the first checkpoint that differs
-   */
+  /** The last checkpoint at which another run matches the recording, and the first that differs. */
   public record Parting(Checkpoint same, Checkpoint different) {}
 }

@@ -20,7 +20,6 @@ import dev.faultline.metrics.Traffic;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,18 +41,9 @@ public final class ResultJson {
     this.json = json;
   }
 
-  /**
-   * Writes the object, with a newline at the end.
-   *
-   * @param version the version of Faultline
-   * @param replay the command that replays the run
-   */
+  /** Returns the JSON object and a newline; {@code replay} is the command that replays the run. */
   public static String of(CompletedRun run, String version, String replay) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JsonText.pretty(text)) {
-      new ResultJson(run, json).write(version, replay);
-    }
-    return text.append('\n').toString();
+    return JsonText.document(json -> new ResultJson(run, json).write(version, replay));
   }
 
   /** Returns a verdict as it is spelled in results and in {@code expect}. */
@@ -72,7 +62,6 @@ public final class ResultJson {
   }
 
   private void write(String version, String replay) {
-    json.writeStartObject();
     json.writeStringProperty("scenario", run.scenario().name());
     json.writeStringProperty("seed", Long.toString(result.seed()));
     json.writeStringProperty("version", version);
@@ -88,14 +77,15 @@ public final class ResultJson {
     clients(result.clientLoad());
     latency(result.latency());
     availability(result.availability());
-    levels(result);
+    if (!result.levels().isEmpty()) {
+      JsonText.objects(json, "levels", result.levels(), this::gauge);
+    }
     WarmUpAndServerLoadJson.write(json, result.readings());
     FaultImpactJson.write(json, result);
-    idleFaults(result.idleFaults());
-    violations(result.violations());
-    checks(result.checks());
+    JsonText.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
+    JsonText.objects(json, "violations", result.violations(), this::violation);
+    JsonText.objects(json, "checks", result.checks(), this::check);
     json.writeStringProperty("replay", replay);
-    json.writeEndObject();
   }
 
   private void operations(Tally.Outcomes counts) {
@@ -148,17 +138,14 @@ public final class ResultJson {
     json.writeEndObject();
   }
 
-  /**
-   * Writes {@code overloadedClients} if the clients could not keep up with the requested rate
-   * although no server was saturated.
-   */
+  /** Writes {@code overloadedClients} if the clients, not a server, limited the request rate. */
   private void clients(ClientLoad load) {
     if (load.isTooMuch() && result.readings().saturated().isEmpty()) {
       json.writeObjectPropertyStart("overloadedClients");
       json.writeNumberProperty("clients", load.clients());
-      json.writeNumberProperty("ratePerSecond", JsonText.rounded(load.rate()));
+      json.writeNumberProperty("ratePerSecond", JsonText.truncated(load.rate(), 2));
       json.writeNumberProperty("clientsNeeded", load.clientsNeeded());
-      json.writeNumberProperty("ratePerSecondCarried", JsonText.rounded(load.rateCarried()));
+      json.writeNumberProperty("ratePerSecondCarried", JsonText.truncated(load.rateCarried(), 2));
       json.writeEndObject();
     }
   }
@@ -177,7 +164,7 @@ public final class ResultJson {
   private void availability(Availability availability) {
     json.writeObjectPropertyStart("availability");
 
-    json.writeNumberProperty("share", JsonText.fine(availability.share()));
+    json.writeNumberProperty("share", JsonText.truncated(availability.share(), 6));
     json.writeNumberProperty("counted", availability.due());
     json.writeNumberProperty("succeeded", availability.succeeded());
     json.writeNumberProperty(
@@ -188,7 +175,8 @@ public final class ResultJson {
     result
         .traffic()
         .byKind()
-        .forEach((kind, served) -> json.writeNumberProperty(kind, JsonText.fine(served.share())));
+        .forEach((kind, served) ->
+            json.writeNumberProperty(kind, JsonText.truncated(served.share(), 6)));
     json.writeEndObject();
     json.writeEndObject();
   }
@@ -204,62 +192,35 @@ public final class ResultJson {
     json.writeEndArray();
   }
 
-  /** Writes the gauges, if the nodes report any. */
-  private void levels(RunResult result) {
-    if (!result.levels().isEmpty()) {
-      json.writeArrayPropertyStart("levels");
-      for (LevelCurve level : result.levels()) {
-        LevelSummary summary = result.summary(level);
-        json.writeStartObject();
-        json.writeStringProperty("name", level.name());
-        json.writeNumberProperty("most", summary.greatest());
-        json.writeNumberProperty("longestMillis", JsonValues.millis(summary.longest()));
-        json.writeEndObject();
-      }
-      json.writeEndArray();
+  private void gauge(LevelCurve level) {
+    LevelSummary summary = result.summary(level);
+    json.writeStringProperty("name", level.name());
+    json.writeNumberProperty("most", summary.greatest());
+    json.writeNumberProperty("longestMillis", JsonValues.millis(summary.longest()));
+  }
+
+  private void idleFault(IdleFault fault) {
+    json.writeStringProperty("id", fault.id());
+    json.writeStringProperty("fault", fault.label());
+    json.writeStringProperty("why", fault.why());
+  }
+
+  private void violation(Violation violation) {
+    json.writeStringProperty("check", violation.check());
+    json.writeStringProperty("message", violation.message());
+    json.writeNumberProperty("timeMillis", JsonValues.millis(violation.time()));
+    if (violation.event() == Violation.AT_THE_END) {
+      json.writeNullProperty("event");
+    } else {
+      json.writeNumberProperty("event", violation.event());
     }
   }
 
-  private void idleFaults(List<IdleFault> faults) {
-    json.writeArrayPropertyStart("idleFaults");
-    for (IdleFault fault : faults) {
-      json.writeStartObject();
-      json.writeStringProperty("id", fault.id());
-      json.writeStringProperty("fault", fault.label());
-      json.writeStringProperty("why", fault.why());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private void violations(List<Violation> violations) {
-    json.writeArrayPropertyStart("violations");
-    for (Violation violation : violations) {
-      json.writeStartObject();
-      json.writeStringProperty("check", violation.check());
-      json.writeStringProperty("message", violation.message());
-      json.writeNumberProperty("timeMillis", JsonValues.millis(violation.time()));
-      if (violation.event() == Violation.AT_THE_END) {
-        json.writeNullProperty("event");
-      } else {
-        json.writeNumberProperty("event", violation.event());
-      }
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private void checks(List<CheckResult> checks) {
-    json.writeArrayPropertyStart("checks");
-    for (CheckResult check : checks) {
-      json.writeStartObject();
-      json.writeStringProperty("name", check.name());
-      json.writeStringProperty("verdict", word(check.verdict()));
-      json.writeNumberProperty("evaluations", check.evaluations());
-      check.worst().ifPresent(this::worst);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private void check(CheckResult check) {
+    json.writeStringProperty("name", check.name());
+    json.writeStringProperty("verdict", word(check.verdict()));
+    json.writeNumberProperty("evaluations", check.evaluations());
+    check.worst().ifPresent(this::worst);
   }
 
   private void worst(WorstSpan span) {
@@ -267,7 +228,7 @@ public final class ResultJson {
     json.writeNumberProperty("fromMillis", JsonValues.millis(span.from()));
     json.writeNumberProperty("toMillis", JsonValues.millis(span.to()));
     if (span.measure() == WorstSpan.Measure.AVAILABILITY) {
-      json.writeNumberProperty("share", JsonText.fine(span.value()));
+      json.writeNumberProperty("share", JsonText.truncated(span.value(), 6));
     } else {
       json.writeNumberProperty("latencyMillis", JsonValues.millis((long) span.value()));
       json.writeBooleanProperty("lowerBound", span.isLowerBound());

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
-import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Writes the files of a run into a temporary folder and then moves it into place, so that readers
@@ -41,11 +40,6 @@ public final class RunFolder {
 
   /** Draws the charts of a run into a folder. */
   public interface Illustrator {
-    /**
-     * Draws the charts.
-     *
-     * @throws IOException when the disk is full or cannot be written
-     */
     void draw(Path folder) throws IOException;
   }
 
@@ -54,9 +48,9 @@ public final class RunFolder {
    *
    * @param json the contents of {@code result.json}
    * @param yaml the contents of {@code scenario.yaml}
-   * @param service what clients used, if there were any
+   * @param service the service that the clients used; empty without clients
    * @param trace the steps before the first violation, or before the end if that was requested
-   * @param page what the page shows; empty when there is no memory for it
+   * @param page the data of {@code report.html}; empty when there is no memory for it
    * @param divergence where the rerun for the page and the trace differed; both are then omitted
    */
   public record Contents(
@@ -78,13 +72,7 @@ public final class RunFolder {
       this(run, json, yaml, service, trace, page, Optional.empty());
     }
 
-    /**
-     * Returns the contents of a run's folder without the report page and the trace, which require a
-     * rerun.
-     *
-     * @param version the version of Faultline
-     * @param replay the command that replays the run
-     */
+    /** Returns the contents without the report page and the trace, which require a rerun. */
     public static Contents unrecorded(
         CompletedRun run, Protocols protocols, String version, String replay) {
       Scenario recording = run.scenario().recording(run.result(), version);
@@ -97,8 +85,7 @@ public final class RunFolder {
     /**
      * Returns a copy with the report page and the trace from a rerun.
      *
-     * @param wanted the trace that the rerun was given to fill as a fallback; empty if no trace is
-     *     wanted
+     * @param wanted the trace that was passed to the rerun; empty if no trace is wanted
      */
     public Contents with(
         RecordingRerunResult again, Optional<Trace> wanted, String version, String replay) {
@@ -147,56 +134,37 @@ public final class RunFolder {
     }
   }
 
-  /**
-   * @param out the root output folder
-   * @param scenario the name of the scenario
-   */
+  /** Locates the folder of the named scenario's run below the root output folder. */
   public RunFolder(Path out, String scenario, long seed) {
     this.runs = ofScenario(out, scenario);
     this.folder = runs.resolve("seed-" + seed);
   }
 
-  /** Returns the path of the run's folder. */
   public Path path() {
     return folder;
   }
 
-  /** Returns the root output folder of a scenario, with a sanitized name. */
+  /** Returns the folder below {@code out} that holds all runs of a scenario; sanitizes the name. */
   public static Path ofScenario(Path out, String scenario) {
     String name = scenario.replaceAll("[^\\p{L}\\p{M}\\p{N}._-]+", "-");
     return out.resolve(name.isEmpty() || name.startsWith(".") ? "_" + name : name);
   }
 
-  /**
-   * Writes all files, replacing those of an earlier run of the same seed.
-   *
-   * @throws IOException when the disk is full or cannot be written
-   */
+  /** Writes all files, replacing those of an earlier run of the same seed. */
   public void write(Contents contents, Illustrator illustrator) throws IOException {
-    try {
-      WholeFolder.write(
-          folder,
-          fresh -> {
-            fill(fresh, contents);
-            if (contents.page().isPresent()) {
-              writePage(fresh, contents.page().get());
-            }
-            illustrator.draw(fresh);
-          });
-      pointLatest();
-    } catch (JacksonIOException e) {
-      throw e.getCause();
-    }
+    WholeFolder.write(
+        folder,
+        fresh -> {
+          fill(fresh, contents);
+          if (contents.page().isPresent()) {
+            writePage(fresh, contents.page().get());
+          }
+          illustrator.draw(fresh);
+        });
+    pointLatest();
   }
 
-  /**
-   * Writes the scenario and the page of a run that hung, replacing the files of an earlier run of
-   * the same seed.
-   *
-   * @param yaml the contents of {@code scenario.yaml}
-   * @param page what the page shows; empty when the run had not begun
-   * @throws IOException when the disk is full or cannot be written
-   */
+  /** Like {@link #write} for a run that hung: writes only its scenario and its page, if any. */
   public void writeUnended(String yaml, Optional<PageRun> page) throws IOException {
     WholeFolder.write(
         folder,
@@ -232,9 +200,7 @@ public final class RunFolder {
     }
   }
 
-  /**
-   * Points {@code latest} at this run; without symbolic links, it is a file with the run's name.
-   */
+  /** Points {@code latest} at this run: a symbolic link, or else a file with the run's name. */
   private void pointLatest() throws IOException {
     Path pointer = Files.createTempFile(runs, "." + LATEST + "-", "");
     try {

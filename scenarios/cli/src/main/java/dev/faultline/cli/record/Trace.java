@@ -22,10 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
 
-/**
- * A bounded trace: the last steps before a violation or the end of a run, and the facts from
- * earlier steps.
- */
+/** A bounded trace: the last steps before a violation or the run's end, and earlier facts. */
 public final class Trace implements Consumer<TraceEntry> {
   /** The number of most recent steps that are kept. */
   public static final int STEPS = 20_000;
@@ -46,18 +43,12 @@ public final class Trace implements Consumer<TraceEntry> {
     this("violation");
   }
 
-  /**
-   * @param end names the end of the trace, such as {@code "violation"}
-   */
+  /** Creates a trace; {@code end} is the word for where it ends, such as {@code "violation"}. */
   Trace(String end) {
     this.end = end;
   }
 
-  /**
-   * Builds the trace of a recorded run, converting only the retained steps to text.
-   *
-   * @param end names the end of the trace, such as {@code "violation"}
-   */
+  /** Builds the trace of a recording, converting only the retained steps to text. */
   static Trace of(Recording recording, String end) {
     Trace trace = new Trace(end);
     List<Happening> all = recording.happenings();
@@ -71,12 +62,7 @@ public final class Trace implements Consumer<TraceEntry> {
     return trace;
   }
 
-  /**
-   * Returns a new trace to fill if this run's folder should contain one, or else an empty optional.
-   * A run with a violation always gets a trace.
-   *
-   * @param always whether a run without a violation gets a trace too
-   */
+  /** Returns a new trace to fill if the run has a violation, or if {@code always} is set. */
   public static Optional<Trace> wantedFor(RunResult result, boolean always) {
     if (!result.violations().isEmpty()) {
       return Optional.of(new Trace());
@@ -84,7 +70,6 @@ public final class Trace implements Consumer<TraceEntry> {
     return always ? Optional.of(new Trace("end")) : Optional.empty();
   }
 
-  /** Returns a trace of the recording's steps, whose end has the same name as this trace's end. */
   Trace withStepsOf(Recording recording) {
     return of(recording, end);
   }
@@ -130,15 +115,8 @@ public final class Trace implements Consumer<TraceEntry> {
       return "all " + seen + " steps up to the " + end;
     }
     String kept = facts == earlierFacts.size() ? "all" : "the last " + earlierFacts.size();
-    return "the last "
-        + steps.size()
-        + " of "
-        + seen
-        + " steps up to the "
-        + end
-        + ", and "
-        + kept
-        + " facts before them";
+    String window = "the last " + steps.size() + " of " + seen + " steps up to the " + end;
+    return window + ", and " + kept + " facts before them";
   }
 
   /** Writes {@code trace.jsonl}: a header line, then one step per line. */
@@ -165,11 +143,7 @@ public final class Trace implements Consumer<TraceEntry> {
 
   private static void write(JsonGenerator json, TraceEntry entry) {
     json.writeStartObject();
-    members(json, entry);
-    json.writeEndObject();
-  }
 
-  private static void members(JsonGenerator json, TraceEntry entry) {
     switch (entry) {
       case TraceEntry.Handled handled -> handled(json, handled);
       case TraceEntry.Reported reported -> reported(json, reported);
@@ -186,6 +160,7 @@ public final class Trace implements Consumer<TraceEntry> {
         json.writeStringProperty("why", lost.why());
       }
     }
+    json.writeEndObject();
   }
 
   private static void handled(JsonGenerator json, TraceEntry.Handled handled) {

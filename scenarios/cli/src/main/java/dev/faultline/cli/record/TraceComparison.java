@@ -22,18 +22,13 @@ public final class TraceComparison implements Consumer<TraceEntry> {
   private @Nullable Difference difference;
 
   /**
-   * The first step that differs.
+   * The first step that differs, with its event number and time in virtual nanoseconds.
    *
-   * @param event the number of its event
-   * @param time virtual nanoseconds
-   * @param recorded the step as it was recorded, in JSON; or that there was none
-   * @param now the step as it is now
+   * @param recorded the recorded step in JSON, or a text saying that the recording had ended
+   * @param now the replayed step in JSON
    */
   public record Difference(long event, long time, String recorded, String now) {}
 
-  /**
-   * @param trace the lines of a trace file
-   */
   TraceComparison(List<String> trace) {
     List<String> steps = trace.subList(Trace.linesBeforeSteps(trace), trace.size());
     // The first event of the window may have lost its first steps.

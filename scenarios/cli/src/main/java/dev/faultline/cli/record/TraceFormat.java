@@ -15,12 +15,12 @@ public interface TraceFormat {
    */
   void write(List<TraceEntry> entries, Appendable out) throws IOException;
 
-  /** The length in characters above which the tool refuses a text; empty for no limit. */
+  /** Returns the most characters that the viewer of this format accepts; empty for no limit. */
   default OptionalInt mostCharacters() {
     return OptionalInt.empty();
   }
 
-  /** The formats by their names. */
+  /** The values of {@code trace --format}. */
   enum Name {
     /** Plain text, one step per line. */
     TEXT,

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 public final class TraceNodes {
   private TraceNodes() {}
 
-  /** The nodes of a step. */
   public static List<NodeId> of(TraceEntry entry) {
     return switch (entry) {
       case TraceEntry.Handled handled when isFault(handled) -> handled.peer().stream().toList();

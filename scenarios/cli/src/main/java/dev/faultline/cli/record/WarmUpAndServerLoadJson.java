@@ -3,17 +3,13 @@ package dev.faultline.cli.record;
 import dev.faultline.history.Readings;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.work.ServerLoad;
-import java.util.List;
 import tools.jackson.core.JsonGenerator;
 
 /** Writes the warm-up and the server loads into a run's JSON object. */
 final class WarmUpAndServerLoadJson {
   private WarmUpAndServerLoadJson() {}
 
-  /**
-   * Writes the history mode, the warm-up time and the server loads, omitting those that do not
-   * apply to the run.
-   */
+  /** Writes the history mode, the warm-up time and the server loads, where they apply. */
   static void write(JsonGenerator json, Readings readings) {
     if (readings.tally().isPresent()) {
       json.writeStringProperty("history", "summary");
@@ -22,27 +18,21 @@ final class WarmUpAndServerLoadJson {
       json.writeNumberProperty("warmUpMillis", JsonValues.millis(readings.period().from()));
     }
     if (!readings.servers().isEmpty()) {
-      loads(json, "groups", readings.groups());
-      loads(json, "servers", readings.servers());
+      JsonText.objects(json, "groups", readings.groups(), each -> load(json, each));
+      JsonText.objects(json, "servers", readings.servers(), each -> load(json, each));
     }
   }
 
-  private static void loads(JsonGenerator json, String name, List<ServerLoad> loads) {
-    json.writeArrayPropertyStart(name);
-    for (ServerLoad load : loads) {
-      json.writeStartObject();
-      json.writeStringProperty("name", load.name());
-      json.writeNumberProperty("workers", load.workers());
-      json.writeNumberProperty("utilisation", JsonText.fine(load.utilisation()));
-      json.writeNumberProperty("meanQueue", JsonText.fine(load.meanQueue()));
-      json.writeNumberProperty("longestQueue", load.longestQueue());
-      json.writeNumberProperty("arrived", load.requests().arrived());
-      json.writeNumberProperty("served", load.requests().served());
-      json.writeNumberProperty("shed", load.requests().shed());
-      json.writeNumberProperty("lost", load.requests().lost());
-      json.writeNumberProperty("cancelled", load.requests().cancelled());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void load(JsonGenerator json, ServerLoad load) {
+    json.writeStringProperty("name", load.name());
+    json.writeNumberProperty("workers", load.workers());
+    json.writeNumberProperty("utilisation", JsonText.truncated(load.utilisation(), 6));
+    json.writeNumberProperty("meanQueue", JsonText.truncated(load.meanQueue(), 6));
+    json.writeNumberProperty("longestQueue", load.longestQueue());
+    json.writeNumberProperty("arrived", load.requests().arrived());
+    json.writeNumberProperty("served", load.requests().served());
+    json.writeNumberProperty("shed", load.requests().shed());
+    json.writeNumberProperty("lost", load.requests().lost());
+    json.writeNumberProperty("cancelled", load.requests().cancelled());
   }
 }

@@ -14,11 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class WholeFile {
   private WholeFile() {}
 
-  /**
-   * Writes a file.
-   *
-   * @throws IOException when the disk is full or cannot be written; the old file is kept
-   */
+  /** Writes a file; if that fails, the old file is kept. */
   public static void write(Path file, String text) throws IOException {
     if (Files.isSymbolicLink(file) || isSpecial(file)) {
       Files.writeString(file, text, StandardCharsets.UTF_8);
@@ -37,11 +33,7 @@ public final class WholeFile {
     }
   }
 
-  /**
-   * Checks that a file can be written, before any long work starts. It leaves nothing behind.
-   *
-   * @throws IOException when the file could not be written
-   */
+  /** Throws if a file cannot be written, so that long work can fail early. Leaves no file. */
   public static void tryOut(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw new FileSystemException(file.toString(), null, "it is a folder");

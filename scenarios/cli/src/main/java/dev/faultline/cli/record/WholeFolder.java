@@ -11,27 +11,20 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Replaces folders atomically: the files are written to a temporary sibling, which is then moved
  * into place. Concurrent writers all succeed, and the last one wins.
  */
 public final class WholeFolder {
-  /**
-   * The maximum number of attempts to move the new folder into place. An attempt fails only if
-   * another command has just succeeded, so few are ever needed.
-   */
+  /** An attempt to move the folder into place fails only if another command's just succeeded. */
   private static final int MAX_ATTEMPTS = 1000;
 
   private WholeFolder() {}
 
-  /** Writes the files of a folder. */
   public interface Filler {
-    /**
-     * Writes the files.
-     *
-     * @param fresh an empty folder
-     */
+    /** Writes the files into a new, empty folder. */
     void fill(Path fresh) throws IOException;
   }
 
@@ -51,8 +44,10 @@ public final class WholeFolder {
     Path fresh = Files.createTempDirectory(parent, "." + folder.getFileName() + "-");
     try {
       filler.fill(fresh);
-      openToOthers(fresh, parent);
+      copyPermissions(fresh, parent);
       replace(fresh, folder);
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     } finally {
       delete(fresh);
     }
@@ -79,7 +74,7 @@ public final class WholeFolder {
   }
 
   /** Gives the temporary folder, which is private, the permissions of its parent. */
-  private static void openToOthers(Path fresh, Path parent) throws IOException {
+  private static void copyPermissions(Path fresh, Path parent) throws IOException {
     if (fresh.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(fresh, Files.getPosixFilePermissions(parent));
     }
@@ -124,7 +119,7 @@ public final class WholeFolder {
     }
   }
 
-  /** Removes a folder with all that is in it, if it is there. */
+  /** Deletes a folder recursively, if it exists. */
   public static void delete(Path folder) throws IOException {
     if (Files.exists(folder)) {
       try (Stream<Path> files = Files.walk(folder)) {

@@ -12,7 +12,6 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,9 +29,16 @@ public final class ClassPathOption {
       description = "jars and folders with your own protocols or policies")
   private @Nullable String path;
 
-  /** The path as it was given. */
+  /** Returns the class path as the user typed it. */
   public Optional<String> path() {
     return Optional.ofNullable(path);
+  }
+
+  /** Returns the given arguments, followed by this option if the user set it. */
+  public List<String> appendedTo(List<String> arguments) {
+    return path == null
+        ? arguments
+        : Stream.concat(arguments.stream(), Stream.of("--classpath", path)).toList();
   }
 
   /**
@@ -74,11 +80,9 @@ public final class ClassPathOption {
   }
 
   private static URL[] urls(String path) {
-    List<URL> urls = new ArrayList<>();
-    for (String part : path.split(Pattern.quote(File.pathSeparator), -1)) {
-      urls.add(url(part));
-    }
-    return urls.toArray(URL[]::new);
+    return Stream.of(path.split(Pattern.quote(File.pathSeparator), -1))
+        .map(ClassPathOption::url)
+        .toArray(URL[]::new);
   }
 
   private static URL url(String part) {

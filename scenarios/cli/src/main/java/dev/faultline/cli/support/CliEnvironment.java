@@ -1,18 +1,22 @@
 package dev.faultline.cli.support;
 
-import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.cli.terminal.CampaignBar;
+import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.terminal.ControlCharacters;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
 import java.io.BufferedWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,25 +51,21 @@ public record CliEnvironment(
     InterruptHandler interruption)
     implements ProgressMonitor {
 
-  /**
-   * Returns the environment of this process.
-   *
-   * @param verbatim whether control characters on stdout are left unescaped
-   */
+  /** Returns this process's environment; {@code verbatim} leaves stdout unescaped, in UTF-8. */
   public static CliEnvironment ofProcess(
       String version, InterruptHandler interruption, boolean verbatim) {
     // Editors and CI servers set TERM=dumb when they do not interpret control codes.
-    boolean able = !"dumb".equals(System.getenv("TERM"));
-    boolean colours = able && Ansi.AUTO.enabled();
+    boolean interpretsControlCodes = !"dumb".equals(System.getenv("TERM"));
+    boolean colours = interpretsControlCodes && Ansi.AUTO.enabled();
     return new CliEnvironment(
         System.in,
         verbatim
-            ? new PrintWriter(new StandardOutput(), false, System.out.charset())
+            ? new PrintWriter(new StandardOutput(), false, StandardCharsets.UTF_8)
             : writer(new StandardOutput(), System.out.charset(), colours),
         writer(System.err, System.err.charset(), colours),
         new Ink(colours, System.out.charset().newEncoder().canEncode('→')),
         // The launcher knows whether errors go to a terminal; Java can only guess.
-        able
+        interpretsControlCodes
             && Boolean.parseBoolean(
                 System.getProperty("faultline.interactive", Boolean.toString(colours))),
         Optional.ofNullable(System.getProperty("faultline.library")).map(Path::of),
@@ -82,7 +82,6 @@ public record CliEnvironment(
             new BufferedWriter(new OutputStreamWriter(stream, charset)), colours));
   }
 
-  /** A progress bar for a task that may take long. */
   @Override
   public LateBar startTask(String name) {
     return new LateBar(name, ink, interactive);
@@ -93,23 +92,34 @@ public record CliEnvironment(
     return interruption.happened();
   }
 
-  /** A progress bar for a campaign. */
-  public CampaignBar bar(CampaignSettings settings) {
-    return new CampaignBar(settings, ink, interactive);
-  }
-
   /** Prints to stderr a note or warning from the scenario loader about a data file. */
   public void remark(String line) {
     complain("faultline: " + line);
   }
 
-  /** Prints a result and flushes it. */
+  /** Returns a quoted command line of this program, for the user to copy. */
+  public String commandLine(ClassPathOption classPath, String subcommand, Object argument) {
+    return ShellCommand.of(command, classPath, List.of(subcommand, argument.toString()));
+  }
+
+  /** Returns the file that a scenario argument names; see {@link ScenarioFinder#find}. */
+  public Path findScenario(String argument) {
+    return new ScenarioFinder(library).find(argument);
+  }
+
+  /** Executes a run with a progress bar, under a watchdog that throws if the run hangs. */
+  public CompletedRun runWatched(String task, Execution execution, Duration hangTimeout) {
+    try (LateBar bar = startTask(task)) {
+      return WatchdogTaskRunner.call(hangTimeout, vigil -> execution.watchedBy(vigil).run(bar));
+    }
+  }
+
+  /** Prints to stdout and flushes it. */
   public void print(String text) {
     out.print(text);
     out.flush();
   }
 
-  /** Prints a warning. */
   public void warn(String warning) {
     complain("faultline: warning: " + warning);
   }

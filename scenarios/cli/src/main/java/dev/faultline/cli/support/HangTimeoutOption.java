@@ -22,11 +22,7 @@ public final class HangTimeoutOption {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  /**
-   * Returns the timeout, which is positive.
-   *
-   * @throws ParameterException when the value is not a positive duration
-   */
+  /** Returns the timeout; throws {@link ParameterException} if it is not a positive duration. */
   public Duration duration() {
     return TimeLimit.of(NAME, text, command);
   }

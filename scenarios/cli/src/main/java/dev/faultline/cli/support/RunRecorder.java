@@ -13,11 +13,10 @@ public final class RunRecorder {
   private RunRecorder() {}
 
   /**
-   * Returns everything that is to be written about a run.
+   * Returns the contents of a run's folder.
    *
-   * @param execution produced the run, and runs it once more
+   * @param execution the execution that produced the run; it is run again
    * @param traced whether a run without a violation gets a trace too
-   * @param version the version of Faultline
    * @param replay the command that replays the run
    */
   public static RunFolder.Contents record(

@@ -35,9 +35,7 @@ public final class ScenarioFinder {
 
   private final Optional<Path> library;
 
-  /**
-   * @param library the folder of the scenario library, if there is one
-   */
+  /** Creates a finder, given the folder of the scenario library if it is installed. */
   public ScenarioFinder(Optional<Path> library) {
     this.library = library;
   }
@@ -106,10 +104,7 @@ public final class ScenarioFinder {
             + String.join(", ", SCENARIOS));
   }
 
-  /**
-   * Returns the scenario file of the newest run when {@code latest} is a text file with that run's
-   * name, as on systems without symbolic links.
-   */
+  /** Follows a {@code latest} that is a text file with a run's name instead of a symbolic link. */
   private static Path resolveLatest(Path latest) {
     try {
       String name = Files.readString(latest, StandardCharsets.UTF_8).strip();
@@ -120,40 +115,34 @@ public final class ScenarioFinder {
   }
 
   private Path inLibrary(String argument) {
-    List<String> names = names();
+    SortedMap<String, Path> files = files();
     String name = argument;
     if (name.startsWith(IN_CHECKOUT) && name.endsWith(EXTENSION)) {
       name = name.substring(IN_CHECKOUT.length(), name.length() - EXTENSION.length());
     }
-    if (library.isPresent() && names.contains(name)) {
-      return library.get().resolve(name + EXTENSION);
+    Path file = files.get(name);
+    if (file != null) {
+      return file;
     }
     throw new ScenarioException(
         argument
             + ": there is no such file and no such library scenario"
-            + Spelling.hint(name, names));
+            + Spelling.hint(name, files.keySet()));
   }
 
   /** Returns the file of each library scenario by its name. */
   public SortedMap<String, Path> files() {
     SortedMap<String, Path> files = new TreeMap<>();
-    names().forEach(name -> files.put(name, find(name)));
-    return files;
-  }
-
-  /** The names of all library scenarios, sorted. */
-  public List<String> names() {
     if (library.isEmpty() || !Files.isDirectory(library.get())) {
-      return List.of();
+      return files;
     }
     Path root = library.get();
-    try (Stream<Path> files = Files.walk(root)) {
-      return files
-          .filter(file -> file.toString().endsWith(EXTENSION))
-          .map(file -> root.relativize(file).toString().replace('\\', '/'))
-          .map(name -> name.substring(0, name.length() - EXTENSION.length()))
-          .sorted()
-          .toList();
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path file : all.filter(each -> each.toString().endsWith(EXTENSION)).toList()) {
+        String name = root.relativize(file).toString().replace('\\', '/');
+        files.put(name.substring(0, name.length() - EXTENSION.length()), file);
+      }
+      return files;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

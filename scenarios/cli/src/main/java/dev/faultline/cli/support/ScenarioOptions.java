@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,5 +59,21 @@ public final class ScenarioOptions {
 
   public ClassPathOption classPath() {
     return classPath;
+  }
+
+  /** Returns the arguments that pass these options to a command, with another file and seed. */
+  public List<String> arguments(
+      String command, String file, Optional<Long> runSeed, boolean keepGoing) {
+    List<String> words = new ArrayList<>(List.of(command, file));
+    runSeed.ifPresent(number -> words.addAll(List.of("--seed", number.toString())));
+    if (swarm) {
+      words.add("--swarm");
+    }
+    overrides.forEach(each -> words.addAll(List.of("--set", each)));
+    words.addAll(classPath.appendedTo(List.of()));
+    if (keepGoing) {
+      words.add("--keep-going");
+    }
+    return words;
   }
 }

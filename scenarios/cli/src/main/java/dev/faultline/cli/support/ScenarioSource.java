@@ -9,7 +9,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
 
-/** Loads the scenario that the options of a command name. */
+/** The scenario that a command's options select, with its file and the available protocols. */
 public final class ScenarioSource {
   private final CliEnvironment environment;
   private final Protocols protocols;
@@ -17,15 +17,11 @@ public final class ScenarioSource {
   private final Path file;
   private final boolean drawn;
 
-  /**
-   * Finds and loads the scenario.
-   *
-   * @throws dev.faultline.scenario.ScenarioException when there is none, or it cannot be used
-   */
+  /** Finds and loads the scenario, or throws {@link dev.faultline.scenario.ScenarioException}. */
   public ScenarioSource(CliEnvironment environment, ScenarioOptions options) {
     this.environment = environment;
     this.protocols = options.classPath().protocols();
-    this.file = new ScenarioFinder(environment.library()).find(options.scenario());
+    this.file = environment.findScenario(options.scenario());
     Scenario loaded =
         new ScenarioLoader(protocols, environment::remark).load(file, options.overrides());
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
@@ -41,7 +37,6 @@ public final class ScenarioSource {
     return scenario;
   }
 
-  /** The scenario's file. */
   public Path file() {
     return file;
   }

@@ -1,7 +1,7 @@
 package dev.faultline.cli.support;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,29 +14,12 @@ public final class ShellCommand {
 
   /** Returns the {@code run} command that reproduces a run. */
   public static String run(String program, ScenarioOptions options, long seed, boolean keepGoing) {
-    List<String> words = new ArrayList<>(List.of("run", options.scenario()));
-    words.addAll(List.of("--seed", Long.toString(seed)));
-    if (options.swarm()) {
-      words.add("--swarm");
-    }
-    options.overrides().forEach(each -> words.addAll(List.of("--set", each)));
-    options.classPath().path().ifPresent(path -> words.addAll(List.of("--classpath", path)));
-    if (keepGoing) {
-      words.add("--keep-going");
-    }
-    return of(program, words);
+    return of(program, options.arguments("run", options.scenario(), Optional.of(seed), keepGoing));
   }
 
-  /**
-   * Returns the program and its arguments as one quoted command line.
-   *
-   * @param words the subcommand and its arguments
-   * @param classPath is appended as {@code --classpath}, if it was given
-   */
+  /** Returns the quoted command line, followed by {@code --classpath} if that was given. */
   public static String of(String program, ClassPathOption classPath, List<String> words) {
-    List<String> all = new ArrayList<>(words);
-    classPath.path().ifPresent(path -> all.addAll(List.of("--classpath", path)));
-    return of(program, all);
+    return of(program, classPath.appendedTo(words));
   }
 
   /** Returns the program and its arguments as one quoted command line. */

@@ -9,11 +9,7 @@ import picocli.CommandLine.ParameterException;
 public final class TimeLimit {
   private TimeLimit() {}
 
-  /**
-   * Parses a time limit.
-   *
-   * @throws IllegalArgumentException when the text is not a positive duration
-   */
+  /** Parses a positive duration, or throws {@link IllegalArgumentException}. */
   public static Duration parse(String text) {
     Duration limit = Durations.parse(text);
     if (limit.isZero()) {
@@ -22,11 +18,7 @@ public final class TimeLimit {
     return limit;
   }
 
-  /**
-   * Parses the time limit of an option.
-   *
-   * @throws ParameterException when the text is not a positive duration
-   */
+  /** Parses an option's value as a positive duration, or throws {@link ParameterException}. */
   public static Duration of(String option, String text, CommandSpec command) {
     try {
       return parse(text);

@@ -1,6 +1,4 @@
-/**
- * What all commands share: the process environment, exit codes, common options and scenario lookup.
- */
+/** What all commands share: the process environment, exit codes, options and scenario lookup. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli.support;

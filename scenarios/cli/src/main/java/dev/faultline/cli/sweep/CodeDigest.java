@@ -38,10 +38,10 @@ public final class CodeDigest {
   }
 
   /**
-   * The digest of this program and of the user's code.
+   * Returns the digest of this program and of the user's code.
    *
-   * @param classPath jars and folders, which exist
-   * @param out where results go; a folder of classes may contain it
+   * @param classPath the user's jars and folders, which must exist
+   * @param out the output folder, whose results are skipped if a class path folder contains it
    */
   public static String of(String version, Optional<String> classPath, Path out) throws IOException {
     Path results = out.toAbsolutePath().normalize();

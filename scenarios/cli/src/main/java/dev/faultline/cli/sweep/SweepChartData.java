@@ -37,12 +37,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Chooses and names what the charts of a sweep show. */
+/** Selects and labels the data that the charts of a sweep show. */
 final class SweepChartData {
-  /**
-   * The utilisation at which servers count as saturated. From there on, utilisation no longer shows
-   * how much load is offered.
-   */
+  /** The utilisation from which a server is saturated, so that it no longer reflects the load. */
   private static final double SATURATED = 0.98;
 
   private final SweepReport report;
@@ -60,18 +57,17 @@ final class SweepChartData {
     this.sweep = result.sweep();
     this.shown =
         result.ranking().stream()
-            .filter(line -> !compared(line).isEmpty())
+            .filter(line -> !detailed(line).isEmpty())
             .limit(SweepCharts.MOST_LINES)
             .toList();
     this.gates = commonGates();
   }
 
   /**
-   * Returns whether a grid point gets detailed charts. With several series, those are the points at
-   * the x value where the series are ranked ({@code --at}). With one series, they are evenly spaced
-   * points.
+   * Returns whether a grid point gets detailed charts. With several series, these are the points at
+   * the x value of {@code --at}; with one series, evenly spaced points.
    */
-  static boolean isCompared(Point point, Sweep sweep) {
+  static boolean isDetailed(Point point, Sweep sweep) {
     return sweep.isOneLine()
         ? (sweep.focus() - point.place())
                 % Math.ceilDiv(sweep.points().size(), SweepCharts.MOST_LINES)
@@ -79,14 +75,14 @@ final class SweepChartData {
         : point.place() == sweep.focus();
   }
 
-  private List<PointResult> compared(Series line) {
+  private List<PointResult> detailed(Series line) {
     return line.points().stream()
-        .filter(point -> point.hasTraffic() && isCompared(point.point(), sweep))
+        .filter(point -> point.hasTraffic() && isDetailed(point.point(), sweep))
         .toList();
   }
 
-  private Stream<PointResult> compared() {
-    return shown.stream().flatMap(line -> compared(line).stream());
+  private Stream<PointResult> detailed() {
+    return shown.stream().flatMap(line -> detailed(line).stream());
   }
 
   /**
@@ -96,11 +92,11 @@ final class SweepChartData {
    * @param flows holds the {@link Flow} of the same runs, if they had faults
    */
   SweepView view(RunJournal journal, RunJournal flows) throws IOException {
-    Set<String> firstRuns = compared().map(this::firstRun).collect(Collectors.toSet());
+    Set<String> firstRuns = detailed().map(this::firstRun).collect(Collectors.toSet());
     Optional<Axis> along = sweep.grid().along();
     return new SweepView(
         sweep.name(),
-        facts(),
+        caption(),
         sweep.seeds().count(),
         along.map(this::along),
         along.stream().flatMap(axis -> shown.stream().map(line -> line(line, axis))).toList(),
@@ -112,8 +108,8 @@ final class SweepChartData {
   }
 
   /**
-   * Returns the windowed or fault-scoped gates that all points' scenarios share, and that have a
-   * measured figure at every drawn point with traffic.
+   * Returns the gates with {@code window} or {@code during} that all scenarios of the sweep share.
+   * A gate is omitted if some drawn point has traffic but no figure for it.
    */
   private List<SweepView.Gate> commonGates() {
     List<PointResult> points =
@@ -129,7 +125,7 @@ final class SweepChartData {
   }
 
   private Optional<String> at() {
-    Optional<String> load = utilisation(compared()).map(share -> share + " load");
+    Optional<String> load = utilisation(detailed()).map(share -> share + " load");
     return result
         .focusName()
         .map(value -> value + load.map(it -> " (" + it + ")").orElse(""))
@@ -148,7 +144,7 @@ final class SweepChartData {
             : LoadHeatMaps::utilisation;
     List<Entry> entries = new ArrayList<>();
     for (Series line : shown) {
-      for (PointResult point : compared(line)) {
+      for (PointResult point : detailed(line)) {
         entries.add(
             new Entry(
                 sweep.isOneLine() ? point.point().values().getLast() : line.name(),
@@ -174,8 +170,8 @@ final class SweepChartData {
   }
 
   private Measured measured(PointResult point) {
-    Map<String, SeedSpread> judged = new TreeMap<>();
-    gates.forEach(gate -> judged.put(gate.key(), point.aroundWorst(gate.key()).orElseThrow()));
+    Map<String, SeedSpread> gateFigures = new TreeMap<>();
+    gates.forEach(gate -> gateFigures.put(gate.key(), point.aroundWorst(gate.key()).orElseThrow()));
     SortedMap<Double, SeedSpread> latency = new TreeMap<>();
     RunSummary.PERCENTILES.forEach(percent -> latency.put(percent, point.latency(percent)));
     return new Measured(
@@ -186,7 +182,7 @@ final class SweepChartData {
         point.outage(),
         point.standing() == Standing.HOLD,
         point.standing() == Standing.BROKEN,
-        judged);
+        gateFigures);
   }
 
   private Along along(Axis axis) {
@@ -225,12 +221,12 @@ final class SweepChartData {
             SeedSpread.aroundMean(servers(point).mapToDouble(RunSummary.Servers::utilisation))
                 .middle();
     double highest = all.stream().mapToDouble(mean).max().orElse(0);
-    List<PointResult> carried =
+    List<PointResult> available =
         all.stream().filter(point -> point.availability().middle() >= 0.99).toList();
-    if (carried.isEmpty() || highest >= SATURATED) {
+    if (available.isEmpty() || highest >= SATURATED) {
       return Optional.empty();
     }
-    return Optional.of(SeedSpread.aroundMedian(carried.stream().mapToDouble(mean)))
+    return Optional.of(SeedSpread.aroundMedian(available.stream().mapToDouble(mean)))
         .filter(spread -> highest - spread.low() < 0.05)
         .map(spread -> Math.round(100 * spread.middle()) + " %");
   }
@@ -239,33 +235,33 @@ final class SweepChartData {
     return point.runs().stream().flatMap(run -> run.servers().stream());
   }
 
-  private List<String> facts() {
-    List<String> facts = new ArrayList<>();
+  private List<String> caption() {
+    List<String> caption = new ArrayList<>();
     if (!result.isComplete()) {
-      facts.add("unfinished: " + report.progress());
+      caption.add("unfinished: " + report.progress());
     }
     if (shown.size() < result.lines().size()) {
-      facts.add("the best " + shown.size() + " of " + Figures.count(result.lines().size()));
+      caption.add("the best " + shown.size() + " of " + Figures.count(result.lines().size()));
     }
     common(result.points().flatMap(SweepChartData::servers).map(RunSummary.Servers::count))
         .or(() -> common(scenarios().map(scenario -> scenario.system().nodes().size())))
-        .ifPresent(count -> facts.add(Figures.count(count, "server")));
+        .ifPresent(count -> caption.add(Figures.count(count, "server")));
 
     common(scenarios().map(Scenario::duration))
-        .ifPresent(length -> facts.add("runs of " + Figures.duration(length.toNanos())));
-    facts.add(
+        .ifPresent(length -> caption.add("runs of " + Figures.duration(length.toNanos())));
+    caption.add(
         Figures.count(result.rows().mapToLong(row -> row.run().due()).sum(), "operation")
             + " measured in "
             + Figures.count(result.rows().count(), "run"));
     long neverStarted = result.rows().mapToLong(row -> row.run().neverStarted()).sum();
     if (neverStarted > 0) {
-      facts.add(Figures.count(neverStarted) + " of them never started");
+      caption.add(Figures.count(neverStarted) + " of them never started");
     }
     sweep.points().getFirst().overrides().stream()
         .filter(override -> sweep.points().getLast().overrides().contains(override))
         .filter(override -> !override.startsWith("duration="))
-        .forEach(facts::add);
-    return facts;
+        .forEach(caption::add);
+    return caption;
   }
 
   /** Returns the latency limits by percentile, if all points have the same ones. */

@@ -26,9 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
-/**
- * The table of {@code sweep.csv}: one row per run, with plain numbers and units in the headings.
- */
+/** The table of {@code sweep.csv}: one row per run, with plain numbers and units in headings. */
 final class SweepCsvTable {
   private static final int DECIMALS = 6;
 
@@ -196,9 +194,8 @@ final class SweepCsvTable {
         : text;
   }
 
-  /** Writes a row as an object whose members are the columns. */
+  /** Writes the cells of a row as members of the current JSON object. */
   void write(Row row, JsonGenerator json) {
-    json.writeStartObject();
     columns.forEach((heading, column) -> {
       Optional<?> cell = column.apply(row);
       if (cell.isEmpty()) {
@@ -209,6 +206,5 @@ final class SweepCsvTable {
         json.writeStringProperty(heading, cell.get().toString());
       }
     });
-    json.writeEndObject();
   }
 }

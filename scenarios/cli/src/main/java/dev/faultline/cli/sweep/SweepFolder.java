@@ -54,20 +54,12 @@ public final class SweepFolder implements SweepStore {
     return path;
   }
 
-  /**
-   * Locks the folder for this sweep.
-   *
-   * @throws IOException when another sweep is writing to it, or it cannot be written
-   */
+  /** Locks the folder; throws if another sweep is writing to it, or it cannot be written. */
   public FolderLock lock() throws IOException {
     return FolderLock.take(path, "sweep");
   }
 
-  /**
-   * Creates the folder, or resumes from its journal.
-   *
-   * @return the runs of the sweep that are done, by their keys
-   */
+  /** Creates the folder if necessary, and returns the finished runs in its journal by key. */
   @Override
   public Map<String, RunSummary> open(Sweep sweep) throws IOException {
     Files.createDirectories(path);
@@ -99,7 +91,7 @@ public final class SweepFolder implements SweepStore {
   }
 
   private static boolean isCharted(Sweep sweep, Sweep.Run run) {
-    return run.seed() == sweep.seeds().first() && SweepChartData.isCompared(run.point(), sweep);
+    return run.seed() == sweep.seeds().first() && SweepChartData.isDetailed(run.point(), sweep);
   }
 
   private static Set<String> keys(Stream<Sweep.Run> runs) {

@@ -19,9 +19,7 @@ final class SweepMarkdown {
 
   private SweepMarkdown() {}
 
-  /**
-   * @param charts the names of the charts in the same folder
-   */
+  /** Returns the report, which links to the named charts in the same folder. */
   static String of(SweepReport report, List<String> charts) {
     SweepResult result = report.result();
     List<String> blocks = new ArrayList<>();
@@ -32,8 +30,8 @@ final class SweepMarkdown {
       blocks.add(table(SweepSummaryTable.overview(result)));
     }
     blocks.add(MEASURES);
-    SweepSummaryTable.worstSpans(result).ifPresent(judged -> blocks.add(table(judged)));
-    SweepSummaryTable.faultImpact(result).ifPresent(harm -> blocks.add(table(harm)));
+    SweepSummaryTable.worstSpans(result).ifPresent(spans -> blocks.add(table(spans)));
+    SweepSummaryTable.faultImpact(result).ifPresent(impact -> blocks.add(table(impact)));
     report.notes().forEach(note -> blocks.add("Note: " + note + "."));
     charts.forEach(chart -> blocks.add("![" + chart + "](" + chart + ".png)"));
     Grid grid = result.sweep().grid();

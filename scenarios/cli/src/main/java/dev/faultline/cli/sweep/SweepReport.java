@@ -12,11 +12,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A sweep's result, with the version and the commands that reproduce it.
+ * A sweep's result, with Faultline's version and the commands that reproduce it.
  *
- * @param version the version of Faultline
  * @param command the command that repeats the sweep
- * @param replayer gives the command for one run
+ * @param replayer returns the command that repeats one run
  */
 public record SweepReport(
     SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {

@@ -22,18 +22,12 @@ public final class SweepSummary {
   public static Rows of(SweepReport report, Ink ink, boolean failsOnMiss) {
     SweepResult result = report.result();
     Rows rows = new Rows(ink);
-    rows.line(
-            0,
-            word(result, ink, failsOnMiss)
-                + "  "
-                + ink.strong(result.sweep().name())
-                + "  "
-                + report.extent())
-        .gap();
+    String title = ink.strong(result.sweep().name()) + "  " + report.extent();
+    rows.line(0, verdict(result, ink, failsOnMiss) + "  " + title).gap();
     SweepSummaryTable overview = SweepSummaryTable.overview(result);
     table(overview, rows, ink);
-    SweepSummaryTable.worstSpans(result).ifPresent(judged -> table(judged, rows, ink));
-    SweepSummaryTable.faultImpact(result).ifPresent(harm -> table(harm, rows, ink));
+    SweepSummaryTable.worstSpans(result).ifPresent(spans -> table(spans, rows, ink));
+    SweepSummaryTable.faultImpact(result).ifPresent(impact -> table(impact, rows, ink));
     if (overview.rows().stream().anyMatch(row -> row.contains(SweepSummaryTable.FAILED))) {
       rows.row(SweepSummaryTable.FAILED, "too few operations succeeded to reach this percentile");
     }
@@ -68,7 +62,7 @@ public final class SweepSummary {
     rows.gap();
   }
 
-  private static String word(SweepResult result, Ink ink, boolean failsOnMiss) {
+  private static String verdict(SweepResult result, Ink ink, boolean failsOnMiss) {
     if (result.hasUnexpected(Standing.BROKEN)) {
       return ink.bad("VIOLATION");
     }

@@ -21,12 +21,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A sweep table with one row per point: its name, its figures over all seeds, and its checks.
- *
- * @param rows the cells by row, starting with the headings
+ * A summary table of a sweep. The first row has the headings; each further row has a grid point's
+ * name, its figures over all seeds, and its checks.
  */
 record SweepSummaryTable(List<List<String>> rows) {
-  /** Stands for a percentile that lies among the operations that did not succeed. */
+  /** The cell of a latency percentile that too few operations succeeded to reach. */
   static final String FAILED = "failed";
 
   private static final List<String> MEASURES =
@@ -47,10 +46,7 @@ record SweepSummaryTable(List<List<String>> rows) {
     }
   }
 
-  /**
-   * Returns the overview table: a row for each series (a line of the chart), the best first. With
-   * only one series, it has a row for each point.
-   */
+  /** Returns a row per series, the best first; or a row per point if there is only one series. */
   static SweepSummaryTable overview(SweepResult result) {
     Grid grid = result.sweep().grid();
     if (result.sweep().isOneLine()) {
@@ -77,12 +73,9 @@ record SweepSummaryTable(List<List<String>> rows) {
     return new SweepSummaryTable(rows);
   }
 
-  /**
-   * Returns a table of fault impact for the points in the {@link #overview}, using each point's
-   * worst seed; empty if no impact was measured.
-   */
+  /** Returns the fault impact of each overview point's worst seed; empty if none was measured. */
   static Optional<SweepSummaryTable> faultImpact(SweepResult result) {
-    SequencedMap<String, PointResult> points = ofOverview(result);
+    SequencedMap<String, PointResult> points = overviewPoints(result);
     if (points.values().stream().noneMatch(point -> point.harm().share().isPresent())) {
       return Optional.empty();
     }
@@ -102,9 +95,8 @@ record SweepSummaryTable(List<List<String>> rows) {
   }
 
   /**
-   * Returns a table with the worst figure of each gate that has {@code window} or {@code during}.
-   * It covers the points in the {@link #overview} and uses each point's worst seed. Empty without
-   * such gates.
+   * Returns, for each overview point's worst seed, the worst figure of each gate with {@code
+   * window} or {@code during}; empty without such gates.
    */
   static Optional<SweepSummaryTable> worstSpans(SweepResult result) {
     List<String> gates = result.gates().stream().map(SweepView.Gate::key).toList();
@@ -113,7 +105,7 @@ record SweepSummaryTable(List<List<String>> rows) {
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("worst span", gates, ""));
-    ofOverview(result)
+    overviewPoints(result)
         .forEach((name, point) ->
             rows.add(
                 row(
@@ -126,7 +118,7 @@ record SweepSummaryTable(List<List<String>> rows) {
     return Optional.of(new SweepSummaryTable(rows));
   }
 
-  private static SequencedMap<String, PointResult> ofOverview(SweepResult result) {
+  private static SequencedMap<String, PointResult> overviewPoints(SweepResult result) {
     SequencedMap<String, PointResult> points = new LinkedHashMap<>();
     if (result.sweep().isOneLine()) {
       result

@@ -11,10 +11,7 @@ import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The progress bar of a campaign. It appears after two seconds, only on a terminal, and is cleared
- * at the end.
- */
+/** A campaign's progress bar. It appears on a terminal after two seconds, until it is closed. */
 public final class CampaignBar implements AutoCloseable {
   private static final int UPDATE_MILLIS = 150;
   private static final int BAR = 20;
@@ -28,18 +25,10 @@ public final class CampaignBar implements AutoCloseable {
   private volatile State latest = new State(0, 0, 0, 0);
   private @Nullable ProgressBar bar;
 
-  /**
-   * The progress so far.
-   *
-   * @param seeds the number of finished seeds
-   * @param failed how many of them failed
-   * @param groups the number of distinct failure signatures
-   */
+  /** The counts of finished seeds, failed seeds and distinct failure signatures so far. */
   record State(long seeds, long failed, int groups, long simulatedNanos) {}
 
-  /**
-   * @param interactive whether stderr is a terminal
-   */
+  /** Creates a bar that is shown only if {@code interactive}, meaning stderr is a terminal. */
   public CampaignBar(CampaignSettings settings, Ink ink, boolean interactive) {
     this.ink = ink;
     this.shown = interactive;

@@ -37,10 +37,7 @@ public final class Clients {
                 + " % busy: the load is at or above its capacity, so more clients would not help");
   }
 
-  /**
-   * Returns a warning if closed-loop clients spent notably more time waiting for hung or failed
-   * operations than the reported outages lasted.
-   */
+  /** Warns if closed-loop clients were blocked notably longer than the reported outages lasted. */
   static Optional<String> closedLoop(RunResult result) {
     int loops = result.readings().ledger().closedLoops();
     Period period = result.readings().period();

@@ -13,11 +13,7 @@ import java.util.Optional;
 public final class ComparisonSummary {
   private ComparisonSummary() {}
 
-  /**
-   * Returns the summary as multi-line text.
-   *
-   * @param notes the scenario sections in which each run differs from the first
-   */
+  /** Returns the summary; {@code notes} say in which sections a run differs from the first. */
   public static String of(List<Side> sides, List<String> notes, Ink ink) {
     RunResult first = sides.getFirst().run().result();
     Rows rows = new Rows(ink);
@@ -33,9 +29,7 @@ public final class ComparisonSummary {
             + " · "
             + Figures.duration(first.duration()));
     WarmUpText.of(first).ifPresent(words -> rows.row("warm-up", words));
-    if (!notes.isEmpty()) {
-      rows.row("not the same", notes);
-    }
+    rows.row("not the same", notes);
     new FaultRows(rows, first, Side.commonNames(sides)).write();
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
@@ -44,9 +38,9 @@ public final class ComparisonSummary {
   }
 
   /**
-   * Describes the load that the compared runs share: the number of operations, or "the workload" if
-   * the numbers differ. They can differ without a full history: each run then generates its own
-   * operations, and a faster closed-loop system runs more.
+   * Describes the shared load: the number of operations, or "the workload" if the numbers differ.
+   * Without a full history each run generates its own operations, and a faster closed loop runs
+   * more.
    */
   private static String operations(List<Side> sides) {
     CompletedRun first = sides.getFirst().run();
@@ -67,20 +61,22 @@ public final class ComparisonSummary {
         .orElse(List.of());
   }
 
-  /** Returns a warning if the clients of a run fell behind. */
   private static Optional<String> clients(Side side) {
     return Clients.briefly(side.run().result()).map(busy -> side.name() + ": " + busy);
   }
 
   /** Lists the checks that a run violated, if any. */
   private static Optional<String> broken(Side side) {
-    List<String> checks =
-        side.run().result().checks().stream()
-            .filter(check -> check.verdict() == Verdict.VIOLATION)
-            .map(CheckResult::name)
-            .toList();
+    List<String> checks = violatedChecks(side.run());
     return checks.isEmpty()
         ? Optional.empty()
         : Optional.of(side.name() + ": " + String.join(", ", checks));
+  }
+
+  static List<String> violatedChecks(CompletedRun run) {
+    return run.result().checks().stream()
+        .filter(check -> check.verdict() == Verdict.VIOLATION)
+        .map(CheckResult::name)
+        .toList();
   }
 }

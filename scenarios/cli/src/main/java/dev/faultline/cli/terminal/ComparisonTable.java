@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The table of {@code compare}, with one row of figures per run. */
@@ -40,7 +41,6 @@ public final class ComparisonTable {
     this.sides = sides;
   }
 
-  /** Returns the table as text. */
   public static String of(List<Side> sides, Ink ink) {
     ComparisonTable table = new ComparisonTable(ink, sides);
     List<String> levels =
@@ -107,9 +107,7 @@ public final class ComparisonTable {
         number(measures.syncsPerOperation()));
   }
 
-  /**
-   * Formats the figure of a gauge as time per operation, or a dash if no node reports the gauge.
-   */
+  /** Formats a gauge as time per operation, or as a dash if no node reports it. */
   private static String level(Measures measures, String heading) {
     return measures.levels().stream()
         .filter(level -> level.heading().equals(heading))
@@ -143,10 +141,9 @@ public final class ComparisonTable {
   /** The verdict of a run, and whether it was expected. */
   static String verdict(CompletedRun run) {
     String word = run.result().verdict().name();
-    if (run.asExpected()) {
-      return run.result().verdict() == Verdict.PASS ? word : word + ", as expected";
-    }
-    return word;
+    return run.asExpected() && run.result().verdict() != Verdict.PASS
+        ? word + ", as expected"
+        : word;
   }
 
   private String text() {
@@ -156,10 +153,7 @@ public final class ComparisonTable {
         widths[i] = Math.max(widths[i], row.get(i).length());
       }
     }
-    int all = GAP;
-    for (int width : widths) {
-      all += width + GAP;
-    }
+    int all = GAP + IntStream.of(widths).map(width -> width + GAP).sum();
     // If the table is too wide, each name gets a line of its own.
     boolean hasMore = widths.length > ABOVE.size() + 1;
     boolean inline = all <= (hasMore ? WIDTH_WITH_MORE : WIDTH);

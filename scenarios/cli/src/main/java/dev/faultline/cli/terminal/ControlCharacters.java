@@ -26,11 +26,7 @@ public final class ControlCharacters {
 
   private ControlCharacters() {}
 
-  /**
-   * Escapes the control characters of a text.
-   *
-   * @param colours whether to preserve the program's own colour codes
-   */
+  /** Escapes control characters, except this program's own colour codes if {@code colours}. */
   static String escaped(String text, boolean colours) {
     return (colours ? STYLED : PLAIN)
         .matcher(text)

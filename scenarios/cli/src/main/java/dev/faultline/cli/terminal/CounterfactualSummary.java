@@ -1,7 +1,5 @@
 package dev.faultline.cli.terminal;
 
-import dev.faultline.check.CheckResult;
-import dev.faultline.check.Verdict;
 import dev.faultline.comparison.Measures;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
@@ -14,63 +12,67 @@ import java.util.function.ToLongFunction;
 
 /** Formats a what-if replay: the recorded run next to the modified one. */
 public final class CounterfactualSummary {
-  /** The labels of the recorded and the modified run. */
+  /** The name of the recorded run in JSON and in folder names. */
   public static final String WAS = "as it was";
 
+  /** The name of the modified run in JSON and in folder names. */
   public static final String WOULD = "as it would have been";
 
-  private static final String NAME = "%-18s";
-  private static final String COLUMN = "  %-22s";
+  public static final String RECORDED = "recorded";
+  public static final String MODIFIED = "modified";
+
+  private static final int LABEL_WIDTH = 10;
+
   private static final String NO_CHANGE = "the same";
 
   private final Ink ink;
-  private final CompletedRun was;
-  private final CompletedRun would;
+  private final CompletedRun recorded;
+  private final CompletedRun modified;
   private final Measures before;
   private final Measures after;
   private final Rows rows;
 
-  private CounterfactualSummary(CompletedRun was, CompletedRun would, Ink ink) {
+  private CounterfactualSummary(CompletedRun recorded, CompletedRun modified, Ink ink) {
     this.ink = ink;
-    this.was = was;
-    this.would = would;
-    this.before = Measures.of(was.result());
-    this.after = Measures.of(would.result());
+    this.recorded = recorded;
+    this.modified = modified;
+    this.before = Measures.of(recorded.result());
+    this.after = Measures.of(modified.result());
     this.rows = new Rows(ink);
   }
 
   /**
-   * Returns the summary as multi-line text.
+   * Returns the summary.
    *
    * @param whatIf the changed settings
    * @param parting the first difference; empty if the runs match throughout the fault phase
    */
   public static String of(
-      CompletedRun was,
-      CompletedRun would,
+      CompletedRun recorded,
+      CompletedRun modified,
       List<String> whatIf,
       Optional<FirstDifference> parting,
       Ink ink) {
-    CounterfactualSummary summary = new CounterfactualSummary(was, would, ink);
+    CounterfactualSummary summary = new CounterfactualSummary(recorded, modified, ink);
     summary.write(whatIf, parting);
     return summary.rows.toString();
   }
 
   private void write(List<String> whatIf, Optional<FirstDifference> parting) {
-    String seed = "  seed " + was.result().seed();
-    rows.line(0, ink.strong(was.scenario().name()) + seed + "  " + String.join(" ", whatIf));
+    String seed = "  seed " + recorded.result().seed();
+    rows.line(0, ink.strong(recorded.scenario().name()) + seed + "  " + String.join(" ", whatIf));
     rows.gap();
-    rows.line(2, row("", WAS, WOULD, "difference"));
+    line("", RECORDED, MODIFIED, "difference");
     measures();
     rows.gap();
-    verdicts();
+    rows.row("verdict", List.of(verdict(RECORDED, recorded), verdict(MODIFIED, modified)));
     fingerprints();
     parting.ifPresent(this::parting);
-    new FaultRows(rows, was.result(), was.names()).write();
+    new FaultRows(rows, recorded.result(), recorded.names()).write();
   }
 
   private void measures() {
-    if (was.result().readings().isAboutLoad()) {
+    if (recorded.result().readings().isAboutLoad()) {
       latency("latency mean", before.meanLatency(), after.meanLatency());
     }
     latency("latency p50", Latency::p50);
@@ -103,15 +105,18 @@ public final class CounterfactualSummary {
         after.latency().map(quantile::applyAsLong));
   }
 
-  private void latency(String name, Optional<Long> was, Optional<Long> would) {
-    String difference = was.isPresent() && would.isPresent() ? span(would.get() - was.get()) : "";
-    line(name, ComparisonTable.duration(was), ComparisonTable.duration(would), difference);
+  private void latency(String name, Optional<Long> recorded, Optional<Long> modified) {
+    String difference =
+        recorded.isPresent() && modified.isPresent() ? span(modified.get() - recorded.get()) : "";
+    line(name, ComparisonTable.duration(recorded), ComparisonTable.duration(modified), difference);
   }
 
-  private void perOperation(String name, Optional<Double> was, Optional<Double> would) {
+  private void perOperation(String name, Optional<Double> recorded, Optional<Double> modified) {
     String difference =
-        was.isPresent() && would.isPresent() ? difference(would.get() - was.get()) : "";
-    line(name, ComparisonTable.number(was), ComparisonTable.number(would), difference);
+        recorded.isPresent() && modified.isPresent()
+            ? difference(modified.get() - recorded.get())
+            : "";
+    line(name, ComparisonTable.number(recorded), ComparisonTable.number(modified), difference);
   }
 
   private static String difference(double value) {
@@ -137,34 +142,23 @@ public final class CounterfactualSummary {
   }
 
   private void line(String name, String before, String after, String difference) {
-    rows.line(2, row(name, before, after, difference));
-  }
-
-  private static String row(String name, String before, String after, String difference) {
-    return String.format(
-            Locale.ROOT, NAME + COLUMN + COLUMN + "  %s", name, before, after, difference)
-        .stripTrailing();
-  }
-
-  private void verdicts() {
-    rows.row("verdict", List.of(verdict(WAS, was), verdict(WOULD, would)));
+    rows.line(
+        2,
+        String.format(Locale.ROOT, "%-18s  %-12s  %-12s  %s", name, before, after, difference)
+            .stripTrailing());
   }
 
   private String verdict(String name, CompletedRun run) {
-    List<String> broken =
-        run.result().checks().stream()
-            .filter(check -> check.verdict() == Verdict.VIOLATION)
-            .map(CheckResult::name)
-            .toList();
+    List<String> broken = ComparisonSummary.violatedChecks(run);
     String word = ComparisonTable.coloured(run, ComparisonTable.verdict(run), ink);
-    return Rows.pad(name, WOULD.length() + 2)
+    return Rows.pad(name, LABEL_WIDTH)
         + word
         + (broken.isEmpty() ? "" : ": " + String.join(", ", broken));
   }
 
   private void fingerprints() {
-    String one = Fingerprints.text(was.result().fingerprint());
-    String other = Fingerprints.text(would.result().fingerprint());
+    String one = Fingerprints.text(recorded.result().fingerprint());
+    String other = Fingerprints.text(modified.result().fingerprint());
     rows.row(
         "fingerprint",
         one.equals(other)
@@ -177,7 +171,7 @@ public final class CounterfactualSummary {
         "first differs",
         List.of(
             "in event " + Figures.count(found.event()) + " at " + Figures.moment(found.time()),
-            Rows.pad(WAS, WOULD.length() + 2) + found.first(),
-            Rows.pad(WOULD, WOULD.length() + 2) + found.second()));
+            Rows.pad(RECORDED, LABEL_WIDTH) + found.first(),
+            Rows.pad(MODIFIED, LABEL_WIDTH) + found.second()));
   }
 }

@@ -18,7 +18,6 @@ final class FailureDomainRows {
 
   private FailureDomainRows() {}
 
-  /** Returns one line per failure domain that a fault names. */
   static List<String> of(CompletedRun run) {
     Set<String> words =
         run.result().faults().stream()

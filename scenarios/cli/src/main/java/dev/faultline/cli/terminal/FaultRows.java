@@ -8,18 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prints the faults that were injected, and those that had no effect. */
-final class FaultRows {
+record FaultRows(Rows rows, RunResult result, NodeNames names) {
   private static final int SHOWN = 10;
-
-  private final Rows rows;
-  private final RunResult result;
-  private final NodeNames names;
-
-  FaultRows(Rows rows, RunResult result, NodeNames names) {
-    this.names = names;
-    this.rows = rows;
-    this.result = result;
-  }
 
   /** Adds the rows, with only the last faults if there are many. */
   void write() {
@@ -27,7 +17,7 @@ final class FaultRows {
     if (faults.isEmpty()) {
       rows.row("faults", "none");
     } else {
-      happened(faults);
+      injected(faults);
     }
     if (!result.idleFaults().isEmpty()) {
       idle(result.idleFaults());
@@ -49,7 +39,7 @@ final class FaultRows {
     rows.row("never acted", lines);
   }
 
-  private void happened(List<FaultSpan> faults) {
+  private void injected(List<FaultSpan> faults) {
     int left = Math.max(0, faults.size() - SHOWN);
     List<String> lines = new ArrayList<>();
     if (left > 0) {

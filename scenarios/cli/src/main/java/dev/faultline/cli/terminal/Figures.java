@@ -66,8 +66,8 @@ public final class Figures {
   }
 
   /**
-   * Formats a time range such as {@code 10–25 s}, with two decimals, or three if it is short. If
-   * both ends print alike, it prints one.
+   * Formats a time range as {@code 10–25 s}, with two decimals, or three if it is short. If both
+   * ends print alike, it prints one.
    */
   public static String stretch(long from, long to) {
     int digits = to - from < SHORT ? 3 : 2;

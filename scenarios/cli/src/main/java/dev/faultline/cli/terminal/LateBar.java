@@ -20,10 +20,7 @@ public final class LateBar implements ProgressMonitor.Task {
   private final long began = System.nanoTime();
   private @Nullable ProgressBar bar;
 
-  /**
-   * @param task the label of the bar
-   * @param interactive whether stderr is a terminal; otherwise the bar never appears
-   */
+  /** Creates a bar that is shown only if {@code interactive}, meaning stderr is a terminal. */
   public LateBar(String task, Ink ink, boolean interactive) {
     this.task = task;
     this.ink = ink;

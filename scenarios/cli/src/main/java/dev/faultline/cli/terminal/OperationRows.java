@@ -6,12 +6,9 @@ import dev.faultline.history.OperationClass;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Formats a run's operation counts for the summary: by class, such as succeeded or timed out, and
- * by business outcome.
- */
+/** Formats a run's operation counts by class, such as timed out, and by business outcome. */
 final class OperationRows {
-  /** The operation classes that are shown even with a count of zero, since that is informative. */
+  /** The operation classes that are shown even with a count of zero. */
   private static final List<OperationClass> ALWAYS =
       List.of(OperationClass.SUCCEEDED, OperationClass.FAILED, OperationClass.TIMED_OUT);
 

@@ -83,7 +83,6 @@ public final class Rows {
     return this;
   }
 
-  /** Returns whether nothing has been added. */
   public boolean isEmpty() {
     return text.isEmpty();
   }

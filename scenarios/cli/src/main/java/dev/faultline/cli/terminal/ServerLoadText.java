@@ -27,8 +27,7 @@ final class ServerLoadText {
         .ifPresent(server -> shown.add(ServerLoad.together(rank + server.name(), List.of(server))));
     int width = shown.stream().mapToInt(load -> load.name().length()).max().orElse(0);
     List<String> lines = new ArrayList<>();
-    shown.forEach(load ->
-        lines.add(load.name() + " ".repeat(width + 2 - load.name().length()) + words(load)));
+    shown.forEach(load -> lines.add(Rows.pad(load.name(), width + 2) + words(load)));
     if (parts.size() > SHOWN_GROUPS) {
       lines.add("and " + Figures.count(parts.size() - SHOWN_GROUPS, "more group"));
     }

@@ -6,14 +6,11 @@ import dev.faultline.workload.SessionPool;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Says how many sessions clients opened to carry their load, and when that was not enough. */
+/** Describes how many sessions clients opened, and warns if one reached the session limit. */
 public final class SessionPoolText {
   private SessionPoolText() {}
 
-  /**
-   * Returns the summary text about the most sessions that a client opened, or the warning about the
-   * session limit; empty if no client opened a second session.
-   */
+  /** Returns the {@link #warning}, or else the largest session count of a client, if above one. */
   static Optional<String> of(RunResult result) {
     return warning(result)
         .or(() -> largest(result).map(most -> "up to " + Figures.count(most) + " per client"));

@@ -12,9 +12,9 @@ public final class ShrinkSummary {
   private ShrinkSummary() {}
 
   /**
-   * Returns the summary as multi-line text.
+   * Returns the summary.
    *
-   * @param file where the minimal scenario is
+   * @param file the path of the minimal scenario
    * @param replay the command that runs it
    * @param goOn the command that resumes shrinking, if the search was cut short
    * @param interrupted whether the user cut it short

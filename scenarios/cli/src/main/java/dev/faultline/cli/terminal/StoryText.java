@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Formats the explanation of a run for the terminal. */
 public final class StoryText {
-  private static final int WIDTH = 96;
+
   private static final int SHOWN_FRAMES = 6;
 
   private final Ink ink;
@@ -36,7 +36,7 @@ public final class StoryText {
   }
 
   private void write() {
-    Rows.wrap(story.headline(), WIDTH).forEach(line -> rows.line(0, ink.strong(line)));
+    Rows.wrap(story.headline(), Rows.WIDTH).forEach(line -> rows.line(0, ink.strong(line)));
     rows.gap();
     steps();
     if (!story.picture().contradiction().isEmpty()) {
@@ -44,7 +44,7 @@ public final class StoryText {
     }
     if (!story.reason().isEmpty()) {
       rows.gap();
-      Rows.wrap(story.reason(), WIDTH - 2).forEach(line -> rows.line(2, line));
+      Rows.wrap(story.reason(), Rows.WIDTH - 2).forEach(line -> rows.line(2, line));
     }
     if (!story.stack().isEmpty()) {
       rows.gap();
@@ -69,7 +69,7 @@ public final class StoryText {
               + " ".repeat(2 + time - moment.length())
               + moment
               + "  ";
-      List<String> lines = Rows.wrap(step.text(), WIDTH - place.length());
+      List<String> lines = Rows.wrap(step.text(), Rows.WIDTH - place.length());
       for (int i = 0; i < lines.size(); i++) {
         String line = step.culprit() ? ink.bad(lines.get(i)) : lines.get(i);
         rows.line(0, (i == 0 ? place : " ".repeat(place.length())) + line);

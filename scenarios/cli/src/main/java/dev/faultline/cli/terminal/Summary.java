@@ -27,10 +27,9 @@ import java.util.stream.Collectors;
 /** Formats the terminal summary of a run, the most important parts first. */
 public final class Summary {
   private static final int SHOWN_OUTAGES = 4;
-  private static final int DEVIATIONS = 4;
+  private static final int SIGNIFICANT_DEVIATIONS = 4;
 
-  /** The number of spaces between the parts of the headline. */
-  private static final int GAPS = 5;
+  private static final int HEADLINE_SPACES = 5;
 
   private final Ink ink;
   private final CompletedRun run;
@@ -44,7 +43,6 @@ public final class Summary {
     this.rows = new Rows(ink);
   }
 
-  /** Returns the summary as multi-line text. */
   public static String of(CompletedRun run, Ink ink) {
     Summary summary = new Summary(ink, run);
     summary.write();
@@ -83,8 +81,6 @@ public final class Summary {
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
   }
 
-  // The headline.
-
   /** Adds the headline, on two lines if the name is long. */
   private void headline() {
     String name = run.scenario().name();
@@ -95,7 +91,8 @@ public final class Summary {
             + Figures.duration(run.wallNanos())
             + " · "
             + Figures.count(result.events(), "event");
-    int width = word().length() + name.length() + seed.length() + statistics.length() + GAPS;
+    int width =
+        word().length() + name.length() + seed.length() + statistics.length() + HEADLINE_SPACES;
     String first = ComparisonTable.coloured(run, word(), ink) + "  " + ink.strong(name) + seed;
     if (width <= Rows.WIDTH) {
       rows.line(0, first + "   " + statistics);
@@ -118,8 +115,6 @@ public final class Summary {
         ? "stopped at " + Figures.moment(result.end()) + " of " + Figures.duration(planned) + ","
         : Figures.duration(result.end()) + " simulated";
   }
-
-  // What happened.
 
   private void undecided() {
     if (result.verdict() == Verdict.UNDECIDED) {
@@ -165,9 +160,8 @@ public final class Summary {
   }
 
   /**
-   * Returns the suffix "successes only" for the latency row if the run has a latency gate and
-   * unanswered operations. The gate counts those operations too, so its figure can be far above the
-   * row's.
+   * Returns "successes only" for the latency row if the run has a latency gate and unanswered
+   * operations. The gate counts those too, so its figure can be far above the row's.
    */
   private String ofSuccesses() {
     boolean hasGate =
@@ -184,7 +178,7 @@ public final class Summary {
     if (kinds.values().stream()
         .anyMatch(kind ->
             Math.abs(kind.share() - share)
-                > DEVIATIONS * Math.sqrt(share * (1 - share) / kind.due()))) {
+                > SIGNIFICANT_DEVIATIONS * Math.sqrt(share * (1 - share) / kind.due()))) {
       rows.items(
           "",
           kinds.entrySet().stream()
@@ -238,10 +232,7 @@ public final class Summary {
         + (more > 0 ? " and " + Figures.count(more) + " more" : "");
   }
 
-  /**
-   * Adds the rows about checks: each violated or undecided check by name, and the passed checks
-   * counted by name prefix.
-   */
+  /** Lists each violated or undecided check by name, and counts the passed ones by name prefix. */
   private void checks() {
     Map<String, Integer> held = new TreeMap<>();
     List<String> lines = new ArrayList<>();

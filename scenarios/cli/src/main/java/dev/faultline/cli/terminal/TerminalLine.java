@@ -13,7 +13,7 @@ import org.jline.terminal.TerminalBuilder;
  */
 final class TerminalLine implements ProgressBarConsumer {
   private static final int UNKNOWN_WIDTH = 80;
-  private static final String TO_THE_END = "\u001b[K";
+  private static final String ERASE_TO_LINE_END = "\u001b[K";
 
   private final PrintStream out;
   private final Terminal terminal;
@@ -23,7 +23,6 @@ final class TerminalLine implements ProgressBarConsumer {
     this.terminal = terminal;
   }
 
-  /** Opens the terminal of this process. */
   static TerminalLine ofProcess() {
     try {
       Terminal terminal =
@@ -47,7 +46,7 @@ final class TerminalLine implements ProgressBarConsumer {
 
   @Override
   public void accept(String line) {
-    out.print("\r" + line + TO_THE_END);
+    out.print("\r" + line + ERASE_TO_LINE_END);
     out.flush();
   }
 

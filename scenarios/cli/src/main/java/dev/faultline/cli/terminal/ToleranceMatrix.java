@@ -24,7 +24,6 @@ public final class ToleranceMatrix {
     this.ink = ink;
   }
 
-  /** Returns the table as text. */
   public static String of(List<Row> rows, Ink ink) {
     ToleranceMatrix matrix = new ToleranceMatrix(ink);
     matrix.write(rows);

@@ -10,17 +10,14 @@ public final class Violations {
   private static final int SHOWN = 3;
   private static final int SHOWN_FRAMES = 10;
   private static final int SHOWN_LINES = 5;
-  private static final int WIDTH = 96;
+
   private static final int INDENT = 4;
   private static final int MIN_FACT_WIDTH = 40;
 
   private final Rows rows;
   private final List<Violation> violations;
 
-  /**
-   * @param rows receives the text
-   * @param violations the violations of a run, in order of discovery
-   */
+  /** Takes the rows to add to, and the violations in order of discovery. */
   public Violations(Rows rows, List<Violation> violations) {
     this.rows = rows;
     this.violations = List.copyOf(violations);
@@ -47,7 +44,7 @@ public final class Violations {
   }
 
   private void sentence(String text) {
-    Rows.wrap(text, WIDTH - INDENT).forEach(line -> rows.line(INDENT, line));
+    Rows.wrap(text, Rows.WIDTH - INDENT).forEach(line -> rows.line(INDENT, line));
   }
 
   private static String where(Violation violation) {
@@ -74,7 +71,7 @@ public final class Violations {
 
   /** Prints a fact after its time, node and event, wrapped to a few lines. */
   private void fact(String place, String fact) {
-    List<String> lines = Rows.wrap(fact, Math.max(MIN_FACT_WIDTH, WIDTH - place.length()));
+    List<String> lines = Rows.wrap(fact, Math.max(MIN_FACT_WIDTH, Rows.WIDTH - place.length()));
     rows.line(0, place + lines.getFirst());
     lines.stream().skip(1).limit(SHOWN_LINES).forEach(line -> rows.line(place.length(), line));
     if (lines.size() > SHOWN_LINES + 1) {

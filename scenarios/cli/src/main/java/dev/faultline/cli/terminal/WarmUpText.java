@@ -7,10 +7,7 @@ import java.util.Optional;
 final class WarmUpText {
   private WarmUpText() {}
 
-  /**
-   * Returns the length of the warm-up and the number of operations measured after it; empty for a
-   * run without a warm-up.
-   */
+  /** Returns the warm-up's length and the operations measured after it; empty without one. */
   static Optional<String> of(RunResult result) {
     long nanos = result.readings().period().from();
     if (nanos == 0) {

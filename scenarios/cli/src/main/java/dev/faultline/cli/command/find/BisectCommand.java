@@ -8,7 +8,6 @@ import dev.faultline.cli.bisect.WorkTree;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.DeterminismCheckJvm;
 import dev.faultline.scenario.ScenarioException;
@@ -77,13 +76,13 @@ public final class BisectCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Path here = environment.folder().toRealPath();
-    Path scenario = new ScenarioFinder(environment.library()).find(failure).toRealPath();
+    Path scenario = environment.findScenario(failure).toRealPath();
     Git repository = Git.around(here);
     String newest = repository.commit(bad);
     Optional<String> oldest =
         good == null ? Optional.empty() : Optional.of(repository.commit(good));
     if (bad.equals("HEAD") && repository.isChanged()) {
-      environment.complain("faultline: warning: uncommitted changes are ignored");
+      environment.warn("uncommitted changes are ignored");
     }
     environment.interruption().listen();
     try (WorkTree tree = WorkTree.of(repository, newest)) {
@@ -136,10 +135,7 @@ public final class BisectCommand implements Callable<Integer> {
           step.addAll(BisectStepCommand.arguments(trial, check));
           return step;
         },
-        line -> {
-          environment.out().println("  " + environment.ink().legible(line));
-          environment.out().flush();
-        },
+        line -> environment.print("  " + environment.ink().legible(line) + "\n"),
         environment::isCancelled);
   }
 

@@ -22,37 +22,26 @@ import java.util.List;
 /** Builds a campaign's HTML report, with a selectable run for each shrunk failure. */
 final class CampaignHtmlReport {
   /** The most failures in one report, since a larger one is slow to open. */
-  private static final int MOST = 12;
+  private static final int MAX_FAILURES = 12;
 
   private final Protocols protocols;
   private final String version;
   private final Duration hangTimeout;
-  private final int share;
+  private final int shown;
   private final List<PackedRun> runs = new ArrayList<>();
   private final List<String> diverged = new ArrayList<>();
 
-  /**
-   * Creates an empty report page.
-   *
-   * @param version the version of Faultline
-   * @param failures the number of failures to show
-   * @param hangTimeout how long code may run or block before it counts as hung
-   */
+  /** Creates an empty report; {@code failures} is the number that will be added. */
   CampaignHtmlReport(Protocols protocols, String version, int failures, Duration hangTimeout) {
-    this.share = Math.min(failures, MOST);
+    this.shown = Math.min(failures, MAX_FAILURES);
     this.version = version;
     this.protocols = protocols;
     this.hangTimeout = hangTimeout;
   }
 
-  /**
-   * Reruns a failure to record it, and adds it to the report.
-   *
-   * @param name the name of the finding
-   * @param replay the command that replays the run
-   */
+  /** Reruns a failure to record it, and adds it with the command that replays it. */
   void add(String name, FuzzFailure failure, String replay) {
-    if (runs.size() < MOST) {
+    if (runs.size() < MAX_FAILURES) {
 
       Execution execution = new Execution(failure.scenario(), protocols, false);
       RunRecording recorded =
@@ -64,7 +53,7 @@ final class CampaignHtmlReport {
       }
       if (Reserve.isNeededAfter(failure.result()) || isSame(failure.result(), run.result())) {
         PageRun page = PageRuns.of(recorded, version, replay);
-        runs.add(PackedRun.of(page.labelled(name), share));
+        runs.add(PackedRun.of(page.labelled(name), shown));
       } else {
         diverged.add(name);
       }
@@ -75,9 +64,9 @@ final class CampaignHtmlReport {
    * Returns whether a rerun has the same fingerprint as the original run, and both or neither have
    * violations. The fingerprint alone would miss static state in an invariant.
    */
-  private static boolean isSame(RunResult judged, RunResult again) {
-    return judged.fingerprint() == again.fingerprint()
-        && judged.violations().isEmpty() == again.violations().isEmpty();
+  private static boolean isSame(RunResult original, RunResult rerun) {
+    return original.fingerprint() == rerun.fingerprint()
+        && original.violations().isEmpty() == rerun.violations().isEmpty();
   }
 
   /** Returns the findings that were omitted because the rerun differed from the original run. */
@@ -85,11 +74,7 @@ final class CampaignHtmlReport {
     return List.copyOf(diverged);
   }
 
-  /**
-   * Writes the report, unless no failure was added.
-   *
-   * @throws IOException when the disk is full or cannot be written
-   */
+  /** Writes the report, unless no failure was added. */
   void write(Path folder, String title) throws IOException {
     if (!runs.isEmpty()) {
       ReportPage.write(folder.resolve(ReportPage.FILE), title, runs);

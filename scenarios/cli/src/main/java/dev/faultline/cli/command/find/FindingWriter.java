@@ -31,51 +31,31 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** Converts a campaign's failures to findings for its report, and writes their files. */
-final class FindingWriter {
+/**
+ * Converts a campaign's failures to findings for its report, and writes their files.
+ *
+ * @param rerun returns the command that reruns a seed
+ */
+record FindingWriter(
+    CliEnvironment environment,
+    ClassPathOption classPath,
+    Protocols protocols,
+    CampaignFolder folder,
+    LongFunction<String> rerun) {
   private static final String NONDETERMINISM = "nondeterminism";
   private static final Ink INK = new Ink(false, true);
 
-  private final CliEnvironment environment;
-  private final ClassPathOption classPath;
-  private final Protocols protocols;
-  private final CampaignFolder folder;
-  private final LongFunction<String> again;
-
-  /**
-   * Creates a writer for one campaign's folder.
-   *
-   * @param again returns the command that reruns a seed
-   */
-  FindingWriter(
-      CliEnvironment environment,
-      ClassPathOption classPath,
-      Protocols protocols,
-      CampaignFolder folder,
-      LongFunction<String> again) {
-    this.environment = environment;
-    this.classPath = classPath;
-    this.protocols = protocols;
-    this.folder = folder;
-    this.again = again;
-  }
-
-  /**
-   * Writes the files for a group of failures with the same signature, including the shrunk scenario
-   * if there is one, and returns the group's finding.
-   */
+  /** Writes the files of a failure group, with its shrunk scenario if there is one. */
   Finding write(FailureGroup group, Optional<Minimal> minimal) throws IOException {
     String name = group.fileName();
     String found = command("replay", file(name, CampaignFolder.FOUND));
-    Finding finding =
-        minimal.isPresent()
-            ? finding(group, minimal, command("run", file(name, CampaignFolder.MINIMAL)))
-            : finding(group, minimal, found);
+    String replay =
+        minimal.isPresent() ? command("run", file(name, CampaignFolder.MINIMAL)) : found;
+    Finding finding = finding(group, minimal, replay);
     SeedRun run = group.smallest();
     Scenario recording = run.scenario().recording(run.result(), environment.version());
     Map<String, String> files = new TreeMap<>();
-    files.put(
-        CampaignFolder.FOUND, new ScenarioWriter(protocols).print(recording, Optional.empty()));
+    files.put(CampaignFolder.FOUND, yaml(recording));
     files.put(CampaignFolder.TEXT, text(finding, minimal, found));
     minimal.ifPresent(small ->
         files.put(
@@ -88,11 +68,9 @@ final class FindingWriter {
   /** Returns the finding for a failure group whose files may not have been written. */
   Finding finding(FailureGroup group) {
     Path found = file(group.fileName(), CampaignFolder.FOUND);
-    boolean written = Files.exists(found);
-    return finding(
-        group,
-        Optional.empty(),
-        written ? command("replay", found) : again.apply(group.seeds().getFirst()));
+    String replay =
+        Files.exists(found) ? command("replay", found) : rerun.apply(group.seeds().getFirst());
+    return finding(group, Optional.empty(), replay);
   }
 
   private Finding finding(FailureGroup group, Optional<Minimal> minimal, String replay) {
@@ -113,12 +91,10 @@ final class FindingWriter {
             .orElse(OptionalInt.empty()),
         folder.of(name),
         replay,
-        minimal.filter(Minimal::isCutShort).map(small -> shrink(name, CampaignFolder.MINIMAL)),
+        minimal
+            .filter(Minimal::isCutShort)
+            .map(small -> command("shrink", file(name, CampaignFolder.MINIMAL))),
         violation.headline());
-  }
-
-  private String shrink(String finding, String file) {
-    return command("shrink", file(finding, file));
   }
 
   private String text(Finding finding, Optional<Minimal> minimal, String found) {
@@ -134,7 +110,7 @@ final class FindingWriter {
       finding.goOn().ifPresent(command -> rows.whole("shrink more", command));
       rows.whole("as found", found);
     } else {
-      rows.whole("shrink", shrink(finding.name(), CampaignFolder.FOUND));
+      rows.whole("shrink", command("shrink", file(finding.name(), CampaignFolder.FOUND)));
     }
     return finding.details() + "\n" + rows;
   }
@@ -163,15 +139,9 @@ final class FindingWriter {
             OptionalInt.empty(),
             folder.of(name),
             command("run", file(name, CampaignFolder.SCENARIO)));
-    Map<String, String> files = new TreeMap<>();
-    files.put(
-        CampaignFolder.SCENARIO,
-        new ScenarioWriter(protocols).print(hang.scenario(), Optional.empty()));
-    Rows rows = new Rows(INK);
-    rows.row("version", environment.version());
-    rows.whole("replay", finding.replay());
-    files.put(CampaignFolder.TEXT, finding.details() + "\n" + rows);
-    folder.write(name, files);
+    Rows rows =
+        new Rows(INK).row("version", environment.version()).whole("replay", finding.replay());
+    writeScenario(name, hang.scenario(), finding.details() + "\n" + rows);
     return finding;
   }
 
@@ -181,13 +151,7 @@ final class FindingWriter {
     String kept = file(NONDETERMINISM, CampaignFolder.SCENARIO).toString();
     String verify =
         ShellCommand.of(environment.command(), classPath, List.of("run", kept, "--verify"));
-    folder.write(
-        NONDETERMINISM,
-        Map.of(
-            CampaignFolder.SCENARIO,
-            new ScenarioWriter(protocols).print(found.scenario(), Optional.empty()),
-            CampaignFolder.TEXT,
-            where + "\n\nreplay  " + verify + "\n"));
+    writeScenario(NONDETERMINISM, found.scenario(), where + "\n\nreplay  " + verify + "\n");
     return new Finding(
         Finding.Kind.NONDETERMINISM,
         NONDETERMINISM,
@@ -223,10 +187,7 @@ final class FindingWriter {
     };
   }
 
-  /**
-   * Returns the finding for a scenario of the regression corpus that still fails. Its files exist
-   * already, so nothing is written.
-   */
+  /** Returns the finding for a regression corpus scenario that still fails. Writes nothing. */
   Finding describe(RegressionFailure regression) {
     return switch (regression) {
       case RegressionFailure.Violated(Path file, Violation violation) ->
@@ -262,11 +223,20 @@ final class FindingWriter {
         headline);
   }
 
+  private void writeScenario(String finding, Scenario scenario, String text) throws IOException {
+    folder.write(
+        finding, Map.of(CampaignFolder.SCENARIO, yaml(scenario), CampaignFolder.TEXT, text));
+  }
+
+  private String yaml(Scenario scenario) {
+    return new ScenarioWriter(protocols).print(scenario, Optional.empty());
+  }
+
   private Path file(String finding, String name) {
     return folder.of(finding).resolve(name);
   }
 
   private String command(String command, Path file) {
-    return ShellCommand.of(environment.command(), classPath, List.of(command, file.toString()));
+    return environment.commandLine(classPath, command, file);
   }
 }

@@ -22,7 +22,6 @@ import dev.faultline.cli.record.WholeFile;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -47,7 +46,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs scenarios under many seeds. */
+/** The {@code fuzz} command: runs scenarios under many seeds. */
 @Command(
     name = "fuzz",
     description = "Runs scenarios under many seeds and shrinks the failures.",
@@ -73,11 +72,11 @@ public final class FuzzCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     CampaignSettings settings = settings();
-    Protocols protocols = options.classPath().protocols();
+    Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
     try (CampaignFolders folders = open(scenarios.values())) {
-      if (options.junitXml().isPresent()) {
-        tryOut(options.junitXml().get());
+      if (options.junitXml != null) {
+        prepareJUnitXml(options.junitXml);
       }
       environment.interruption().listen();
       try {
@@ -96,7 +95,7 @@ public final class FuzzCommand implements Callable<Integer> {
     try {
       options.time();
       options.maxUndecided();
-      options.effort();
+      options.shrinkOptions.effort();
       return options.settings();
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
@@ -106,12 +105,12 @@ public final class FuzzCommand implements Callable<Integer> {
   /** Loads the scenarios, keyed by their command-line arguments. */
   private Map<String, Scenario> load(Protocols protocols) {
     ScenarioLoader loader = new ScenarioLoader(protocols, environment::remark);
-    ScenarioFinder finder = new ScenarioFinder(environment.library());
+
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
     Map<String, String> argumentOfName = new TreeMap<>();
-    for (String argument : options.scenarios()) {
-      Path file = finder.find(argument);
-      Scenario scenario = loader.load(file, options.overrides());
+    for (String argument : options.scenarios) {
+      Path file = environment.findScenario(argument);
+      Scenario scenario = loader.load(file, options.overrides);
       if (scenario.recorded().isPresent()) {
         throw new ScenarioException(
             argument + ": expected a scenario, got a recorded run, which is always the same");
@@ -130,8 +129,8 @@ public final class FuzzCommand implements Callable<Integer> {
   /** Warns of each {@code --set} that the randomly drawn settings would silently replace. */
   private void warnOfIgnoredOverrides(
       String argument, Path file, Scenario scenario, ScenarioLoader loader, Swarm swarm) {
-    for (int i = 0; i < options.overrides().size(); i++) {
-      List<String> others = new ArrayList<>(options.overrides());
+    for (int i = 0; i < options.overrides.size(); i++) {
+      List<String> others = new ArrayList<>(options.overrides);
       String override = others.remove(i);
       OverrideWarnings.warning(override, argument, () -> loader.load(file, others), scenario, swarm)
           .ifPresent(environment::warn);
@@ -161,8 +160,8 @@ public final class FuzzCommand implements Callable<Integer> {
               scenario,
               protocols,
               share,
-              options.strategy(),
-              options.beyondBudget(),
+              options.strategy,
+              options.beyondBudget,
               options.maxUndecided(),
               folder.graveyard().scenarios(),
               shrinking,
@@ -170,10 +169,10 @@ public final class FuzzCommand implements Callable<Integer> {
       FuzzReporter reporter =
           new FuzzReporter(
               environment,
-              options.classPath(),
+              options.classPath,
               plan,
               folder,
-              seeds -> options.again(environment.command(), entry.getKey(), seeds));
+              seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds));
       CampaignReport report = reporter.report(FuzzCampaign.run(plan, reporter));
       budget.spend(report.result().counts().failed());
       codes.add(reporter.exitCode(report));
@@ -183,55 +182,49 @@ public final class FuzzCommand implements Callable<Integer> {
 
   private Optional<FuzzPlan.Shrinking> shrinking(int jobs, int campaigns) {
     int processors = Math.min(jobs, Runtime.getRuntime().availableProcessors());
-    ShrinkBudget budget = new ShrinkBudget(options.effort().time(), processors, campaigns);
-    return options.keepsFailuresAsFound()
+    ShrinkBudget budget =
+        new ShrinkBudget(options.shrinkOptions.effort().time(), processors, campaigns);
+    return options.noShrink
         ? Optional.empty()
-        : Optional.of(new FuzzPlan.Shrinking(environment.version(), options.effort(), budget));
+        : Optional.of(
+            new FuzzPlan.Shrinking(environment.version(), options.shrinkOptions.effort(), budget));
   }
 
   private Optional<CampaignDeterminismChecker> canary(Protocols protocols) {
-    return options.canary()
-        ? Optional.of(
-            new CampaignDeterminismChecker(
-                protocols,
-                arguments(CampaignRerunCommand.NAME),
-                arguments(VerificationRerunCommand.NAME),
-                RunVerifier::comparable))
-        : Optional.empty();
-  }
-
-  /** Returns the arguments that start a hidden command in a second JVM. */
-  private List<String> arguments(String command) {
-    return options
-        .classPath()
-        .path()
-        .map(path -> List.of(command, "--classpath", path))
-        .orElse(List.of(command));
+    if (options.noCanary) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CampaignDeterminismChecker(
+            protocols,
+            options.classPath.appendedTo(List.of(CampaignRerunCommand.NAME)),
+            options.classPath.appendedTo(List.of(VerificationRerunCommand.NAME)),
+            RunVerifier::comparable));
   }
 
   private CampaignFolders open(Collection<Scenario> scenarios) throws IOException {
     try {
-      return CampaignFolders.open(options.out(), scenarios.stream().map(Scenario::name).toList());
+      return CampaignFolders.open(options.out, scenarios.stream().map(Scenario::name).toList());
     } catch (FileSystemException e) {
-      throw FileErrors.cannotWrite(options.out(), e);
+      throw FileErrors.cannotWrite(options.out, e);
     }
   }
 
   private void report(CampaignReport report) throws IOException {
     reports.add(report);
-    if (options.junitXml().isPresent()) {
-      writeJUnitXml(options.junitXml().get(), JUnitXml.of(reports));
+    if (options.junitXml != null) {
+      writeJUnitXml(options.junitXml, JUnitXml.of(reports));
     }
-    if (!options.json()) {
+    if (!options.json) {
       environment.print(CampaignSummary.of(report, environment.ink()));
     }
     if (report.result().end() instanceof CampaignEnd.Broke broke
         && report.result().hasInternalError()) {
-      explain(broke);
+      rethrow(broke);
     }
   }
 
-  private static void explain(CampaignEnd.Broke broke) {
+  private static void rethrow(CampaignEnd.Broke broke) {
     if (broke.thrown() instanceof OutOfMemoryError full) {
       throw full;
     }
@@ -239,13 +232,11 @@ public final class FuzzCommand implements Callable<Integer> {
         "seed " + broke.seed() + " could not be run: " + broke.thrown(), broke.thrown());
   }
 
-  // Reports for CI.
-
   /**
    * Checks early that the report can be written, and deletes any old one, so that a killed campaign
    * does not leave a stale or empty report.
    */
-  private static void tryOut(Path file) throws IOException {
+  private static void prepareJUnitXml(Path file) throws IOException {
     try {
       Path real = Files.exists(file) ? file.toRealPath() : file;
       WholeFile.tryOut(real);
@@ -275,7 +266,7 @@ public final class FuzzCommand implements Callable<Integer> {
   }
 
   private void publish() throws IOException {
-    if (options.json()) {
+    if (options.json) {
       environment.out().print(CampaignJson.of(reports));
     }
     if ("true".equals(environment.variables().get("GITHUB_ACTIONS"))) {

@@ -4,7 +4,6 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.search.Search;
-import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.cli.fuzz.SeedsOption;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.HangTimeoutOption;
@@ -32,7 +31,7 @@ final class FuzzOptions {
       arity = "1..*",
       paramLabel = "SCENARIO",
       description = "scenario files, or names of library scenarios")
-  private List<String> scenarios = List.of();
+  List<String> scenarios = List.of();
 
   @Option(
       names = "--seeds",
@@ -65,19 +64,19 @@ final class FuzzOptions {
       names = "--set",
       paramLabel = "PATH=VALUE",
       description = "overrides a setting: --set fuzz.loss=2%%; can be repeated")
-  private List<String> overrides = List.of();
+  List<String> overrides = List.of();
 
   @Option(
       names = "--strategy",
       paramLabel = "NAME",
       description = "the search strategy: ${COMPLETION-CANDIDATES} (default: random)")
-  private Search strategy = Search.RANDOM;
+  Search strategy = Search.RANDOM;
 
   @Option(
       names = "--beyond-budget",
       description =
           "also stops more servers than the protocol tolerates, and then checks only safety")
-  private boolean beyondBudget;
+  boolean beyondBudget;
 
   @Option(
       names = "--stop-after",
@@ -95,76 +94,31 @@ final class FuzzOptions {
   @Mixin private HangTimeoutOption hangTimeout;
 
   @Option(names = "--no-shrink", description = "does not shrink failures")
-  private boolean noShrink;
+  boolean noShrink;
 
-  @Mixin private ShrinkOptions shrinkOptions;
+  @Mixin ShrinkOptions shrinkOptions;
 
   @Option(
       names = "--no-canary",
       description = "skips the determinism check, which reruns a sample of seeds in a second JVM")
-  private boolean noCanary;
+  boolean noCanary;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       description = "writes to DIR/<name>/fuzz/ (default: faultline-out)")
-  private Path out = Path.of("faultline-out");
+  Path out = Path.of("faultline-out");
 
   @Option(
       names = "--junit-xml",
       paramLabel = "FILE",
       description = "also writes a JUnit XML report, in the format that Jenkins reads")
-  private @Nullable Path junitXml;
+  @Nullable Path junitXml;
 
   @Option(names = "--json", description = "prints the results as one JSON object")
-  private boolean json;
+  boolean json;
 
-  @Mixin private ClassPathOption classPath;
-
-  List<String> scenarios() {
-    return scenarios;
-  }
-
-  List<String> overrides() {
-    return overrides;
-  }
-
-  Search strategy() {
-    return strategy;
-  }
-
-  /** Returns the shrinking limits: runs per failure, and time for all failures. */
-  Effort effort() {
-    return shrinkOptions.effort();
-  }
-
-  boolean keepsFailuresAsFound() {
-    return noShrink;
-  }
-
-  boolean beyondBudget() {
-    return beyondBudget;
-  }
-
-  boolean canary() {
-    return !noCanary;
-  }
-
-  Path out() {
-    return out;
-  }
-
-  Optional<Path> junitXml() {
-    return Optional.ofNullable(junitXml);
-  }
-
-  boolean json() {
-    return json;
-  }
-
-  ClassPathOption classPath() {
-    return classPath;
-  }
+  @Mixin ClassPathOption classPath;
 
   Share maxUndecided() {
     return read("--max-undecided", maxUndecided, Share::parse);
@@ -175,7 +129,7 @@ final class FuzzOptions {
     return Optional.ofNullable(time).map(text -> read("--time", text, TimeLimit::parse));
   }
 
-  /** Returns the settings of each campaign, without the shared time limit. */
+  /** Returns the settings of each campaign. They omit {@code --time}, which all campaigns share. */
   CampaignSettings settings() {
     if (jobs < 1) {
       throw new IllegalArgumentException("--jobs: expected at least 1, got " + jobs);
@@ -191,12 +145,8 @@ final class FuzzOptions {
         hangTimeout.duration());
   }
 
-  /**
-   * Returns the command that reruns the given seeds.
-   *
-   * @param scenario the scenario argument as the user typed it
-   */
-  String again(String program, String scenario, Seeds seeds) {
+  /** Returns the command that reruns these seeds of a scenario, named as the user typed it. */
+  String rerunCommand(String program, String scenario, Seeds seeds) {
     List<String> words = new ArrayList<>(List.of("fuzz", scenario));
     words.addAll(List.of("--seeds", seeds.first() + ".." + seeds.last()));
     if (strategy != Search.RANDOM) {

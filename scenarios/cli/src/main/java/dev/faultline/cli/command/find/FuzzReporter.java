@@ -31,9 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Follows a fuzz campaign for the command line: shows progress, writes files, builds the report.
- */
+/** Listens to a fuzz campaign: shows its progress, writes its files and builds its report. */
 final class FuzzReporter implements FuzzListener {
   private final CliEnvironment environment;
   private final FuzzPlan plan;
@@ -45,10 +43,6 @@ final class FuzzReporter implements FuzzListener {
   private final List<Integer> codes = new ArrayList<>();
   private Optional<CampaignBar> bar = Optional.empty();
 
-  /**
-   * @param folder where everything is written
-   * @param rerun returns the command that runs seeds again
-   */
   FuzzReporter(
       CliEnvironment environment,
       ClassPathOption classPath,
@@ -68,7 +62,6 @@ final class FuzzReporter implements FuzzListener {
             seed -> rerun.apply(plan.seedsLeadingTo(seed)));
   }
 
-  /** Returns the report of the finished campaign. */
   CampaignReport report(FuzzResult result) {
     List<Finding> all = new ArrayList<>(findings);
     result.regressions().forEach(regression -> all.add(writer.describe(regression)));
@@ -88,7 +81,6 @@ final class FuzzReporter implements FuzzListener {
         plan.describe(count));
   }
 
-  /** Returns the exit code of the finished campaign. */
   int exitCode(CampaignReport report) {
     List<Integer> all = new ArrayList<>(codes);
     if (!report.asExpected()) {
@@ -122,7 +114,7 @@ final class FuzzReporter implements FuzzListener {
 
   @Override
   public void searchStarted(CampaignSettings settings) {
-    bar = Optional.of(environment.bar(settings));
+    bar = Optional.of(new CampaignBar(settings, environment.ink(), environment.interactive()));
   }
 
   @Override

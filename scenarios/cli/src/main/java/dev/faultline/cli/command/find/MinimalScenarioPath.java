@@ -18,23 +18,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses the default output file of {@code shrink}. */
-final class MinimalScenarioPath {
-  /**
-   * The names of the scenario files in a run's or a failure's folder. If the input has such a name,
-   * the shrunk scenario is written to the same folder.
-   */
-  private static final Set<String> IN_FOLDERS =
+record MinimalScenarioPath(Path here, Protocols protocols, Scenario minimal) {
+  /** Input file names that mark a run's or a failure's folder, where the output then goes too. */
+  private static final Set<String> NAMES_IN_FOLDERS =
       Set.of(RunFolder.SCENARIO, CampaignFolder.FOUND, CampaignFolder.MINIMAL);
-
-  private final Path here;
-  private final Protocols protocols;
-  private final Scenario minimal;
-
-  private MinimalScenarioPath(Path here, Protocols protocols, Scenario minimal) {
-    this.here = here;
-    this.protocols = protocols;
-    this.minimal = minimal;
-  }
 
   /** Returns {@code minimal.yaml}, in the failure's folder if it has one. */
   static Path usual(ScenarioSource source) {
@@ -43,14 +30,13 @@ final class MinimalScenarioPath {
   }
 
   private static boolean isInFolder(ScenarioSource source) {
-    return IN_FOLDERS.contains(source.file().getFileName().toString());
+    return NAMES_IN_FOLDERS.contains(source.file().getFileName().toString());
   }
 
   /**
-   * Returns the path for a shrunk scenario: {@code minimal.yaml}, or a name based on the input file
-   * if {@code minimal.yaml} already holds another failure.
-   *
-   * @param here the folder in which the program was started
+   * Returns the path for a shrunk scenario, relative to the working directory: {@code
+   * minimal.yaml}, or a name based on the input file if {@code minimal.yaml} already holds another
+   * failure.
    */
   static Path of(ScenarioSource source, Minimal minimal, Path here) {
     Path name = usual(source);
@@ -71,10 +57,10 @@ final class MinimalScenarioPath {
   /** Returns whether the file is absent or holds an earlier shrink of the same failure. */
   private boolean isFree(Path file) {
     Path present = here.resolve(file);
-    return !Files.exists(present) || isAbout(present);
+    return !Files.exists(present) || holdsSameFailure(present);
   }
 
-  private boolean isAbout(Path present) {
+  private boolean holdsSameFailure(Path present) {
     try {
       Scenario other = new ScenarioLoader(protocols).load(present, List.of());
       return other.name().equals(minimal.name())

@@ -192,25 +192,21 @@ public final class ScoreCommand implements Callable<Integer> {
                   interruption)
               .score(bar);
     }
-    boolean whole = !interruption.getAsBoolean();
-    publish(first, score, whole);
+    boolean complete = !interruption.getAsBoolean();
+    publish(first, score, complete);
     if (first.isWanting(flaw -> own.profile(flaw).isPresent()) || score.isWanting()) {
       return ExitCode.NOT_AS_EXPECTED;
     }
-    return whole ? ExitCode.AS_EXPECTED : ExitCode.UNDECIDED;
+    return complete ? ExitCode.AS_EXPECTED : ExitCode.UNDECIDED;
   }
 
-  /**
-   * Prints the score, and writes it to the output folder if one was given.
-   *
-   * @param whole whether the score is complete; an incomplete one does not overwrite files
-   */
-  private void publish(DefaultScore first, Score score, boolean whole) throws IOException {
+  /** Prints the score. If it is complete, also writes it to the output folder, if there is one. */
+  private void publish(DefaultScore first, Score score, boolean complete) throws IOException {
     String version = environment.version();
     String table = ScoreTable.of(first, score, version, command(), machine());
     String data = ScoreJson.of(first, score, version, command(), machine());
     environment.out().print(json ? data : table);
-    if (!whole) {
+    if (!complete) {
       environment.complain(
           "faultline: interrupted: the score covers only the completed work"
               + (out == null ? "" : "; " + out + " is unchanged"));

@@ -13,13 +13,11 @@ import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
-import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.cli.terminal.ShrinkSummary;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -73,16 +71,18 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
     Minimal minimal = found.get();
     Path file = out != null ? out : MinimalScenarioPath.of(source, minimal, environment.folder());
-    String replay = command("replay", file);
-    Optional<String> goOn =
-        minimal.isCutShort() ? Optional.of(command("shrink", file)) : Optional.empty();
+    String replay = environment.commandLine(options.classPath(), "replay", file);
+    Optional<String> resume =
+        minimal.isCutShort()
+            ? Optional.of(environment.commandLine(options.classPath(), "shrink", file))
+            : Optional.empty();
     WholeFile.write(
         environment.folder().resolve(file),
-        MinimalText.of(minimal, source.protocols(), replay, goOn));
+        MinimalText.of(minimal, source.protocols(), replay, resume));
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
     environment
         .out()
-        .print(ShrinkSummary.of(minimal, file, replay, goOn, interrupted, environment.ink()));
+        .print(ShrinkSummary.of(minimal, file, replay, resume, interrupted, environment.ink()));
     return interrupted ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
   }
 
@@ -93,11 +93,6 @@ public final class ShrinkCommand implements Callable<Integer> {
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(file, e);
     }
-  }
-
-  private String command(String name, Path file) {
-    return ShellCommand.of(
-        environment.command(), options.classPath(), List.of(name, file.toString()));
   }
 
   private Optional<Minimal> shrink(ScenarioSource source, Effort effort) {

@@ -27,11 +27,7 @@ final class ShrinkOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  /**
-   * Returns the limits for shrinking a single failure.
-   *
-   * @throws ParameterException when a limit is not positive
-   */
+  /** Returns the shrinking limits; throws {@link ParameterException} if one is not positive. */
   Effort effort() {
     if (runs < 1) {
       throw new ParameterException(

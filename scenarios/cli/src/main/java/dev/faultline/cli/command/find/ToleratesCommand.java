@@ -2,6 +2,7 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.tolerance.Cell;
 import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.campaign.tolerance.ToleranceCampaign;
 import dev.faultline.campaign.tolerance.Trials;
@@ -10,7 +11,6 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
@@ -116,12 +116,13 @@ public final class ToleratesCommand implements Callable<Integer> {
     Protocols protocols = classPath.protocols();
     Trials trials = new Trials(protocol, nodes, settings, protocols, seeds);
     environment.interruption().listen();
-    ToleranceCampaign work = new ToleranceCampaign(environment, jobs, hangTimeout.duration());
-    List<Row> rows = work.rows(trials);
+    ToleranceCampaign campaign = new ToleranceCampaign(environment, jobs, hangTimeout.duration());
+    List<Row> rows = campaign.rows(trials);
     List<ToleranceCampaign.Example> examples =
         noFiles
             ? List.of()
-            : work.examples(rows, protocols, environment.version(), EFFORT.withRuns(shrinkRuns));
+            : campaign.examples(
+                rows, protocols, environment.version(), EFFORT.withRuns(shrinkRuns));
     print(headline(trials.calm(), rows, System.nanoTime() - began) + "\n");
     print(ToleranceMatrix.of(rows, environment.ink()));
     if (environment.isCancelled()) {
@@ -143,7 +144,7 @@ public final class ToleratesCommand implements Callable<Integer> {
     return String.format(
         Locale.ROOT,
         "%s  %s  %s in %s · %s of %s for each condition\n",
-        word(rows),
+        verdict(rows),
         environment.ink().strong(protocol),
         Figures.count(calm.system().nodes().size(), "server"),
         Figures.duration(nanos),
@@ -151,7 +152,7 @@ public final class ToleratesCommand implements Callable<Integer> {
         Figures.duration(calm.duration().toNanos()));
   }
 
-  private String word(List<Row> rows) {
+  private String verdict(List<Row> rows) {
     Ink ink = environment.ink();
     return switch (code(rows)) {
       case ExitCode.NOT_AS_EXPECTED -> ink.bad("BROKEN INSIDE ITS BUDGET");
@@ -160,26 +161,21 @@ public final class ToleratesCommand implements Callable<Integer> {
     };
   }
 
-  private static long brokenInside(List<Row> rows) {
-    return rows.stream().flatMap(row -> row.inside().stream()).filter(c -> c.isBroken()).count();
-  }
-
   /** Writes the minimal scenarios and returns the text that lists them. */
   private String write(List<ToleranceCampaign.Example> examples, Protocols protocols)
       throws IOException {
-    Rows told = new Rows(environment.ink());
+    Rows rows = new Rows(environment.ink());
     for (ToleranceCampaign.Example example : examples) {
       Path file = out.resolve("tolerates-" + protocol).resolve(example.fileName());
       String verb = example.minimal().isPresent() ? "replay" : "run";
-      String command =
-          ShellCommand.of(environment.command(), classPath, List.of(verb, file.toString()));
+      String command = environment.commandLine(classPath, verb, file);
       WholeFile.write(file, text(example, command, protocols));
-      told.gap();
-      told.line(2, example.title() + ": " + example.violation().check());
-      told.line(4, example.violation().message());
-      told.line(4, command);
+      rows.gap();
+      rows.line(2, example.title() + ": " + example.violation().check());
+      rows.line(4, example.violation().message());
+      rows.line(4, command);
     }
-    return told.toString();
+    return rows.toString();
   }
 
   private static String text(
@@ -199,11 +195,11 @@ public final class ToleratesCommand implements Callable<Integer> {
   }
 
   private int code(List<Row> rows) {
-    if (brokenInside(rows) > 0) {
+    List<Cell> inside = rows.stream().flatMap(row -> row.inside().stream()).toList();
+    if (inside.stream().anyMatch(Cell::isBroken)) {
       return ExitCode.NOT_AS_EXPECTED;
     }
-    boolean undecided =
-        rows.stream().flatMap(row -> row.inside().stream()).anyMatch(cell -> cell.undecided() > 0);
+    boolean undecided = inside.stream().anyMatch(cell -> cell.undecided() > 0);
     return undecided || environment.isCancelled() ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
   }
 

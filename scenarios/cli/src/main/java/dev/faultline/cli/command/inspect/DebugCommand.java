@@ -14,7 +14,6 @@ import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
-import dev.faultline.cli.support.ShellCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,7 +22,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
@@ -99,6 +97,6 @@ public final class DebugCommand implements Callable<Integer> {
       throw FileErrors.cannotWrite(file, e);
     }
     saved.add(file);
-    return ShellCommand.of(environment.command(), options.classPath(), List.of("run", name));
+    return environment.commandLine(options.classPath(), "run", name);
   }
 }

@@ -51,24 +51,22 @@ public final class ExplainCommand implements Callable<Integer> {
 
     String replay =
         ShellCommand.run(environment.command(), options, source.scenario().seed(), false);
-    String told;
+    String explanation;
     try (LateBar bar = environment.startTask("running")) {
       Execution execution = new Execution(source.scenario(), source.protocols(), false);
       RunRecording recorded =
           WatchdogTaskRunner.call(
               hangTimeout.duration(), vigil -> execution.watchedBy(vigil).record(bar));
       CompletedRun run = recorded.run();
-      told =
+      explanation =
           StoryText.of(
               Storyteller.of(recorded.account()), run.result(), run.names(), environment.ink());
-    } catch (HangException stuck) {
+    } catch (HangException hung) {
       Account upTo =
-          HungRunRecorder.record(stuck.hang(), source.protocols())
-              .orElseThrow(() -> stuck)
-              .account();
-      told = StoryText.of(Storyteller.of(upTo), upTo.result(), environment.ink());
+          HungRunRecorder.record(hung.hang(), source.protocols()).orElseThrow(() -> hung).account();
+      explanation = StoryText.of(Storyteller.of(upTo), upTo.result(), environment.ink());
     }
-    environment.print(told + new Rows(environment.ink()).gap().whole("replay", replay));
+    environment.print(explanation + new Rows(environment.ink()).gap().whole("replay", replay));
     return ExitCode.AS_EXPECTED;
   }
 }

@@ -21,10 +21,7 @@ import java.util.Set;
 final class ExplanationSteps {
   private ExplanationSteps() {}
 
-  /**
-   * Runs the scenario and returns the trace entries that explain its violation, including the sends
-   * of the messages involved.
-   */
+  /** Runs the scenario and returns the trace entries that explain its violation. */
   static List<TraceEntry> of(Execution execution, Progress progress) {
     RunRecording recorded = execution.record(progress);
     Recording recording = recorded.recording();
@@ -48,16 +45,16 @@ final class ExplanationSteps {
       Recording recording, Set<Long> events, Collection<NodeId> nodes) {
     Set<Long> lost = new HashSet<>();
     recording.lost().forEach(message -> lost.add(message.message()));
-    Set<Long> ofStory = new HashSet<>();
+    Set<Long> relevant = new HashSet<>();
     for (Happening happening : recording.happenings()) {
       if (happening instanceof Sending sending
           && events.contains(sending.event())
           && nodes.contains(sending.to())
           && lost.contains(sending.message())) {
-        ofStory.add(sending.message());
+        relevant.add(sending.message());
       }
     }
-    return ofStory;
+    return relevant;
   }
 
   private static boolean belongs(

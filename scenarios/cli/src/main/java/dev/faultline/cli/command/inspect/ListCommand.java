@@ -33,12 +33,11 @@ public final class ListCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "protocols|services|faults|checks|scenarios",
       description = "what to list")
-  private What what;
+  private Category category;
 
   @Mixin private ClassPathOption classPath;
 
-  /** The categories that can be listed; they print in lower case. */
-  enum What {
+  enum Category {
     PROTOCOLS,
     SERVICES,
     FAULTS,
@@ -59,7 +58,7 @@ public final class ListCommand implements Callable<Integer> {
   public Integer call() {
     Protocols protocols = classPath.protocols();
     Rows rows = new Rows(environment.ink());
-    switch (what) {
+    switch (category) {
       case PROTOCOLS -> protocols.names().forEach(name -> report(protocols.guarded(name), rows));
       case SERVICES -> protocols.services().forEach(service -> report(service, rows));
       case FAULTS -> rows.rows(Glossary.faults());
@@ -98,13 +97,13 @@ public final class ListCommand implements Callable<Integer> {
 
   /** Returns the description of each library scenario, by name. */
   private SequencedMap<String, String> scenarios(Protocols protocols) {
-    ScenarioFinder finder = new ScenarioFinder(environment.library());
+
     ScenarioLoader loader = new ScenarioLoader(protocols);
-    SequencedMap<String, String> abouts = new LinkedHashMap<>();
-    for (String name : finder.names()) {
-      abouts.put(name, about(loader, finder.find(name)));
-    }
-    return abouts;
+    SequencedMap<String, String> descriptions = new LinkedHashMap<>();
+    new ScenarioFinder(environment.library())
+        .files()
+        .forEach((name, file) -> descriptions.put(name, about(loader, file)));
+    return descriptions;
   }
 
   private static String about(ScenarioLoader loader, Path file) {

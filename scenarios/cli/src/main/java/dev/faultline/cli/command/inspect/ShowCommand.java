@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Prints a scenario. */
+/** The {@code show} command: prints a scenario. */
 @Command(
     name = "show",
     description = "Prints a scenario, as it is written or with every default filled in.",
@@ -43,13 +43,10 @@ public final class ShowCommand implements Callable<Integer> {
     boolean changed =
         options.seed().isPresent() || options.swarm() || !options.overrides().isEmpty();
     ScenarioSource source = new ScenarioSource(environment, options);
-    environment
-        .out()
-        .print(effective || changed ? effective(source) : Files.readString(source.file()));
+    environment.print(
+        effective || changed
+            ? new ScenarioWriter(source.protocols()).print(source.scenario(), Optional.empty())
+            : Files.readString(source.file()));
     return ExitCode.AS_EXPECTED;
-  }
-
-  private static String effective(ScenarioSource source) {
-    return new ScenarioWriter(source.protocols()).print(source.scenario(), Optional.empty());
   }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Prints the steps of a run. */
+/** The {@code trace} command: prints the steps of a run. */
 @Command(
     name = "trace",
     description = {
@@ -49,10 +49,8 @@ import picocli.CommandLine.Spec;
       "  faultline trace raft/flaw-r04-forgotten-vote --explain --format mermaid"
     })
 public final class TraceCommand implements Callable<Integer> {
-  /**
-   * The maximum number of trace entries to print; visualization tools take minutes to load more.
-   */
-  private static final int MOST = 500_000;
+  /** The most trace entries to print; visualization tools take minutes to load more. */
+  private static final int MAX_ENTRIES = 500_000;
 
   private final CliEnvironment environment;
 
@@ -126,22 +124,22 @@ public final class TraceCommand implements Callable<Integer> {
                 new Execution(source.scenario(), source.protocols(), false).watchedBy(vigil);
             Consumer<TraceEntry> sink =
                 entry -> {
-                  if (filter.keeps(entry) && entries.size() <= MOST) {
+                  if (filter.keeps(entry) && entries.size() <= MAX_ENTRIES) {
                     entries.add(entry);
                   }
                 };
             if (explainOnly) {
               ExplanationSteps.of(execution, bar).forEach(sink);
             } else {
-              execution.runUntil(() -> entries.size() > MOST || filter.isDone(), sink, bar);
+              execution.runUntil(() -> entries.size() > MAX_ENTRIES || filter.isDone(), sink, bar);
             }
             return entries.size();
           });
     }
-    if (entries.size() > MOST) {
+    if (entries.size() > MAX_ENTRIES) {
       throw new ParameterException(
           spec.commandLine(),
-          "more than " + MOST + " steps: choose some with --from, --to and --node");
+          "more than " + MAX_ENTRIES + " steps: choose some with --from, --to and --node");
     }
     if (filter.unseen().isPresent()) {
       environment.complain("faultline: " + filter.unseen().get());
@@ -167,8 +165,8 @@ public final class TraceCommand implements Callable<Integer> {
     writer.write(entries, text);
     environment.out().append(text);
     if (text.length() > most.getAsInt()) {
-      environment.complain(
-          "faultline: warning: the diagram has "
+      environment.warn(
+          "the diagram has "
               + Figures.count(text.length(), "character")
               + ", and "
               + format.name().toLowerCase(Locale.ROOT)

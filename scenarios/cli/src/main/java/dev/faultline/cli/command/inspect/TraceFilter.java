@@ -24,11 +24,7 @@ final class TraceFilter {
   private final Set<String> seenTypes = new TreeSet<>();
   private long seenUntil;
 
-  /**
-   * @param nodes the nodes to show; empty for all
-   * @param types the types to show; empty for all
-   * @param hidden the types to hide
-   */
+  /** Creates a filter; an empty list of {@code nodes} or {@code types} shows all of them. */
   TraceFilter(
       @Nullable Duration from,
       @Nullable Duration to,
@@ -55,10 +51,7 @@ final class TraceFilter {
         && (nodes.isEmpty() || with.stream().anyMatch(nodes::contains));
   }
 
-  /**
-   * Returns whether the run has reached the end of the requested time range, and every requested
-   * node and type has been seen.
-   */
+  /** Returns whether the run is past {@code --to} and every requested name has been seen. */
   boolean isDone() {
     return seenUntil >= to && unseen().isEmpty();
   }

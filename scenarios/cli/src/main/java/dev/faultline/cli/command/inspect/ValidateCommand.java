@@ -3,21 +3,19 @@ package dev.faultline.cli.command.inspect;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Checks scenarios without running them. */
+/** The {@code validate} command: checks scenarios without running them. */
 @Command(
     name = "validate",
     description = "Checks scenarios without running them.",
@@ -40,14 +38,12 @@ public final class ValidateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Protocols protocols = classPath.protocols();
-    List<Integer> codes = new ArrayList<>();
-    scenarios.forEach(scenario -> codes.add(validate(scenario, protocols)));
-    return ExitCode.mostSevere(codes);
+    return ExitCode.mostSevere(scenarios.stream().map(each -> validate(each, protocols)).toList());
   }
 
   private int validate(String argument, Protocols protocols) {
     try {
-      Path file = new ScenarioFinder(environment.library()).find(argument);
+      Path file = environment.findScenario(argument);
       Scenario scenario =
           new ScenarioLoader(protocols, remark -> environment.complain(argument + ": " + remark))
               .load(file, List.of());

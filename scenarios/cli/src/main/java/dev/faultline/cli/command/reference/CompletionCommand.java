@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints a completion script. */
+/** The {@code generate-completion} command: prints a shell completion script. */
 @Command(
     name = "generate-completion",
     description = "Prints a script that completes commands and options in bash and zsh.",

@@ -28,10 +28,7 @@ final class JavaCompiler {
   private final Path ours;
   private final Map<String, String> environment;
 
-  /**
-   * @param home the JDK that runs this program
-   * @param environment the environment variables, including {@code PATH}
-   */
+  /** Takes the home of the running JDK and the environment variables, for {@code PATH}. */
   JavaCompiler(Path home, Map<String, String> environment) {
     this.ours = home.resolve("bin").resolve(NAME);
     this.environment = environment;

@@ -2,14 +2,11 @@ package dev.faultline.cli.command.reference;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
-/**
- * The Java package and class name of a generated protocol.
- *
- * @param packageName its package
- * @param className its class, in that package
- */
+/** The Java package and class name of a generated protocol. */
 record JavaNames(String packageName, String className) {
   private static final String SUFFIX = "protocol";
 
@@ -24,19 +21,12 @@ record JavaNames(String packageName, String className) {
     if (SourceVersion.isKeyword(packageName) || packageName.equals("java")) {
       packageName += SUFFIX;
     }
-    String className = inCamelCase(name);
+    String className =
+        Stream.of(name.split("-", -1)).map(JavaNames::capitalized).collect(Collectors.joining());
     if (Pattern.compile("\\b" + className + "\\b").matcher(source).find()) {
       className += capitalized(SUFFIX);
     }
     return new JavaNames(packageName, className);
-  }
-
-  private static String inCamelCase(String name) {
-    StringBuilder camel = new StringBuilder();
-    for (String word : name.split("-", -1)) {
-      camel.append(capitalized(word));
-    }
-    return camel.toString();
   }
 
   private static String capitalized(String word) {

@@ -35,9 +35,9 @@ import picocli.CommandLine.Parameters;
     })
 public final class NewCommand implements Callable<Integer> {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
-  private static final Pattern PLACE = Pattern.compile("\\$\\{([a-z]+)\\}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([a-z]+)\\}");
 
-  private static final Set<String> VALUES = Set.of("true", "false", "null");
+  private static final Set<String> YAML_LITERALS = Set.of("true", "false", "null");
 
   private final CliEnvironment environment;
 
@@ -50,7 +50,6 @@ public final class NewCommand implements Callable<Integer> {
       description = "lower-case words joined with '-', optionally preceded by a folder")
   private String target;
 
-  /** The available templates; they print in lower case. */
   enum Kind {
     SCENARIO,
     PROTOCOL;
@@ -73,7 +72,7 @@ public final class NewCommand implements Callable<Integer> {
       throw new ScenarioException(
           "expected a name of words in lower case, joined with '-', got '" + name + "'");
     }
-    if (VALUES.contains(name)) {
+    if (YAML_LITERALS.contains(name)) {
       throw new ScenarioException("'" + name + "' is a value in YAML; choose another name");
     }
     switch (kind) {
@@ -85,9 +84,9 @@ public final class NewCommand implements Callable<Integer> {
 
   private void scenario(Path file, String name) throws IOException {
     requireNew(file);
-    Map<String, String> words =
+    Map<String, String> values =
         Map.of("name", name, "file", file.toString(), "command", environment.command());
-    write(file, template("scenario.yaml"), words);
+    write(file, template("scenario.yaml"), values);
     report("wrote", file.toString());
     report("run it", environment.command() + " run " + ShellCommand.quoted(file.toString()));
   }
@@ -111,20 +110,15 @@ public final class NewCommand implements Callable<Integer> {
         ShellCommand.of(
             environment.command(),
             List.of("run", scenario.toString(), "--classpath", classes.toString()));
-    Map<String, String> words =
-        Map.of(
-            "name",
-            name,
-            "package",
-            names.packageName(),
-            "class",
-            names.className(),
-            "compile",
-            inComment(compile),
-            "run",
-            inComment(run));
-    write(source, template, words);
-    write(scenario, template("protocol.yaml"), words);
+    Map<String, String> values =
+        Map.ofEntries(
+            Map.entry("name", name),
+            Map.entry("package", names.packageName()),
+            Map.entry("class", names.className()),
+            Map.entry("compile", inComment(compile)),
+            Map.entry("run", inComment(run)));
+    write(source, template, values);
+    write(scenario, template("protocol.yaml"), values);
     Path services = classes.resolve("META-INF").resolve("services");
     Files.createDirectories(services);
     Files.writeString(
@@ -146,14 +140,14 @@ public final class NewCommand implements Callable<Integer> {
     }
   }
 
-  private static void write(Path file, String template, Map<String, String> words)
+  private static void write(Path file, String template, Map<String, String> values)
       throws IOException {
     Path folder = file.getParent();
     if (folder != null) {
       Files.createDirectories(folder);
     }
     Files.writeString(
-        file, fill(template, words), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+        file, fill(template, values), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
   }
 
   private static String template(String name) throws IOException {
@@ -166,10 +160,10 @@ public final class NewCommand implements Callable<Integer> {
     }
   }
 
-  private static String fill(String template, Map<String, String> words) {
-    return PLACE
+  private static String fill(String template, Map<String, String> values) {
+    return PLACEHOLDER
         .matcher(template)
-        .replaceAll(place -> Matcher.quoteReplacement(words.getOrDefault(place.group(1), "")));
+        .replaceAll(place -> Matcher.quoteReplacement(values.getOrDefault(place.group(1), "")));
   }
 
   private void report(String name, String value) {

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Prints the schema of scenarios. */
+/** The {@code schema} command: prints the JSON Schema of scenario files. */
 @Command(
     name = "schema",
     description = "Prints the JSON Schema of scenarios, for editors.",

@@ -9,16 +9,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Opens a page in the desktop's default browser. */
 final class BrowserLauncher {
-  private BrowserLauncher() {}
 
-  /** How long to wait for the opener: it fails at once, but may keep running on success. */
+  /** How long to wait for the launch command: it fails at once, but may keep running on success. */
   private static final long TIMEOUT_MILLIS = 2_000;
 
-  /**
-   * Opens the page.
-   *
-   * @throws IOException when no browser can be started
-   */
+  private BrowserLauncher() {}
+
+  /** Opens the page, or throws if no browser can be started. */
   static void open(Path page) throws IOException {
     List<String> words = new ArrayList<>(opener(System.getProperty("os.name", "")));
     words.add(page.toAbsolutePath().toUri().toString());

@@ -7,7 +7,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.cli.support.SeedConverter;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.ComparisonSummary;
 import dev.faultline.cli.terminal.LateBar;
@@ -86,6 +86,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
+      converter = SeedConverter.class,
       description = "the seed of all runs (default: the first scenario's)")
   private @Nullable Long seed;
 
@@ -126,10 +127,7 @@ public final class CompareCommand implements Callable<Integer> {
     Protocols protocols = classPath.protocols();
     SequencedMap<String, Scenario> compared =
         new ComparedScenarios(
-                new ScenarioFinder(environment.library())::find,
-                protocols,
-                environment::remark,
-                environment::warn)
+                environment::findScenario, protocols, environment::remark, environment::warn)
             .load(scenarios, settings, variants);
     environment.interruption().listen();
     List<String> notes = new ArrayList<>();
@@ -141,7 +139,7 @@ public final class CompareCommand implements Callable<Integer> {
     String command = ShellCommand.of(environment.command(), classPath, words(sides));
     String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
     environment.print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
-    return ExitCode.mostSevere(codes(sides, result, command, protocols));
+    return finish(sides, result, command, protocols);
   }
 
   private List<Side> run(
@@ -176,9 +174,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   /** Runs one scenario; returns empty if the user interrupted it. */
   private Optional<CompletedRun> run(String name, Scenario scenario, Protocols protocols) {
-    for (String warning : ScenarioWarnings.of(scenario, protocols)) {
-      environment.complain("faultline: warning: " + name + ": " + warning);
-    }
+    ScenarioWarnings.of(scenario, protocols).forEach(each -> environment.warn(name + ": " + each));
     Execution execution = new Execution(scenario, protocols, true);
     CancellableTasks tasks =
         new CancellableTasks(
@@ -188,12 +184,8 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Writes the comparison's files, and returns one exit code for each run and one for writing the
-   * files. It adds the code for undecided if some runs are missing.
-   */
-  private List<Integer> codes(
-      List<Side> sides, String result, String command, Protocols protocols) {
+  /** Writes the comparison's files, prints their location and returns the exit code. */
+  private int finish(List<Side> sides, String result, String command, Protocols protocols) {
     List<Integer> codes = new ArrayList<>();
     sides.forEach(side -> codes.add(ExitCode.of(side.run())));
     if (sides.size() < scenarios.size() + variants.size()) {
@@ -207,18 +199,15 @@ public final class CompareCommand implements Callable<Integer> {
               .resolve("comparison-seed-" + first.result().seed());
       codes.add(
           new ComparisonFiles(environment, classPath, protocols, rows)
-              .write(folder, title(sides), sides, result));
+              .write(folder, title(sides), sides, sides.stream().map(Side::name).toList(), result));
     }
     if (!json) {
       environment.print(rows.whole("replay", command).toString());
     }
-    return codes;
+    return ExitCode.mostSevere(codes);
   }
 
-  /**
-   * Returns the title of the comparison: the names of the runs, joined. If a name starts with the
-   * first run's name and a hyphen, that prefix is removed.
-   */
+  /** Joins the names of the runs, dropping the first run's name where it prefixes another. */
   private static String title(List<Side> sides) {
     String stem = sides.getFirst().name() + "-";
     return sides.stream()

@@ -7,7 +7,6 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
@@ -27,38 +26,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Writes and lists the files of a comparison. Errors here do not change a verdict. */
-final class ComparisonFiles {
-  private final CliEnvironment environment;
-  private final ClassPathOption classPath;
-  private final Protocols protocols;
-  private final Rows rows;
+/**
+ * Writes and lists the files of a comparison. Errors here do not change a verdict.
+ *
+ * @param rows receives the list of files
+ */
+record ComparisonFiles(
+    CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
 
   /**
-   * @param rows receives the list of files
-   */
-  ComparisonFiles(
-      CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
-    this.environment = environment;
-    this.classPath = classPath;
-    this.protocols = protocols;
-    this.rows = rows;
-  }
-
-  /**
-   * Writes the files.
+   * Writes the files and returns an exit code.
    *
-   * @param title the title of the chart
+   * @param title the title of the chart and the page
+   * @param folderNames what each run's folder is named after
    * @param json the contents of {@code comparison.json}
-   * @return an exit code
    */
-  int write(Path folder, String title, List<Side> sides, String json) {
+  int write(Path folder, String title, List<Side> sides, List<String> folderNames, String json) {
     SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
     List<String> divergences = new ArrayList<>();
     try (LateBar bar = environment.startTask("recording")) {
-      for (Side side : sides) {
-        Path place = ComparisonFolder.ofRun(folder, runs.size() + 1, side.name());
+      for (int i = 0; i < sides.size(); i++) {
+        Side side = sides.get(i);
+        Path place = ComparisonFolder.ofRun(folder, i + 1, folderNames.get(i));
         RunFolder.Contents contents = contents(side.run(), place, bar);
         contents
             .page()
@@ -88,11 +78,10 @@ final class ComparisonFiles {
   }
 
   private RunFolder.Contents contents(CompletedRun run, Path place, LateBar bar) {
-    String version = environment.version();
-    String replay =
-        ShellCommand.of(environment.command(), classPath, List.of("replay", place.toString()));
+
+    String replay = environment.commandLine(classPath, "replay", place);
     Execution execution = new Execution(run.scenario(), protocols, run.keepGoing());
-    return RunRecorder.record(run, execution, false, version, replay, bar);
+    return RunRecorder.record(run, execution, false, environment.version(), replay, bar);
   }
 
   /** Draws the chart. A rendering failure is printed, but is not fatal. */

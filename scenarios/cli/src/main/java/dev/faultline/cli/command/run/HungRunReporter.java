@@ -9,7 +9,6 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
@@ -18,30 +17,12 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Reports a run in which code of the system hung, and writes the files that reproduce it. */
-final class HungRunReporter {
-  private final CliEnvironment environment;
-  private final Protocols protocols;
-  private final ClassPathOption classPath;
+record HungRunReporter(CliEnvironment environment, Protocols protocols, ClassPathOption classPath) {
 
-  /**
-   * @param classPath where the protocol was found
-   */
-  HungRunReporter(CliEnvironment environment, Protocols protocols, ClassPathOption classPath) {
-    this.environment = environment;
-    this.protocols = protocols;
-    this.classPath = classPath;
-  }
-
-  /**
-   * Reports the hang and writes the files.
-   *
-   * @param out the root output folder, if any are written
-   * @return an exit code
-   */
+  /** Reports the hang, writes the files below {@code out} if given, and returns an exit code. */
   int report(HangException stuck, Optional<Path> out) {
     Scenario scenario = stuck.hang().scenario();
     String text = "faultline: " + FailureText.of(stuck.hang()).strip();
@@ -51,8 +32,7 @@ final class HungRunReporter {
     }
     RunFolder folder = new RunFolder(out.get(), scenario.name(), scenario.seed());
     Path file = folder.path().resolve(RunFolder.SCENARIO);
-    String replay =
-        ShellCommand.of(environment.command(), classPath, List.of("run", file.toString()));
+    String replay = environment.commandLine(classPath, "run", file);
     Optional<PageRun> page =
         HungRunRecorder.record(stuck.hang(), protocols)
             .map(run -> PageRuns.of(run, environment.version(), replay));

@@ -1,6 +1,5 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.RecordedRun;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.TraceComparison;
@@ -9,7 +8,6 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.LateBar;
@@ -36,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Runs a recorded run again and says whether it was the same. */
+/** The {@code replay} command: reruns a recorded run and reports whether it differs. */
 @Command(
     name = "replay",
     description = {
@@ -73,43 +71,33 @@ public final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     whatIf.check();
-    Path file = new ScenarioFinder(environment.library()).find(run);
+    Path file = environment.findScenario(run);
     Protocols protocols = classPath.protocols();
     Scenario scenario = new ScenarioLoader(protocols).load(file, List.of());
     if (scenario.found().isPresent()) {
-      return show(scenario.found().get(), file, scenario, protocols);
+      return replayMinimal(scenario.found().get(), file, scenario, protocols);
     }
     Recording recording = scenario.recorded().orElseThrow(this::notRecorded);
     RecordedRun recorded = beside(file);
     boolean sameVersion = compareVersions(recording);
     Execution execution = new Execution(scenario, protocols, recorded.keptGoing());
-    CompletedRun again = replay(execution);
-    boolean same = again.result().fingerprint() == recording.fingerprint();
-    if (whatIf.isAsked()) {
-      return whatIf(file, again, same || !sameVersion, protocols);
+    CompletedRun replayed = environment.runWatched("replaying", execution, hangTimeout.duration());
+    boolean same = replayed.result().fingerprint() == recording.fingerprint();
+    if (whatIf.changesSettings()) {
+      return whatIf(file, replayed, same || !sameVersion, protocols);
     }
     Rows rows = new Rows(environment.ink());
-    rows.row("replayed", verdict(recording, again, same));
+    rows.row("replayed", verdict(recording, replayed, same));
     if (!same) {
-      rows.row("differs", where(recorded, again, execution));
+      rows.row("differs", where(recorded, replayed, execution));
     }
-    print(again, same, rows);
+    print(replayed, same, rows);
     int code = same || !sameVersion ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
-    return ExitCode.mostSevere(List.of(code, ExitCode.of(again)));
+    return ExitCode.mostSevere(List.of(code, ExitCode.of(replayed)));
   }
 
-  private CompletedRun replay(Execution execution) {
-    try (LateBar bar = environment.startTask("replaying")) {
-      return WatchdogTaskRunner.call(
-          hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
-    }
-  }
-
-  /**
-   * Replays the recorded run with the settings from {@code --set}. It warns first if even the
-   * unmodified replay differs from the recording.
-   */
-  private int whatIf(Path file, CompletedRun was, boolean deterministic, Protocols protocols) {
+  /** Replays with the settings of {@code --set}, after a warning if the plain replay diverged. */
+  private int whatIf(Path file, CompletedRun recorded, boolean deterministic, Protocols protocols) {
     if (!deterministic) {
       environment.complain(
           "faultline: the unmodified replay differs from the recording; 'replay' without --set"
@@ -117,15 +105,16 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     int code =
         new WhatIfReplay(environment, classPath, protocols, whatIf, hangTimeout.duration())
-            .show(run, file, was);
+            .show(run, file, recorded);
     return ExitCode.mostSevere(
         List.of(code, deterministic ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM));
   }
 
   /** Replays a shrunk scenario, which has no fingerprint, and reports if it still fails. */
-  private int show(Found found, Path file, Scenario scenario, Protocols protocols) {
-    CompletedRun run = replay(new Execution(scenario, protocols, false));
-    if (whatIf.isAsked()) {
+  private int replayMinimal(Found found, Path file, Scenario scenario, Protocols protocols) {
+    Execution execution = new Execution(scenario, protocols, false);
+    CompletedRun run = environment.runWatched("replaying", execution, hangTimeout.duration());
+    if (whatIf.changesSettings()) {
       return whatIf(file, run, true, protocols);
     }
     boolean broken = new Expectation.Broken(Optional.of(found.check())).metBy(run.result());
@@ -138,16 +127,15 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /** Prints the result. With {@code --json}, only a mismatch is also reported on stderr. */
-  private void print(CompletedRun again, boolean asRecorded, Rows rows) {
-    if (whatIf.json()) {
-      String command =
-          ShellCommand.of(environment.command(), classPath, List.of("replay", this.run));
-      environment.out().print(ResultJson.of(again, environment.version(), command));
+  private void print(CompletedRun replayed, boolean asRecorded, Rows rows) {
+    if (whatIf.json) {
+      String command = environment.commandLine(classPath, "replay", this.run);
+      environment.out().print(ResultJson.of(replayed, environment.version(), command));
       if (!asRecorded) {
         environment.complain(rows.toString().stripTrailing());
       }
     } else {
-      environment.out().print(Summary.of(again, environment.ink()) + rows);
+      environment.out().print(Summary.of(replayed, environment.ink()) + rows);
     }
   }
 
@@ -179,22 +167,19 @@ public final class ReplayCommand implements Callable<Integer> {
     return same;
   }
 
-  private static String verdict(Recording recording, CompletedRun again, boolean same) {
+  private static String verdict(Recording recording, CompletedRun replayed, boolean same) {
     return same
         ? "the same run: the fingerprint is the recorded one"
         : "another run: the recorded fingerprint is "
             + Fingerprints.text(recording.fingerprint())
             + ", this one's is "
-            + Fingerprints.text(again.result().fingerprint());
+            + Fingerprints.text(replayed.result().fingerprint());
   }
 
-  /**
-   * Describes where a replay first differs from the recording: between which checkpoints, and at
-   * which step if the recording has a trace.
-   */
-  private List<String> where(RecordedRun recorded, CompletedRun again, Execution execution) {
+  /** Describes the checkpoints and the trace step at which a replay first differs. */
+  private List<String> where(RecordedRun recorded, CompletedRun replayed, Execution execution) {
     List<String> lines = new ArrayList<>();
-    recorded.parting(again).ifPresent(parting -> lines.add(describe(parting)));
+    recorded.parting(replayed).ifPresent(parting -> lines.add(describe(parting)));
     recorded
         .traceComparison()
         .ifPresent(comparison -> {

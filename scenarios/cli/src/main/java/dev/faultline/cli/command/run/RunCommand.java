@@ -1,7 +1,6 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs a scenario. */
+/** The {@code run} command: runs one scenario under one seed. */
 @Command(
     name = "run",
     description = "Runs a scenario, evaluates its checks and writes a report.",
@@ -42,7 +41,6 @@ import picocli.CommandLine.Spec;
       "  faultline run raft/minority-partition --seed 7 --swarm"
     })
 public final class RunCommand implements Callable<Integer> {
-  private static final Path OUT = Path.of("faultline-out");
 
   private final CliEnvironment environment;
 
@@ -54,7 +52,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "DIR",
       description = "writes to DIR/<name>/seed-<n>/ (default: faultline-out)")
-  private Path out = OUT;
+  private Path out = Path.of("faultline-out");
 
   @Option(names = "--no-files", description = "writes nothing")
   private boolean noFiles;
@@ -92,7 +90,7 @@ public final class RunCommand implements Callable<Integer> {
     Execution execution = source.execution(keepGoing);
     CompletedRun run;
     try {
-      run = run(execution);
+      run = environment.runWatched("running", execution, hangTimeout.duration());
     } catch (HangException stuck) {
       return new HungRunReporter(environment, execution.protocols(), options.classPath())
           .report(stuck, noFiles ? Optional.empty() : Optional.of(out));
@@ -125,13 +123,6 @@ public final class RunCommand implements Callable<Integer> {
     if (open && noFiles) {
       throw new ParameterException(
           spec.commandLine(), "--open shows a file, which --no-files forbids");
-    }
-  }
-
-  private CompletedRun run(Execution execution) {
-    try (LateBar bar = environment.startTask("running")) {
-      return WatchdogTaskRunner.call(
-          hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 

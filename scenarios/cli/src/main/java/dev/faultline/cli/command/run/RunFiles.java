@@ -16,29 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Writes and lists the files of a run. Errors here do not change the verdict. */
-final class RunFiles {
-  private final CliEnvironment environment;
-  private final Rows rows;
+/**
+ * Writes and lists the files of a run. Errors here do not change the verdict.
+ *
+ * @param rows receives the list of files
+ * @param openPage whether to open the report in the browser
+ */
+record RunFiles(CliEnvironment environment, Rows rows, boolean openPage) {
 
-  private final boolean opened;
-
-  /**
-   * @param rows where the files are listed
-   * @param opened whether the page is opened in the browser
-   */
-  RunFiles(CliEnvironment environment, Rows rows, boolean opened) {
-    this.environment = environment;
-    this.rows = rows;
-    this.opened = opened;
-  }
-
-  /**
-   * Writes the files.
-   *
-   * @param out the root output folder
-   * @return an exit code
-   */
+  /** Writes the files below the root output folder, and returns an exit code. */
   int write(RunFolder.Contents contents, Path out) {
     CompletedRun run = contents.run();
     RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
@@ -79,7 +65,7 @@ final class RunFiles {
               + RunFolder.HISTORY
               + ": operations were only counted; --set history=full keeps them");
     }
-    if (opened && hasPage) {
+    if (openPage && hasPage) {
       open(page);
     }
     return diverged ? ExitCode.NONDETERMINISM : ExitCode.AS_EXPECTED;

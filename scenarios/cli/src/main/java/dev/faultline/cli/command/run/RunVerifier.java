@@ -13,7 +13,6 @@ import dev.faultline.execution.Verification;
 import dev.faultline.execution.Verification.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Implements {@code run --verify}: reruns in a second JVM and reports any difference. */
@@ -21,9 +20,6 @@ public final class RunVerifier {
   private final CliEnvironment environment;
   private final Rows rows;
 
-  /**
-   * @param rows receives the report
-   */
   RunVerifier(CliEnvironment environment, Rows rows) {
     this.environment = environment;
     this.rows = rows;
@@ -36,15 +32,12 @@ public final class RunVerifier {
     return ResultJson.of(timeless, "", "");
   }
 
-  /**
-   * Runs the scenario again, here and in a second JVM.
-   *
-   * @param scenario the scenario file
-   * @return an exit code
-   */
+  /** Reruns the scenario file, here and in a second JVM, and returns an exit code. */
   int verify(Execution execution, Path scenario, ScenarioOptions options, boolean keepGoing) {
-    Verification verification =
-        new Verification(execution, twin(scenario, options, keepGoing), RunVerifier::comparable);
+    List<String> arguments =
+        options.arguments(
+            VerificationRerunCommand.NAME, scenario.toString(), options.seed(), keepGoing);
+    Verification verification = new Verification(execution, arguments, RunVerifier::comparable);
     try (LateBar bar = environment.startTask("verifying")) {
       return report(verification.verify(bar));
     } catch (IOException e) {
@@ -86,20 +79,5 @@ public final class RunVerifier {
         yield ExitCode.NONDETERMINISM;
       }
     };
-  }
-
-  private static List<String> twin(Path scenario, ScenarioOptions options, boolean keepGoing) {
-    List<String> arguments =
-        new ArrayList<>(List.of(VerificationRerunCommand.NAME, scenario.toString()));
-    options.seed().ifPresent(seed -> arguments.addAll(List.of("--seed", Long.toString(seed))));
-    if (options.swarm()) {
-      arguments.add("--swarm");
-    }
-    options.overrides().forEach(each -> arguments.addAll(List.of("--set", each)));
-    options.classPath().path().ifPresent(path -> arguments.addAll(List.of("--classpath", path)));
-    if (keepGoing) {
-      arguments.add("--keep-going");
-    }
-    return arguments;
   }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs a scenario over a grid of settings. */
+/** The {@code sweep} command: runs a scenario over a grid of settings. */
 @Command(
     name = "sweep",
     description = {
@@ -121,7 +121,7 @@ public final class SweepCommand implements Callable<Integer> {
     warnOfServices(sweep);
     Optional<SweepFolder> folder =
         noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
-    SweepRunner work =
+    SweepRunner runner =
         new SweepRunner(
             protocols,
             folder.isPresent() ? folder.get() : SweepStore.NONE,
@@ -130,10 +130,10 @@ public final class SweepCommand implements Callable<Integer> {
         folder.isPresent() ? Optional.of(lock(folder.get())) : Optional.empty();
     try {
       environment.interruption().listen();
-      SweepResult result = work.run(sweep, jobs, hangAfter);
-      report(result, work, folder);
-      work.rethrow();
-      return work.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
+      SweepResult result = runner.run(sweep, jobs, hangAfter);
+      report(result, runner, folder);
+      runner.rethrow();
+      return runner.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
     } catch (IOException e) {
       throw FileErrors.cannotWrite(folder.map(SweepFolder::path).orElse(out), e);
     } finally {
@@ -151,35 +151,32 @@ public final class SweepCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Prints each scenario warning once. Unless it applies to all grid points, it names the first
-   * point that it applies to.
-   */
+  /** Prints each distinct warning once, with its first grid point unless it applies to all. */
   private void warn(Sweep sweep, Protocols protocols) {
-    Map<String, List<Point>> concerned = new LinkedHashMap<>();
+    Map<String, List<Point>> affected = new LinkedHashMap<>();
     for (Point point : sweep.points()) {
       for (String warning : new LinkedHashSet<>(ScenarioWarnings.of(point.scenario(), protocols))) {
-        concerned.computeIfAbsent(warning, unused -> new ArrayList<>()).add(point);
+        affected.computeIfAbsent(warning, unused -> new ArrayList<>()).add(point);
       }
     }
-    concerned.entrySet().stream()
+    affected.entrySet().stream()
         .limit(MAX_WARNINGS)
         .map(each -> where(each.getValue(), sweep) + each.getKey())
         .forEach(environment::warn);
   }
 
-  private static String where(List<Point> concerned, Sweep sweep) {
-    if (concerned.size() == sweep.points().size()) {
+  private static String where(List<Point> affected, Sweep sweep) {
+    if (affected.size() == sweep.points().size()) {
       return "";
     }
     List<Axis> axes = sweep.grid().axes();
-    List<String> values = concerned.getFirst().values();
-    int others = concerned.size() - 1;
+    List<String> values = affected.getFirst().values();
+    int others = affected.size() - 1;
     return "with "
         + IntStream.range(0, axes.size())
             .mapToObj(i -> sweep.grid().name(axes.get(i)) + "=" + values.get(i))
             .collect(Collectors.joining(", "))
-        + (others == 0 ? "" : " and at " + others + (others == 1 ? " more point" : " more points"))
+        + (others == 0 ? "" : " and at " + Figures.count(others, "more point"))
         + ": ";
   }
 
@@ -196,14 +193,14 @@ public final class SweepCommand implements Callable<Integer> {
             .toList();
     boolean asked = sweep.grid().axes().stream().map(Axis::path).anyMatch(SERVICE_PATHS::contains);
     if (services.size() > 1 && !asked) {
-      environment.complain(
-          "faultline: warning: the points run different services ("
+      environment.warn(
+          "the points run different services ("
               + String.join(", ", services)
               + "); set workload.service to compare them under one");
     }
   }
 
-  private void report(SweepResult result, SweepRunner work, Optional<SweepFolder> folder)
+  private void report(SweepResult result, SweepRunner runner, Optional<SweepFolder> folder)
       throws IOException {
     SweepReport report =
         new SweepReport(
@@ -213,10 +210,11 @@ public final class SweepCommand implements Callable<Integer> {
             ? SweepJson.of(report)
             : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
     if (folder.isPresent()) {
-      String files = write(report, work, folder.get());
+      String files = write(report, runner, folder.get());
       environment.print(json ? "" : files);
     }
-    work.unended()
+    runner
+        .unended()
         .ifPresent(stuck ->
             environment.complain(
                 "faultline: "
@@ -226,11 +224,11 @@ public final class SweepCommand implements Callable<Integer> {
   }
 
   /** Writes the files and returns the rows that list them. */
-  private String write(SweepReport report, SweepRunner work, SweepFolder folder)
+  private String write(SweepReport report, SweepRunner runner, SweepFolder folder)
       throws IOException {
     Rows rows = new Rows(environment.ink());
-    if (work.reused() > 0) {
-      rows.row("reused", Figures.count(work.reused(), "run") + " from before");
+    if (runner.reused() > 0) {
+      rows.row("reused", Figures.count(runner.reused(), "run") + " from before");
     }
     if (environment.isCancelled()) {
       rows.row("interrupted", "repeat the command to resume");

@@ -16,11 +16,8 @@ import java.util.stream.IntStream;
 final class SweepLog implements SweepRunner.Listener {
   private static final String PREFIX = "faultline: progress: ";
 
-  /**
-   * The maximum number of progress lines. A sweep with more runs prints its lines at equal
-   * intervals.
-   */
-  private static final int MOST_LINES = 100;
+  /** The most progress lines; a sweep with more runs prints them at equal intervals. */
+  private static final int MAX_LINES = 100;
 
   private final CliEnvironment environment;
   private final Duration quiet;
@@ -28,11 +25,7 @@ final class SweepLog implements SweepRunner.Listener {
   private long total;
   private long done;
 
-  /**
-   * Creates the progress display.
-   *
-   * @param quiet the delay before the first line is printed
-   */
+  /** Creates a log that prints no line until {@code quiet} has elapsed. */
   SweepLog(CliEnvironment environment, Duration quiet) {
     this.environment = environment;
     this.quiet = quiet;
@@ -55,7 +48,7 @@ final class SweepLog implements SweepRunner.Listener {
   @Override
   public synchronized void finished(Sweep sweep, Sweep.Run run, RunSummary summary) {
     done++;
-    if (done * MOST_LINES / total > (done - 1) * MOST_LINES / total) {
+    if (done * MAX_LINES / total > (done - 1) * MAX_LINES / total) {
       print("; " + settings(sweep, run) + "seed " + run.seed() + ": " + summary.standing().word());
     }
   }

@@ -4,7 +4,6 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.cli.fuzz.SeedsOption;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.Figures;
@@ -32,10 +31,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The options that say what a sweep runs. */
+/** The options of {@code sweep} that select its scenario, grid and seeds. */
 final class SweepOptions {
   private static final int MAX_WITHOUT_YES = 10_000;
-  private static final int MOST_RUNS = 100_000;
+  private static final int MAX_RUNS = 100_000;
 
   @Parameters(
       index = "0",
@@ -84,18 +83,14 @@ final class SweepOptions {
     return classPath.protocols();
   }
 
-  /**
-   * Builds the sweep and validates every point.
-   *
-   * @param out where results go
-   */
+  /** Builds the sweep and validates every point; {@code out} is the root output folder. */
   Sweep sweep(CliEnvironment environment, Protocols protocols, Path out) throws IOException {
     try {
       List<Variation> variations = varied.stream().map(Variation::new).toList();
       requireWithinRunLimit(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
       Grid grid = new Grid(variations);
       Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
-      Path file = new ScenarioFinder(environment.library()).find(scenario);
+      Path file = environment.findScenario(scenario);
       String code = CodeDigest.of(environment.version(), classPath.path(), out);
       // Bad input gets one line, so notes on data files wait until all is read.
       Set<String> remarks = new LinkedHashSet<>();
@@ -118,7 +113,7 @@ final class SweepOptions {
   }
 
   private void requireWithinRunLimit(BigInteger runs) {
-    if (runs.compareTo(BigInteger.valueOf(yes ? MOST_RUNS : MAX_WITHOUT_YES)) > 0) {
+    if (runs.compareTo(BigInteger.valueOf(yes ? MAX_RUNS : MAX_WITHOUT_YES)) > 0) {
       String count = runs.bitLength() < Long.SIZE ? Figures.count(runs.longValue()) : "over 10^18";
       throw new ParameterException(
           spec.commandLine(),
@@ -127,7 +122,7 @@ final class SweepOptions {
               + " runs; expected at most "
               + Figures.count(MAX_WITHOUT_YES)
               + ", or "
-              + Figures.count(MOST_RUNS)
+              + Figures.count(MAX_RUNS)
               + " with --yes");
     }
   }

@@ -14,7 +14,7 @@ final class WhatIfOptions {
       description =
           "replays with this setting changed and compares the two runs: --set"
               + " system.config.heartbeat=20ms; can be repeated")
-  private List<String> settings = List.of();
+  List<String> settings = List.of();
 
   @Option(
       names = "--out",
@@ -28,36 +28,23 @@ final class WhatIfOptions {
   @Option(
       names = "--no-files",
       description = "with --set: writes nothing (a plain replay never writes files)")
-  private boolean noFiles;
+  boolean noFiles;
 
   @Option(names = "--json", description = "prints the result as one JSON object")
-  private boolean json;
+  boolean json;
 
-  /** Returns whether any setting is changed. */
-  boolean isAsked() {
+  boolean changesSettings() {
     return !settings.isEmpty();
   }
 
   /** Rejects {@code --out} without {@code --set}, because no files would be written. */
   void check() {
-    if (out != null && !isAsked()) {
+    if (out != null && !changesSettings()) {
       throw new ScenarioException("--out requires --set: a plain replay writes no files");
     }
   }
 
-  List<String> settings() {
-    return settings;
-  }
-
   Path out() {
     return out == null ? Path.of("faultline-out") : out;
-  }
-
-  boolean noFiles() {
-    return noFiles;
-  }
-
-  boolean json() {
-    return json;
   }
 }

@@ -15,16 +15,17 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paused copies of a run that serve as checkpoints, so that any event is a short replay away. They
- * are advanced one by one while the debugger waits for input.
+ * A pool of standby runs: copies of the debugged run that are paused at fixed events, so that any
+ * event is a short replay away.
  *
- * <p>A background thread advances them. Other threads use them only after it has finished.
+ * <p>A background thread advances them while the debugger waits for input. Other threads use them
+ * only after it has finished.
  */
-final class CheckpointRunPool implements AutoCloseable {
+final class StandbyRunPool implements AutoCloseable {
   /**
-   * The number of events between two standby runs. It is small enough to replay quickly, and three
-   * standby runs cover a million events. There are never more than three, because a paused run
-   * holds about 40 bytes per past event, or 60 MB for all three.
+   * The number of events between two standby runs: few enough to replay quickly, while three such
+   * runs cover a million events. More would cost memory: a paused run holds about 40 bytes per past
+   * event, or 60 MB for these three.
    */
   static final long SPACING = 250_000;
 
@@ -36,7 +37,8 @@ final class CheckpointRunPool implements AutoCloseable {
   private final Supplier<PausableRun> start;
   private final long spacing;
   private final ExecutorService prefetcher =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("relays").factory());
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("standby runs").factory());
   private final List<PausableRun> waiting = new ArrayList<>();
   private long known;
   private Future<?> prefetch = CompletableFuture.completedFuture(true);
@@ -48,24 +50,20 @@ final class CheckpointRunPool implements AutoCloseable {
    * @param spacing the number of events between standby runs
    * @param known the last event that standby runs may reach ahead of the user
    */
-  CheckpointRunPool(Supplier<PausableRun> start, long spacing, long known) {
+  StandbyRunPool(Supplier<PausableRun> start, long spacing, long known) {
     this.start = start;
     this.spacing = spacing;
     this.known = known;
   }
 
-  /**
-   * Starts advancing the standby runs in the background.
-   *
-   * @param here the cursor's current event
-   */
-  void send(long here) {
+  /** Starts advancing the standby runs in the background, given the cursor's event number. */
+  void startPrefetch(long here) {
     halted = false;
     prefetch = prefetcher.submit(() -> fillPositions(here));
   }
 
   /** Pauses the standby runs wherever they are. */
-  void halt() {
+  void stopPrefetch() {
     halted = true;
     PausableRun present = moving;
     if (present != null) {
@@ -73,8 +71,7 @@ final class CheckpointRunPool implements AutoCloseable {
     }
   }
 
-  /** Adds a paused run to the pool. */
-  void give(PausableRun run) {
+  void add(PausableRun run) {
     awaitPrefetch();
     waiting.add(run);
   }
@@ -111,8 +108,8 @@ final class CheckpointRunPool implements AutoCloseable {
   }
 
   /**
-   * Places a standby run at each wanted position by advancing the nearest earlier run. A position
-   * that lacks a run thus ends up near the start, where a new run reaches it quickly.
+   * Advances the nearest earlier run to each wanted position. If runs are too few, the position
+   * left without one is thus the earliest, which a new run reaches quickly.
    */
   void fillPositions(long here) {
     known = Math.max(known, here);
@@ -151,7 +148,7 @@ final class CheckpointRunPool implements AutoCloseable {
       return;
     }
     moving = run;
-    run.send(StopCondition.atEvent(position));
+    run.resumeAsync(StopCondition.atEvent(position));
     if (halted) {
       run.interrupt();
     }
@@ -162,7 +159,7 @@ final class CheckpointRunPool implements AutoCloseable {
 
   @Override
   public void close() {
-    halt();
+    stopPrefetch();
     prefetcher.execute(() -> waiting.forEach(PausableRun::close));
     prefetcher.shutdown();
   }

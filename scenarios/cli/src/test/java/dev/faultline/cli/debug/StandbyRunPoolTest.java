@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class CheckpointRunPoolTest {
+class StandbyRunPoolTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final long SPACING = 2_000;
 
@@ -49,8 +49,8 @@ class CheckpointRunPoolTest {
     }
   }
 
-  private CheckpointRunPool standby(Scenario scenario, long known) {
-    return new CheckpointRunPool(
+  private StandbyRunPool standby(Scenario scenario, long known) {
+    return new StandbyRunPool(
         () -> {
           PausableRun run = start(scenario);
           begun.add(run);
@@ -76,7 +76,7 @@ class CheckpointRunPoolTest {
   }
 
   private Sight fromAStation(Scenario scenario, long event) {
-    try (CheckpointRunPool standby = standby(scenario, Long.MAX_VALUE)) {
+    try (StandbyRunPool standby = standby(scenario, Long.MAX_VALUE)) {
       standby.fillPositions(0);
       PausableRun run = standby.take(PausableRun::events, event);
       assertThat(begun).contains(run);
@@ -112,7 +112,7 @@ class CheckpointRunPoolTest {
   @Test
   @DisplayName("runs wait at all stations, and the gap that one leaves is filled again")
   void positions() {
-    try (CheckpointRunPool standby = standby(LONG, Long.MAX_VALUE)) {
+    try (StandbyRunPool standby = standby(LONG, Long.MAX_VALUE)) {
       standby.fillPositions(0);
       assertThat(places()).containsExactly(6_000L, 4_000L, 2_000L);
 
@@ -128,7 +128,7 @@ class CheckpointRunPoolTest {
   @Test
   @DisplayName("code that may print or never return is not run where nobody has been")
   void unknown() {
-    try (CheckpointRunPool standby = standby(LONG, 0)) {
+    try (StandbyRunPool standby = standby(LONG, 0)) {
       standby.fillPositions(0);
       assertThat(begun).isEmpty();
 
@@ -141,7 +141,7 @@ class CheckpointRunPoolTest {
   @DisplayName("a short run needs nobody to wait")
   void brief() {
     Scenario calm = Talk.about(Talk.CALM).scenario();
-    try (CheckpointRunPool standby = standby(calm, Long.MAX_VALUE)) {
+    try (StandbyRunPool standby = standby(calm, Long.MAX_VALUE)) {
       standby.fillPositions(0);
       assertThat(begun).hasSize(1);
     }
