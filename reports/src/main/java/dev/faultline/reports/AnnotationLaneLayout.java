@@ -6,47 +6,33 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Lays out the lanes of a chart: narrow rows above the plots that label faults, the recovery phase,
- * leaders, outages and violations without covering the data or each other.
- *
- * <p>Each fault has its own label if all fit into a few lanes. Otherwise each kind of fault gets
- * one lane, named with the kind and a count. Positions are in pixels from the left edge of the
- * plots.
+ * leaders, outages and violations without covering the data or each other. Each fault has its own
+ * label if all fit into a few lanes; otherwise each kind of fault gets one lane, named with the
+ * kind and a count. Positions are in pixels from the left edge of the plots.
  *
  * @param names the name beside each lane, from the top
- * @param bars the bars in the lanes
- * @param levels the gauge curves
  * @param captions texts that describe the gauges below them
  */
 record AnnotationLaneLayout(
-    List<String> names, List<Bar> bars, List<Gauge> levels, List<Caption> captions) {
+    List<String> names, List<Bar> bars, List<Gauge> gauges, List<Caption> captions) {
   /** The padding on each side of a label. */
   static final double GAP = 4;
 
-  /** The minimum width of a bar. */
   static final double MIN_WIDTH = 3;
 
-  /**
-   * The number of lanes that a gauge occupies: one text line for its name and one for its maximum.
-   */
+  /** A gauge takes two lanes: one text line for its name and one for its maximum. */
   static final int LANES_PER_GAUGE = 2;
 
-  /**
-   * The maximum number of gauges shown, so that the plots still have room at the default chart
-   * height.
-   */
+  /** More gauges than this would leave too little of the default chart height to the plots. */
   static final int MAX_GAUGES = 5;
 
-  /**
-   * The maximum number of lanes before gauges are drawn compactly. This many lanes take a quarter
-   * of the default chart height.
-   */
+  /** With more lanes than this (a quarter of the default height), gauges get one lane each. */
   static final int MAX_ROOMY_LANES = 6;
 
   /** The distance between the two lines of a gauge's label, in lanes. */
@@ -73,106 +59,34 @@ record AnnotationLaneLayout(
     VIOLATION
   }
 
-  /**
-   * A time interval to draw.
-   *
-   * @param kind the fault kind, by which many faults are grouped into lanes; or a leader's name
-   * @param label empty for none
-   */
+  /** A labelled time interval; {@code kind} is the kind of a fault or the name of a leader. */
   record Span(SpanType type, String kind, String label, double from, double to) {
     Span {
       to = Math.max(to, from + MIN_WIDTH);
     }
   }
 
-  /**
-   * A span that is placed in a lane.
-   *
-   * @param text as much of the label as fits; may be empty
-   * @param textX the left edge of the text
-   */
+  /** A span in its lane; {@code text} is the part of the label that fits, from {@code textX}. */
   record Bar(int lane, Span span, String text, double textX) {}
 
-  /**
-   * A gauge curve that starts at the given lane.
-   *
-   * @param isCompact whether it takes one lane, with its maximum in a caption, instead of {@link
-   *     #LANES_PER_GAUGE}
-   */
+  /** A gauge's curve; if compact, it has one lane only, and its maximum is in a caption. */
   record Gauge(int lane, GaugeLane curve, boolean isCompact) {}
 
   /** A text that has a lane to itself, so that it covers no curve. */
   record Caption(int lane, String text) {}
 
   /**
-   * Arranges time spans in lanes, with faults at the top and violations at the bottom, next to the
-   * plots.
+   * Arranges lanes from the top: faults, leaders, gauges, outages, violations.
    *
-   * @param spans in order of time
-   * @param widthOf the width of a label in pixels
-   */
-  static AnnotationLaneLayout of(List<Span> spans, ToDoubleFunction<String> widthOf) {
-    return of(spans, List.of(), 0, widthOf);
-  }
-
-  /**
-   * Arranges time spans and gauge curves in lanes, with the gauges between the leaders and the
-   * outages. Each gauge gets only one lane if there would otherwise be more than {@link
-   * #MAX_ROOMY_LANES} lanes.
+   * @param spans in time order
+   * @param widthOf measures a label in pixels
    */
   static AnnotationLaneLayout of(
       List<Span> spans, List<GaugeLane> curves, int maxGauges, ToDoubleFunction<String> widthOf) {
-    AnnotationLaneLayout roomy = of(spans, curves, maxGauges, false, widthOf);
-    return roomy.count() <= MAX_ROOMY_LANES ? roomy : of(spans, curves, maxGauges, true, widthOf);
-  }
-
-  private static AnnotationLaneLayout of(
-      List<Span> spans,
-      List<GaugeLane> curves,
-      int maxGauges,
-      boolean compact,
-      ToDoubleFunction<String> widthOf) {
-    List<Span> faults = only(spans, SpanType.FAULT, SpanType.SKIPPED_FAULT);
-    List<Span> phases = only(spans, SpanType.WARM_UP, SpanType.RECOVERY);
-    List<String> names = new ArrayList<>();
-    List<Bar> bars = new ArrayList<>();
-    // The recovery phase follows all faults, so it can share their lanes if they are labelled.
-    List<Span> both = Stream.concat(faults.stream(), phases.stream()).toList();
-    Optional<Placement> labelled = Placement.labelled(both, MAX_FAULT_LANES, widthOf);
-    if (labelled.isPresent()) {
-      addAll(labelled.get(), faults.isEmpty() ? "" : "faults", names, bars);
-    } else {
-      addKinds(faults, names, bars, widthOf);
-      addAll(Placement.crowded(phases, 1, names.size(), widthOf), "", names, bars);
-    }
-    addLeaders(only(spans, SpanType.LEADER), "leader (term)", names, bars, widthOf);
-    addLeaders(only(spans, SpanType.SECOND_LEADER), "second leader", names, bars, widthOf);
-    List<GaugeLane> shown = curves.subList(0, Math.min(curves.size(), maxGauges));
-    List<Caption> captions = new ArrayList<>();
-    List<Gauge> levels =
-        compact
-            ? addCompactGauges(shown, names, captions, widthOf)
-            : addGauges(shown, names, captions, widthOf);
-    if (curves.size() > maxGauges) {
-      names.add("+ " + Units.count(curves.size() - maxGauges, "gauge"));
-    }
-    addAll(
-        Placement.crowded(only(spans, SpanType.OUTAGE), 1, names.size(), widthOf),
-        "outages",
-        names,
-        bars);
-    addAll(
-        Placement.crowded(
-            only(spans, SpanType.VIOLATION), MAX_VIOLATION_LANES, names.size(), widthOf),
-        "violations",
-        names,
-        bars);
-    return new AnnotationLaneLayout(
-        List.copyOf(names), List.copyOf(bars), List.copyOf(levels), List.copyOf(captions));
-  }
-
-  private static List<Span> only(List<Span> spans, SpanType... types) {
-    return spans.stream().filter(span -> List.of(types).contains(span.type())).toList();
+    AnnotationLaneLayout roomy = new Builder(widthOf).build(spans, curves, maxGauges, false);
+    return roomy.count() <= MAX_ROOMY_LANES
+        ? roomy
+        : new Builder(widthOf).build(spans, curves, maxGauges, true);
   }
 
   /**
@@ -180,9 +94,9 @@ record AnnotationLaneLayout(
    * name are drawn closer together, so that they read as one label.
    */
   double nameCentre(int lane) {
-    for (Gauge level : levels) {
-      if (!level.isCompact() && (lane == level.lane() || lane == level.lane() + 1)) {
-        return level.lane() + 1 + (lane - level.lane() - 0.5) * LINE_SPACING;
+    for (Gauge gauge : gauges) {
+      if (!gauge.isCompact() && (lane == gauge.lane() || lane == gauge.lane() + 1)) {
+        return gauge.lane() + 1 + (lane - gauge.lane() - 0.5) * LINE_SPACING;
       }
     }
     return lane + 0.5;
@@ -192,142 +106,167 @@ record AnnotationLaneLayout(
     return names.size();
   }
 
-  private static void addAll(Placement placement, String name, List<String> names, List<Bar> bars) {
-    for (int i = 0; i < placement.lanes(); i++) {
-      names.add(i == 0 ? name : "");
-    }
-    bars.addAll(placement.bars());
-  }
+  /** Adds lanes from the top down. */
+  private static final class Builder {
+    private final List<String> names = new ArrayList<>();
+    private final List<Bar> bars = new ArrayList<>();
+    private final List<Gauge> gauges = new ArrayList<>();
+    private final List<Caption> captions = new ArrayList<>();
+    private final ToDoubleFunction<String> widthOf;
 
-  private static void addLeaders(
-      List<Span> leaders,
-      String name,
-      List<String> names,
-      List<Bar> bars,
-      ToDoubleFunction<String> widthOf) {
-    if (!leaders.isEmpty()) {
-      bars.addAll(LeaderLane.of(leaders, names.size(), widthOf));
-      names.add(name);
+    Builder(ToDoubleFunction<String> widthOf) {
+      this.widthOf = widthOf;
     }
-  }
 
-  /**
-   * Adds two lanes for each gauge. The gauge's maximum is printed below its name, where it does not
-   * cover the curve.
-   */
-  private static List<Gauge> addGauges(
-      List<GaugeLane> curves,
-      List<String> names,
-      List<Caption> captions,
-      ToDoubleFunction<String> widthOf) {
-    List<Gauge> levels = new ArrayList<>();
-    for (GaugeLane curve : curves) {
-      if (!curve.note().isEmpty()) {
-        addCaption(curve.note(), names, captions, widthOf);
+    AnnotationLaneLayout build(
+        List<Span> spans, List<GaugeLane> curves, int maxGauges, boolean compact) {
+      addFaultsAndPhases(spans);
+      addLeaders("leader (term)", only(spans, SpanType.LEADER));
+      addLeaders("second leader", only(spans, SpanType.SECOND_LEADER));
+      List<GaugeLane> shown = curves.subList(0, Math.min(curves.size(), maxGauges));
+      if (compact) {
+        addCompactGauges(shown);
+      } else {
+        shown.forEach(this::addGauge);
       }
-      levels.add(new Gauge(names.size(), curve, false));
-      names.add(name(curve, widthOf));
+      if (curves.size() > maxGauges) {
+        names.add("+ " + Units.count(curves.size() - maxGauges, "gauge"));
+      }
+      addCrowded("outages", only(spans, SpanType.OUTAGE), 1);
+      addCrowded("violations", only(spans, SpanType.VIOLATION), MAX_VIOLATION_LANES);
+      return new AnnotationLaneLayout(
+          List.copyOf(names), List.copyOf(bars), List.copyOf(gauges), List.copyOf(captions));
+    }
+
+    private static List<Span> only(List<Span> spans, SpanType... types) {
+      return spans.stream().filter(span -> List.of(types).contains(span.type())).toList();
+    }
+
+    private void addFaultsAndPhases(List<Span> spans) {
+      List<Span> faults = only(spans, SpanType.FAULT, SpanType.SKIPPED_FAULT);
+      List<Span> phases = only(spans, SpanType.WARM_UP, SpanType.RECOVERY);
+      // The recovery phase follows all faults, so it can share their lanes if they are labelled.
+      Placement labelled = new Placement(MAX_FAULT_LANES, 0, widthOf);
+      if (labelled.placeAll(Stream.concat(faults.stream(), phases.stream()).toList())) {
+        add(faults.isEmpty() ? "" : "faults", labelled);
+      } else {
+        addKinds(faults);
+        addCrowded("", phases, 1);
+      }
+    }
+
+    /** Labels every span if possible; otherwise uses one lane and only the labels that fit. */
+    private void addCrowded(String name, List<Span> spans, int maxLanes) {
+      Placement placement = new Placement(maxLanes, names.size(), widthOf);
+      if (!placement.placeAll(spans)) {
+        placement.squeeze(spans);
+      }
+      add(name, placement);
+    }
+
+    private void add(String name, Placement placement) {
+      for (int i = 0; i < placement.taken.size(); i++) {
+        names.add(i == 0 ? name : "");
+      }
+      bars.addAll(placement.bars);
+    }
+
+    private void addLeaders(String name, List<Span> leaders) {
+      if (!leaders.isEmpty()) {
+        bars.addAll(LeaderLane.of(leaders, names.size(), widthOf));
+        names.add(name);
+      }
+    }
+
+    /** Adds two lanes for a gauge; its maximum goes below its name, clear of the curve. */
+    private void addGauge(GaugeLane curve) {
+      if (!curve.note().isEmpty()) {
+        addCaption(curve.note());
+      }
+      gauges.add(new Gauge(names.size(), curve, false));
+      names.add(name(curve));
       names.add("(max " + curve.greatest() + ")");
     }
-    return levels;
-  }
 
-  /**
-   * Adds one lane for each gauge, with its maximum in a caption above. Adjacent gauges share a
-   * caption as long as the text fits and their names are distinct.
-   */
-  private static List<Gauge> addCompactGauges(
-      List<GaugeLane> curves,
-      List<String> names,
-      List<Caption> captions,
-      ToDoubleFunction<String> widthOf) {
-    List<Gauge> levels = new ArrayList<>();
-    int from = 0;
-    while (from < curves.size()) {
-      int to = from + 1;
-      while (to < curves.size() && canShareCaption(curves.subList(from, to + 1), widthOf)) {
-        to++;
-      }
-      addCaption(caption(curves.subList(from, to)), names, captions, widthOf);
-      for (GaugeLane curve : curves.subList(from, to)) {
-        levels.add(new Gauge(names.size(), curve, true));
-        names.add(name(curve, widthOf));
-      }
-      from = to;
-    }
-    return levels;
-  }
-
-  /** Shortens a name that is too wide: {@code sessionsPerClient} to {@code sessions/client}. */
-  private static String name(GaugeLane curve, ToDoubleFunction<String> widthOf) {
-    String name = curve.name();
-    if (widthOf.applyAsDouble(name) > MAX_NAME_WIDTH) {
-      name = PER.matcher(name).replaceAll(per -> "/" + per.group(1).toLowerCase(Locale.ROOT));
-    }
-    return LabelTextFitter.shorten(name, MAX_NAME_WIDTH, widthOf);
-  }
-
-  private static boolean canShareCaption(List<GaugeLane> curves, ToDoubleFunction<String> widthOf) {
-    return curves.stream().map(GaugeLane::name).distinct().count() == curves.size()
-        && widthOf.applyAsDouble(caption(curves)) <= MAX_CAPTION_WIDTH;
-  }
-
-  private static String caption(List<GaugeLane> curves) {
-    return String.join(Units.DOT, curves.stream().map(GaugeLane::inWords).toList());
-  }
-
-  private static void addCaption(
-      String text, List<String> names, List<Caption> captions, ToDoubleFunction<String> widthOf) {
-    captions.add(
-        new Caption(names.size(), LabelTextFitter.shorten(text, MAX_CAPTION_WIDTH, widthOf)));
-    names.add("");
-  }
-
-  /** Adds a lane per fault kind, the most frequent first; surplus kinds share the last lane. */
-  private static void addKinds(
-      List<Span> faults, List<String> names, List<Bar> bars, ToDoubleFunction<String> widthOf) {
-    Map<String, List<Span>> kinds = new LinkedHashMap<>();
-    for (Span fault : faults) {
-      kinds.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault);
-    }
-    List<List<Span>> byCount = new ArrayList<>(kinds.values());
-    byCount.sort(Comparator.comparingInt((List<Span> spans) -> spans.size()).reversed());
-    int own = byCount.size() <= MAX_FAULT_LANES ? byCount.size() : MAX_FAULT_LANES - 1;
-    for (List<Span> spans : byCount.subList(0, own)) {
-      addKind(spans.getFirst().kind(), spans, names, bars, widthOf);
-    }
-    if (own < byCount.size()) {
-      List<Span> others = new ArrayList<>();
-      byCount.subList(own, byCount.size()).forEach(others::addAll);
-      others.sort(Comparator.comparingDouble(Span::from));
-      addKind("other", others, names, bars, widthOf);
-    }
-  }
-
-  /**
-   * Adds one lane for all faults of one kind. Bars that touch are merged, because they have no
-   * labels to tell them apart.
-   */
-  private static void addKind(
-      String kind,
-      List<Span> faults,
-      List<String> names,
-      List<Bar> bars,
-      ToDoubleFunction<String> widthOf) {
-    Span last = faults.getFirst();
-    for (Span fault : faults) {
-      if (fault.from() < last.to() + 1 && fault.type() == last.type()) {
-        double to = Math.max(last.to(), fault.to());
-        last = new Span(last.type(), kind, "", last.from(), to);
-      } else {
-        bars.add(new Bar(names.size(), last, "", 0));
-        last = fault;
+    /** Adds one lane per gauge, with its maximum in a caption that adjacent gauges may share. */
+    private void addCompactGauges(List<GaugeLane> curves) {
+      int from = 0;
+      while (from < curves.size()) {
+        int to = from + 1;
+        while (to < curves.size() && canShareCaption(curves.subList(from, to + 1))) {
+          to++;
+        }
+        addCaption(caption(curves.subList(from, to)));
+        for (GaugeLane curve : curves.subList(from, to)) {
+          gauges.add(new Gauge(names.size(), curve, true));
+          names.add(name(curve));
+        }
+        from = to;
       }
     }
-    bars.add(new Bar(names.size(), last, "", 0));
-    String count = " ×" + faults.size();
-    double room = MAX_NAME_WIDTH - widthOf.applyAsDouble(count);
-    names.add(LabelTextFitter.shorten(kind, room, widthOf) + count);
+
+    /** Shortens a name that is too wide: {@code sessionsPerClient} to {@code sessions/client}. */
+    private String name(GaugeLane curve) {
+      String name = curve.name();
+      if (widthOf.applyAsDouble(name) > MAX_NAME_WIDTH) {
+        name = PER.matcher(name).replaceAll(per -> "/" + per.group(1).toLowerCase(Locale.ROOT));
+      }
+      return LabelTextFitter.shorten(name, MAX_NAME_WIDTH, widthOf);
+    }
+
+    private boolean canShareCaption(List<GaugeLane> curves) {
+      return curves.stream().map(GaugeLane::name).distinct().count() == curves.size()
+          && widthOf.applyAsDouble(caption(curves)) <= MAX_CAPTION_WIDTH;
+    }
+
+    private static String caption(List<GaugeLane> curves) {
+      return String.join(Units.DOT, curves.stream().map(GaugeLane::inWords).toList());
+    }
+
+    private void addCaption(String text) {
+      captions.add(
+          new Caption(names.size(), LabelTextFitter.shorten(text, MAX_CAPTION_WIDTH, widthOf)));
+      names.add("");
+    }
+
+    /** Adds a lane per fault kind, the most frequent first; surplus kinds share the last lane. */
+    private void addKinds(List<Span> faults) {
+      Map<String, List<Span>> kinds = new LinkedHashMap<>();
+      for (Span fault : faults) {
+        kinds.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault);
+      }
+      List<List<Span>> byCount = new ArrayList<>(kinds.values());
+      byCount.sort(Comparator.comparingInt((List<Span> spans) -> spans.size()).reversed());
+      int own = byCount.size() <= MAX_FAULT_LANES ? byCount.size() : MAX_FAULT_LANES - 1;
+      for (List<Span> spans : byCount.subList(0, own)) {
+        addKind(spans.getFirst().kind(), spans);
+      }
+      if (own < byCount.size()) {
+        List<Span> others = new ArrayList<>();
+        byCount.subList(own, byCount.size()).forEach(others::addAll);
+        others.sort(Comparator.comparingDouble(Span::from));
+        addKind("other", others);
+      }
+    }
+
+    /**
+     * Adds one lane for the faults of one kind. Its bars have no labels, so touching ones merge.
+     */
+    private void addKind(String kind, List<Span> faults) {
+      Span last = faults.getFirst();
+      for (Span fault : faults) {
+        if (fault.from() < last.to() + 1 && fault.type() == last.type()) {
+          last = new Span(last.type(), kind, "", last.from(), Math.max(last.to(), fault.to()));
+        } else {
+          bars.add(new Bar(names.size(), last, "", 0));
+          last = fault;
+        }
+      }
+      bars.add(new Bar(names.size(), last, "", 0));
+      String count = " ×" + faults.size();
+      double room = MAX_NAME_WIDTH - widthOf.applyAsDouble(count);
+      names.add(LabelTextFitter.shorten(kind, room, widthOf) + count);
+    }
   }
 
   /** Assigns each span to the first lane that has room for it. */
@@ -344,34 +283,8 @@ record AnnotationLaneLayout(
       this.widthOf = widthOf;
     }
 
-    /** Places every span with its label, or returns empty if they do not fit. */
-    static Optional<Placement> labelled(
-        List<Span> spans, int maxLanes, ToDoubleFunction<String> widthOf) {
-      Placement placement = new Placement(maxLanes, 0, widthOf);
-      return placement.placeAll(spans) ? Optional.of(placement) : Optional.empty();
-    }
-
-    /** Labels every span if possible; otherwise uses one lane and only the labels that fit. */
-    static Placement crowded(
-        List<Span> spans, int maxLanes, int firstLane, ToDoubleFunction<String> widthOf) {
-      Placement placement = new Placement(maxLanes, firstLane, widthOf);
-      if (!placement.placeAll(spans)) {
-        placement.taken.clear();
-        placement.bars.clear();
-        placement.squeeze(spans);
-      }
-      return placement;
-    }
-
-    int lanes() {
-      return taken.size();
-    }
-
-    List<Bar> bars() {
-      return bars;
-    }
-
-    private boolean placeAll(List<Span> spans) {
+    /** Places every span with its label; returns false if they do not fit. */
+    boolean placeAll(List<Span> spans) {
       return spans.size() <= MAX_LABELS && spans.stream().allMatch(this::place);
     }
 
@@ -393,10 +306,12 @@ record AnnotationLaneLayout(
     }
 
     /**
-     * Puts all spans into one lane, and labels those that have room. Space is reserved for all bars
-     * before any label is placed, so that no bar covers a label.
+     * Starts over with all spans in one lane, and labels those that have room. Space is reserved
+     * for all bars before any label is placed, so that no bar covers a label.
      */
-    private void squeeze(List<Span> spans) {
+    void squeeze(List<Span> spans) {
+      taken.clear();
+      bars.clear();
       spans.forEach(span -> take(0, span.from(), span.to()));
       for (Span span : spans) {
         double begin = span.to() + GAP;

@@ -2,6 +2,8 @@ package dev.faultline.reports;
 
 import dev.faultline.metrics.Availability.Counts;
 import dev.faultline.metrics.Availability.Outage;
+import dev.faultline.reports.ChartThresholds.CheckedLimit;
+import dev.faultline.reports.StepRenderer.SeriesStyle;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.awt.Color;
@@ -24,10 +26,8 @@ import org.jfree.chart.ui.RectangleEdge;
  */
 final class AvailabilityChart {
   private static final double NANOS_PER_SECOND = 1e9;
-  private static final StepRenderer.SeriesStyle SHARE =
-      new StepRenderer.SeriesStyle(ChartStyle.BLUE, 1.6f, true);
-  private static final StepRenderer.SeriesStyle THROUGHPUT =
-      new StepRenderer.SeriesStyle(ChartStyle.GREEN, 1.6f, true);
+  private static final SeriesStyle SHARE = new SeriesStyle(ChartStyle.BLUE, 1.6f, true);
+  private static final SeriesStyle THROUGHPUT = new SeriesStyle(ChartStyle.GREEN, 1.6f, true);
 
   private final RunResult result;
   private final TimeScale scale;
@@ -67,12 +67,13 @@ final class AvailabilityChart {
                 .add("success share", window -> axis.at(counts.get(window))),
             SHARE);
     ThresholdLinePainter.add(plot, limits, axis::at);
-    judged(limits).ifPresent(figure -> WorstSpanMarker.add(plot, figure, scale, axis::at));
+    worstMeasurement(limits)
+        .ifPresent(figure -> WorstSpanMarker.add(plot, figure, scale, axis::at));
     return plot;
   }
 
-  private Optional<WorstSloGateMeasurement> judged(List<ChartThresholds.Line> limits) {
-    return ChartThresholds.worst(limits, result).flatMap(ChartThresholds.CheckedLimit::figure);
+  private Optional<WorstSloGateMeasurement> worstMeasurement(List<ChartThresholds.Line> limits) {
+    return ChartThresholds.worst(limits, result).flatMap(CheckedLimit::figure);
   }
 
   private String finding(ChartThresholds limits) {
@@ -82,15 +83,14 @@ final class AvailabilityChart {
     if (!TimeWindows.hasOperations(result)) {
       return ChartLayout.withoutOperations(result);
     }
-    Optional<ChartThresholds.CheckedLimit> worst =
-        ChartThresholds.worst(limits.availability(), result);
+    Optional<CheckedLimit> worst = ChartThresholds.worst(limits.availability(), result);
     return worst
-        .flatMap(ChartThresholds.CheckedLimit::ofWorstSpan)
+        .flatMap(CheckedLimit::ofWorstSpan)
         .orElseGet(() ->
             "availability "
                 + Units.percent(result.availability().share())
                 + ", "
-                + worst.map(ChartThresholds.CheckedLimit::inWords).orElseGet(this::outagesInWords));
+                + worst.map(CheckedLimit::inWords).orElseGet(this::outagesInWords));
   }
 
   private XYPlot rates() {
@@ -100,20 +100,18 @@ final class AvailabilityChart {
     return isUnderLoad() ? flow() : throughput();
   }
 
-  /**
-   * Plots the rate of each outcome of business transactions as stacked areas, which add up to the
-   * offered load.
-   */
+  /** Plots business transactions per second, stacked by outcome; the top is the offered load. */
   private XYPlot business() {
-    TimeWindows due = new TimeWindows(result.availability().windows(), result.measured());
-    int windows = due.windows().count();
+    TimeWindows scheduled = new TimeWindows(result.availability().windows(), result.measured());
+    int windows = scheduled.windows().count();
     // tops[c + 1] is the upper edge of curve c, tops[c] its lower one.
     double[][] tops = new double[outcomes.size() + 1][windows];
     for (int c = 0; c < outcomes.size(); c++) {
       List<Long> ended = outcomes.get(c).counts();
       for (int i = 0; i < windows; i++) {
         tops[c + 1][i] =
-            tops[c][i] + LoadMeasure.rate(ended::get, i, due.windows().length(), due.until());
+            tops[c][i]
+                + LoadMeasure.rate(ended::get, i, scheduled.windows().length(), scheduled.until());
       }
     }
     NumberAxis axis =
@@ -125,8 +123,8 @@ final class AvailabilityChart {
           for (int c = 0; c < outcomes.size(); c++) {
             Path2D shape = new Path2D.Float();
             for (int i = 0; i < windows; i++) {
-              double left = Math.rint(area.getX() + scale.pixel(due.windows().start(i)));
-              double right = Math.rint(area.getX() + scale.pixel(due.end(i)));
+              double left = Math.rint(area.getX() + scale.pixel(scheduled.windows().start(i)));
+              double right = Math.rint(area.getX() + scale.pixel(scheduled.end(i)));
               double top = axis.valueToJava2D(tops[c + 1][i], area, RectangleEdge.LEFT);
               double bottom = axis.valueToJava2D(tops[c][i], area, RectangleEdge.LEFT);
               if (top < bottom) {
@@ -174,25 +172,15 @@ final class AvailabilityChart {
     return plot(
         rateAxis("requests/s", flow.height()),
         steps,
-        Stream.of(Flow.Line.values())
-            .map(Flow.Line::style)
-            .toArray(StepRenderer.SeriesStyle[]::new));
+        Stream.of(Flow.Line.values()).map(Flow.Line::style).toArray(SeriesStyle[]::new));
   }
 
   private static NumberAxis rateAxis(String name, double most) {
     double top = 1.1 * (most > 0 ? most : 1);
-    double step = AxisTicks.step(top, 4);
-    List<AxisTicks.Tick> ticks = new ArrayList<>();
-    for (int i = 0; i * step <= top; i++) {
-      ticks.add(new AxisTicks.Tick(i * step, Units.plain(i * step)));
-    }
-    return AxisTicks.linear(name, 0, top, ticks);
+    return AxisTicks.linear(name, 0, top, AxisTicks.upTo(top, 4));
   }
 
-  /**
-   * Returns the successful operations per second in a time window. Returns NaN if the window was
-   * cut to less than half its length, because its rate would be too noisy.
-   */
+  /** Returns a window's successes per second; NaN (too noisy) if it has under half its length. */
   private double rate(int window) {
     long length = timeline.end(window) - timeline.windows().start(window);
     return length < timeline.windows().length() / 2.0
@@ -200,8 +188,7 @@ final class AvailabilityChart {
         : counts.get(window).completed() * NANOS_PER_SECOND / length;
   }
 
-  private static XYPlot plot(
-      NumberAxis axis, StepSeries steps, StepRenderer.SeriesStyle... styles) {
+  private static XYPlot plot(NumberAxis axis, StepSeries steps, SeriesStyle... styles) {
     XYPlot plot = new XYPlot(steps.dataset(), null, axis, new StepRenderer(List.of(styles)));
     plot.setSeriesRenderingOrder(SeriesRenderingOrder.FORWARD);
     ChartLayout.clear(plot);
@@ -246,7 +233,7 @@ final class AvailabilityChart {
     } else {
       legend.add(ChartLayout.line("throughput" + windows, THROUGHPUT.color(), 2.5));
     }
-    judged(limits).ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
+    worstMeasurement(limits).ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
     if (!outages.isEmpty()) {
       legend.add(ChartLayout.area("outage", ChartStyle.OUTAGE_BAR));
     }

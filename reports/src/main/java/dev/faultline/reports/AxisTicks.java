@@ -24,10 +24,7 @@ final class AxisTicks {
 
   private AxisTicks() {}
 
-  /**
-   * Returns the smallest step of 1, 2 or 5 times a power of ten that divides the length into at
-   * most {@code most} intervals.
-   */
+  /** Returns the smallest round step (1, 2 or 5 × 10ⁿ) that gives at most this many intervals. */
   static double step(double length, int most) {
     double power = StrictMath.pow(10, StrictMath.floor(StrictMath.log10(length / most)));
     for (int factor : new int[] {1, 2, 5}) {
@@ -38,21 +35,25 @@ final class AxisTicks {
     return 10 * power;
   }
 
-  /** Returns a linear axis over the given range. */
+  /** Returns round ticks from 0 up to {@code top}, with at most {@code most} intervals. */
+  static List<Tick> upTo(double top, int most) {
+    double step = step(top, most);
+    List<Tick> ticks = new ArrayList<>();
+    for (int i = 0; i * step <= top; i++) {
+      ticks.add(new Tick(i * step, Units.plain(i * step)));
+    }
+    return ticks;
+  }
+
   static NumberAxis linear(String label, double from, double to, List<Tick> ticks) {
-    NumberAxis axis = new LinearAxis(label, ticks);
-    applyStyle(axis, from, to);
-    return axis;
+    return styled(new LinearAxis(label, ticks), from, to);
   }
 
-  /** Returns a base-10 logarithmic axis over the given range. */
   static LogAxis logarithmic(String label, double from, double to, List<Tick> ticks) {
-    LogAxis axis = new LogarithmicAxis(label, ticks);
-    applyStyle(axis, from, to);
-    return axis;
+    return styled(new LogarithmicAxis(label, ticks), from, to);
   }
 
-  private static void applyStyle(ValueAxis axis, double from, double to) {
+  private static <A extends ValueAxis> A styled(A axis, double from, double to) {
     axis.setRange(from, to);
     axis.setLabelFont(ChartStyle.LABEL_FONT);
     axis.setLabelPaint(ChartStyle.MUTED_TEXT);
@@ -62,6 +63,7 @@ final class AxisTicks {
     axis.setTickMarkPaint(ChartStyle.AXIS);
     axis.setMinorTickMarksVisible(true);
     axis.setMinorTickMarkOutsideLength(1.5f);
+    return axis;
   }
 
   private static List<ValueTick> place(List<Tick> ticks, RectangleEdge edge) {
@@ -94,8 +96,8 @@ final class AxisTicks {
   }
 
   private static final class LinearAxis extends NumberAxis {
-    private static final long serialVersionUID = 1;
-    private final transient List<Tick> ticks;
+
+    private final List<Tick> ticks;
 
     LinearAxis(String label, List<Tick> ticks) {
       super(label);
@@ -125,8 +127,8 @@ final class AxisTicks {
   }
 
   private static final class LogarithmicAxis extends LogAxis {
-    private static final long serialVersionUID = 1;
-    private final transient List<Tick> ticks;
+
+    private final List<Tick> ticks;
 
     LogarithmicAxis(String label, List<Tick> ticks) {
       super(label);

@@ -17,10 +17,6 @@ final class ChartImage {
 
   private ChartImage() {}
 
-  static byte[] png(JFreeChart chart) throws IOException {
-    return png(chart, ChartStyle.HEIGHT);
-  }
-
   static byte[] png(JFreeChart chart, int height) throws IOException {
     BufferedImage image = new BufferedImage(ChartStyle.WIDTH, height, BufferedImage.TYPE_INT_RGB);
     Graphics2D g2 = image.createGraphics();
@@ -37,15 +33,7 @@ final class ChartImage {
     return bytes.toByteArray();
   }
 
-  /**
-   * Draws a chart as an SVG document.
-   *
-   * @param title read out by screen readers and shown by browsers
-   */
-  static byte[] svg(JFreeChart chart, String title) {
-    return svg(chart, title, ChartStyle.HEIGHT);
-  }
-
+  /** Draws a chart as an SVG document, with a title for screen readers and browsers. */
   static byte[] svg(JFreeChart chart, String title, int height) {
     return SvgImage.of(g2 -> draw(chart, g2, height), LabelTextFitter.printable(title), height)
         .getBytes(StandardCharsets.UTF_8);

@@ -22,10 +22,7 @@ import org.jfree.chart.ui.HorizontalAlignment;
 import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 
-/**
- * Lays out a chart with a time axis: the title, the rows of annotations ({@link
- * AnnotationLaneLayout}), the stacked plots and the legend.
- */
+/** Lays out a chart with a time axis: title, annotation lanes, stacked plots and legend. */
 final class ChartLayout {
   /** The text that is shown instead of measurements if a run ended before anything was measured. */
   static final String UNMEASURED = "stopped in the warm-up";
@@ -47,20 +44,11 @@ final class ChartLayout {
   private final RunAnnotations annotations;
   private final AnnotationLaneLayout lanes;
 
-  /**
-   * Lays out a single run.
-   *
-   * @param finding the chart's main finding, for the title
-   */
   ChartLayout(RunResult result, String scenario, String finding, RunAnnotations annotations) {
     this(joinTitle(scenario, finding), subtitle(result), annotations);
   }
 
-  /**
-   * Lays out a chart with the given title.
-   *
-   * @param subtitlePrefix the start of the subtitle, before the measured figures
-   */
+  /** Lays out a chart whose subtitle is {@code subtitlePrefix} and then the measured figures. */
   ChartLayout(String title, String subtitlePrefix, RunAnnotations annotations) {
     this.title = title;
     this.subtitlePrefix = subtitlePrefix;
@@ -105,18 +93,12 @@ final class ChartLayout {
             .orElse("");
   }
 
-  /**
-   * Returns the minimum image height in pixels, at which the annotation lanes take a quarter of the
-   * area that is not text.
-   */
+  /** Returns the image height in pixels at which the lanes take a quarter of the plot area. */
   int minHeight() {
     return ChartStyle.HEIGHT - PLOTS_HEIGHT + 4 * (lanesHeight() + GAP);
   }
 
-  /**
-   * Builds a chart title of the form {@code name: finding}. The name is shortened if the title
-   * would be too wide.
-   */
+  /** Builds the title {@code name: finding}, and shortens the name if the title is too wide. */
   static String joinTitle(String name, String finding) {
     ToDoubleFunction<String> width = text -> LabelTextFitter.width(text, ChartStyle.TITLE_FONT);
     double room = ChartStyle.PLOT_WIDTH - width.applyAsDouble(": " + finding);
@@ -225,7 +207,7 @@ final class ChartLayout {
   }
 
   /** Returns a legend item that shows the scatter marker itself. */
-  static LegendItem mark(String label, ScatterRenderer.SeriesStyle style) {
+  static LegendItem mark(String label, ScatterRenderer.MarkerStyle style) {
     Path2D path = new Path2D.Float();
     style.mark().append(path, 0, 0);
     Shape outline = style.mark().stroke(1).createStrokedShape(path);

@@ -19,7 +19,6 @@ final class ChartStyle {
   /** The left margin, which holds the axes. */
   static final int LEFT = 92;
 
-  /** The right margin. */
   static final int RIGHT = 28;
 
   static final int PLOT_WIDTH = WIDTH - LEFT - RIGHT;

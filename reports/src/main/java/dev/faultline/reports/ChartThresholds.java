@@ -3,10 +3,11 @@ package dev.faultline.reports;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.check.WorstSpan;
+import dev.faultline.check.WorstSpan.Measure;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.reports.SweepView.Gate;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +16,6 @@ import java.util.Optional;
 
 /** The limits that a scenario's checks set, which charts draw as lines. */
 public record ChartThresholds(List<Line> availability, List<Line> latency) {
-  /** The thresholds of a scenario without such checks. */
   public static final ChartThresholds NONE = new ChartThresholds(List.of(), List.of());
 
   /**
@@ -32,7 +32,6 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
     latency = List.copyOf(latency);
   }
 
-  /** Extracts the limits from the checks of a run. */
   public static ChartThresholds of(List<Validation> checks) {
     List<Line> availability = new ArrayList<>();
     List<Line> latency = new ArrayList<>();
@@ -41,9 +40,8 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
       if (gate instanceof AvailabilityThreshold least) {
         double share = least.atLeast().value();
         String kind = least.of().map(name -> " for " + name).orElse("");
-        availability.add(
-            new Line(
-                check.name(), share, "limit " + NinesScale.label(share) + kind + scope(check)));
+        String label = "limit " + NinesScale.label(share) + kind;
+        availability.add(new Line(check.name(), share, label + scope(check)));
       } else if (gate instanceof LatencyThreshold most) {
         double nanos = most.threshold().limit();
         String label = most.quantile().key() + " limit " + Units.duration((long) nanos);
@@ -53,11 +51,11 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
     return new ChartThresholds(availability, latency);
   }
 
-  /** Returns the gates with {@code window} or {@code during}, for the charts of a sweep. */
-  public static List<SweepView.Gate> scoped(List<Validation> checks) {
+  /** Returns the SLO gates that apply to each time window or to each fault, for sweep charts. */
+  public static List<Gate> scoped(List<Validation> checks) {
     List<String> keys =
         WorstSloGateMeasurement.keys(checks.stream().map(Validation::name).toList());
-    List<SweepView.Gate> gates = new ArrayList<>();
+    List<Gate> gates = new ArrayList<>();
     for (int i = 0; i < checks.size(); i++) {
       if (checks.get(i) instanceof ScopedThreshold scoped) {
         String where =
@@ -68,16 +66,10 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
         if (scoped.gate() instanceof AvailabilityThreshold least) {
           String heading =
               "availability" + least.of().map(name -> " of " + name).orElse("") + where;
-          gates.add(
-              new SweepView.Gate(
-                  keys.get(i), WorstSpan.Measure.AVAILABILITY, heading, least.atLeast().value()));
+          gates.add(new Gate(keys.get(i), Measure.AVAILABILITY, heading, least.atLeast().value()));
         } else if (scoped.gate() instanceof LatencyThreshold most) {
-          gates.add(
-              new SweepView.Gate(
-                  keys.get(i),
-                  WorstSpan.Measure.LATENCY,
-                  most.quantile().key() + where,
-                  most.threshold().limit()));
+          String heading = most.quantile().key() + where;
+          gates.add(new Gate(keys.get(i), Measure.LATENCY, heading, most.threshold().limit()));
         }
       }
     }
@@ -95,11 +87,11 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
   }
 
   /**
-   * Returns the limit with the most severe verdict, for a title. The verdict is taken from the
-   * check, so that a chart cannot contradict it.
+   * Returns the limit whose check has the most severe verdict, for the chart's title. The verdict
+   * is not recomputed, so that a chart cannot contradict the check.
    */
   static Optional<CheckedLimit> worst(List<Line> lines, RunResult result) {
-    List<CheckedLimit> judged = new ArrayList<>();
+    List<CheckedLimit> checked = new ArrayList<>();
     List<String> checks =
         WorstSloGateMeasurement.keys(result.checks().stream().map(CheckResult::name).toList());
     List<String> keys = WorstSloGateMeasurement.keys(lines.stream().map(Line::check).toList());
@@ -107,29 +99,21 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
       String key = keys.get(i);
       if (checks.contains(key)) {
         CheckResult check = result.checks().get(checks.indexOf(key));
-        judged.add(
-            new CheckedLimit(
-                lines.get(i),
-                check.verdict(),
-                check.worst().map(span -> new WorstSloGateMeasurement(key, span))));
+        Optional<WorstSloGateMeasurement> worst =
+            check.worst().map(span -> new WorstSloGateMeasurement(key, span));
+        checked.add(new CheckedLimit(lines.get(i), check.verdict(), worst));
       }
     }
     List<Verdict> worstFirst = List.of(Verdict.VIOLATION, Verdict.UNDECIDED, Verdict.PASS);
-    return judged.stream()
+    return checked.stream()
         .min(
             Comparator.comparingInt((CheckedLimit each) -> worstFirst.indexOf(each.verdict()))
                 .thenComparing(each -> each.figure().isEmpty()));
   }
 
-  /**
-   * A limit with the verdict of its check and, for a gate with {@code window} or {@code during},
-   * the worst measurement.
-   */
+  /** A limit, its check's verdict and, if checked per window or fault, the worst value seen. */
   record CheckedLimit(Line line, Verdict verdict, Optional<WorstSloGateMeasurement> figure) {
-    /**
-     * Describes the worst measurement against the limit: {@code p99 526 ms in the worst 10 s, limit
-     * 250 ms missed}. Empty unless the gate has {@code window} or {@code during}.
-     */
+    /** Describes the worst value: {@code p99 526 ms in the worst 10 s, limit 250 ms missed}. */
     Optional<String> ofWorstSpan() {
       String limit = line.label().replaceFirst(".*?(limit .*) (in any .*|during faults)", "$1");
       return figure.map(it -> it.inWords() + ", " + limit + " " + word(verdict));

@@ -5,7 +5,6 @@ import org.jfree.chart.plot.CombinedDomainXYPlot;
 
 /** A chart together with the image height that it needs. */
 final class ChartWithHeight extends JFreeChart {
-  private static final long serialVersionUID = 1;
 
   private final int height;
   private final boolean isEmpty;
@@ -16,7 +15,6 @@ final class ChartWithHeight extends JFreeChart {
     this.isEmpty = plot.getSubplots().isEmpty();
   }
 
-  /** Returns the height in pixels. */
   int height() {
     return height;
   }

@@ -81,7 +81,6 @@ public final class Charts {
         directory);
   }
 
-  /** Renders one or more charts. */
   interface Drawing {
     /** Puts the content of each file into the map, keyed by file name. */
     void into(Map<String, byte[]> files) throws IOException;
@@ -103,9 +102,8 @@ public final class Charts {
   }
 
   /**
-   * Runs a probe that uses fonts, and throws a {@link ReportException} with a clear message if the
-   * machine has none. It catches many kinds of error, because the fonts, the library that finds
-   * them or the library that reads them may be missing.
+   * Throws a {@link ReportException} if the probe cannot use fonts. Many kinds of error are caught,
+   * because the fonts, the library that finds them or the library that reads them may be missing.
    */
   static void requireFonts(Runnable probe) {
     try {

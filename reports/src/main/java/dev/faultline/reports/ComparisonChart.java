@@ -7,6 +7,7 @@ import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
@@ -21,9 +22,6 @@ import org.jfree.chart.plot.XYPlot;
  * faults. Each run has its own colour and line width, so overlapping lines stay visible.
  */
 final class ComparisonChart {
-  /**
-   * The maximum number of runs in the chart, which is the size of the colour-blind-safe palette.
-   */
   static final int MAX_RUNS = 6;
 
   private static final List<Color> COLORS =
@@ -54,11 +52,7 @@ final class ComparisonChart {
     this.timeline = TimeWindows.of(subjects.stream().map(Subject::result).toList(), scale);
   }
 
-  /**
-   * Builds the chart.
-   *
-   * @throws IllegalArgumentException if there are no subjects, or more than {@link #MAX_RUNS}
-   */
+  /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
   static ChartWithHeight of(
       String title, List<Subject> subjects, ChartThresholds limits, NodeNames names) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
@@ -81,9 +75,9 @@ final class ComparisonChart {
     if (subjects.stream().anyMatch(subject -> TimeWindows.hasOperations(subject.result()))) {
       plots.add(chart.availability(limits.availability()));
     }
-    for (ComparisonGaugeSeries level :
+    for (ComparisonGaugeSeries gauge :
         ComparisonGaugeSeries.of(subjects, chart.timeline.windows())) {
-      plots.add(chart.plot(level.axis(subjects), level::averages));
+      plots.add(chart.plot(gauge.axis(subjects), gauge::averages));
     }
     return new ChartLayout(ComparisonHeadline.of(subjects), subtitlePrefix, annotations)
         .chart(
@@ -114,17 +108,13 @@ final class ComparisonChart {
   }
 
   private LatencyScale range(ToLongFunction<Latency> nanos) {
-    long least = Long.MAX_VALUE;
-    long most = 0;
-    for (Subject subject : subjects) {
-      for (Optional<Latency> latency : timeline.latencies(subject.result())) {
-        if (latency.isPresent()) {
-          least = Math.min(least, nanos.applyAsLong(latency.get()));
-          most = Math.max(most, nanos.applyAsLong(latency.get()));
-        }
-      }
-    }
-    return most == 0 ? LatencyScale.empty() : LatencyScale.of(least, most);
+    LongSummaryStatistics all =
+        subjects.stream()
+            .flatMap(subject -> timeline.latencies(subject.result()).stream())
+            .flatMap(Optional::stream)
+            .mapToLong(nanos)
+            .summaryStatistics();
+    return all.getMax() <= 0 ? LatencyScale.EMPTY : LatencyScale.of(all.getMin(), all.getMax());
   }
 
   private XYPlot availability(List<ChartThresholds.Line> limits) {

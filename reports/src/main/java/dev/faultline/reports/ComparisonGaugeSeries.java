@@ -8,18 +8,11 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import org.jfree.chart.axis.NumberAxis;
 
-/**
- * A gauge, such as the number of incomplete orders, that a comparison chart plots for each run as
- * an average per time window.
- *
- * @param heading the axis label
- */
+/** A gauge, such as incomplete orders, that a comparison plots as a mean per time window. */
 record ComparisonGaugeSeries(String heading, Windows windows) {
   private static final int MAX_TICKS = 4;
 
-  /**
-   * Returns the gauges that any of the runs reported and that are marked for use in comparisons.
-   */
+  /** Returns the gauges that any run reported and that have a heading for comparisons. */
   static List<ComparisonGaugeSeries> of(List<Subject> subjects, Windows windows) {
     return subjects.stream()
         .flatMap(subject -> subject.result().levels().stream())
@@ -29,10 +22,7 @@ record ComparisonGaugeSeries(String heading, Windows windows) {
         .toList();
   }
 
-  /**
-   * Returns this gauge's average in each time window of a run, or {@code NaN} if the run lacks the
-   * gauge.
-   */
+  /** Returns the gauge's mean in each time window of a run; NaN if the run lacks the gauge. */
   IntToDoubleFunction averages(Subject subject) {
     Optional<LevelCurve> curve =
         subject.result().levels().stream()

@@ -24,10 +24,7 @@ final class ComparisonHeadline {
    */
   private static final double MIN_RATIO = 1.25;
 
-  /**
-   * Replaces {@link #MIN_RATIO} for a latency quantile that fewer than {@link #MIN_TAIL_SAMPLES}
-   * operations exceed.
-   */
+  /** Replaces {@link #MIN_RATIO} for a latency percentile with too few samples above it. */
   private static final double MIN_RATIO_FEW_SAMPLES = 2;
 
   private static final int MIN_TAIL_SAMPLES = 10;
@@ -119,10 +116,7 @@ final class ComparisonHeadline {
     return least.equals(most) ? least : least + " to " + most;
   }
 
-  /**
-   * Joins the names of the runs with commas. If all names start with the same {@code setting=},
-   * that prefix is printed only once to save room.
-   */
+  /** Joins the names of the runs; a {@code setting=} prefix that all share is printed once. */
   private static String names(List<Subject> subjects) {
     List<String> names = subjects.stream().map(Subject::name).toList();
     String setting = names.getFirst().substring(0, names.getFirst().lastIndexOf('=') + 1);

@@ -62,7 +62,8 @@ public final class DistributionChart {
     try {
       JFreeChart chart = chart(title, subtitle, axis, curves);
       boolean png = file.toString().endsWith(".png");
-      Files.write(file, png ? ChartImage.png(chart) : ChartImage.svg(chart, title));
+      int height = ChartStyle.HEIGHT;
+      Files.write(file, png ? ChartImage.png(chart, height) : ChartImage.svg(chart, title, height));
     } catch (IOException | LinkageError | InternalError | AWTError e) {
       throw new ReportException("no chart in " + file + ": " + e, e);
     }

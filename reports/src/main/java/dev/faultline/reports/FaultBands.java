@@ -20,10 +20,7 @@ final class FaultBands {
 
   private FaultBands() {}
 
-  /**
-   * Splits the injected faults into ordered, disjoint bands, at most one per pixel column. Every
-   * fault is at least one column wide.
-   */
+  /** Returns disjoint bands from left to right; each fault is at least one pixel wide. */
   static List<Band> of(List<FaultSpan> faults, TimeScale scale) {
     int[] changes = new int[ChartStyle.PLOT_WIDTH + 1];
     for (FaultSpan fault : faults) {

@@ -3,6 +3,7 @@ package dev.faultline.reports;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Windows;
+import dev.faultline.reports.StepRenderer.SeriesStyle;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
@@ -31,10 +32,7 @@ public record Flow(
     List<Double> attempts,
     List<Double> goodput,
     List<Tally.Span> faults) {
-  /**
-   * Limits how much the chart clips peaks in the attempt rate: at most one in this many time
-   * windows may exceed the top of the axis.
-   */
+  /** At most one in this many time windows may have an attempt rate above the top of the axis. */
   private static final int WINDOWS_PER_CLIPPED_PEAK = 30;
 
   /** The three plotted request rates, in drawing order from back to front. */
@@ -47,11 +45,11 @@ public record Flow(
       return this == ATTEMPTS ? "attempts at servers" : name().toLowerCase(Locale.ROOT);
     }
 
-    StepRenderer.SeriesStyle style() {
+    SeriesStyle style() {
       return switch (this) {
-        case ATTEMPTS -> new StepRenderer.SeriesStyle(ChartStyle.GAUGE_LINE, 1.6f, false);
-        case OFFERED -> new StepRenderer.SeriesStyle(ChartStyle.BLACK, 1.1f, false);
-        case GOODPUT -> new StepRenderer.SeriesStyle(ChartStyle.GREEN, 1.6f, true);
+        case ATTEMPTS -> new SeriesStyle(ChartStyle.GAUGE_LINE, 1.6f, false);
+        case OFFERED -> new SeriesStyle(ChartStyle.BLACK, 1.1f, false);
+        case GOODPUT -> new SeriesStyle(ChartStyle.GREEN, 1.6f, true);
       };
     }
   }
@@ -62,16 +60,13 @@ public record Flow(
     TimeWindows timeline = timeline(period.window(), result.measured());
     List<Availability.Counts> counts = timeline.counts(result);
     List<ServerLoad> servers = result.readings().servers();
+    IntToLongFunction arrived =
+        i -> servers.stream().mapToLong(server -> server.overTime().get(i).arrived()).sum();
     return new Flow(
         period.window(),
         result.measured(),
         rates(timeline, i -> counts.get(i).due()),
-        servers.isEmpty()
-            ? List.of()
-            : rates(
-                timeline,
-                i ->
-                    servers.stream().mapToLong(server -> server.overTime().get(i).arrived()).sum()),
+        servers.isEmpty() ? List.of() : rates(timeline, arrived),
         rates(timeline, i -> counts.get(i).completed()),
         result.faults().stream()
             .filter(fault -> fault.skipped().isEmpty())

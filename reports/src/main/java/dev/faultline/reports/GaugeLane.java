@@ -53,10 +53,7 @@ record GaugeLane(String name, String greatest, List<Step> steps, List<Step> line
         load.whose() + load.worst().map(worst -> ", line: " + worst.name()).orElse(""));
   }
 
-  /**
-   * Describes this gauge for a caption that several gauges share: {@code utilisation max 71 % (mean
-   * of servers)}.
-   */
+  /** Returns the gauge's part of a caption: {@code utilisation max 71 % (mean of servers)}. */
   String inWords() {
     return name + " max " + greatest + (note.isEmpty() ? "" : " (" + note + ")");
   }

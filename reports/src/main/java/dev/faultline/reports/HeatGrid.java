@@ -45,10 +45,7 @@ public record HeatGrid(
         measure, List.copyOf(rows), each, result.readings().period().window(), result.measured());
   }
 
-  /**
-   * Combines several servers into one row. It takes the maximum of their queue lengths, because a
-   * mean would hide a long queue, and the mean of any other measure.
-   */
+  /** Combines servers into one row by their mean; queues by their maximum, to show a long one. */
   private static Row row(List<ServerLoad> servers, LoadMeasure measure, RunResult result) {
     double[] row = new double[servers.getFirst().overTime().size()];
     for (ServerLoad server : servers) {
@@ -81,7 +78,6 @@ public record HeatGrid(
     return measure == LoadMeasure.QUEUE && values().allMatch(value -> scale.shade(value) == 0);
   }
 
-  /** Describes what a row shows. */
   public String caption() {
     if (serversPerRow == 1) {
       return measure.label() + " of each server";

@@ -24,14 +24,11 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
         switch (measure) {
           case QUEUE -> logarithmic(greatest);
           case UTILISATION -> linear(1);
+          // Up to twice the mean at least, so that both higher and lower rates stand out.
           case REQUESTS -> linear(Math.max(0.1, Math.max(greatest, 2 * mean(grids))));
         });
   }
 
-  /**
-   * Returns the mean of all cells in the grids. The scale for request rates reaches at least twice
-   * this mean, so that both higher and lower rates stand out.
-   */
   private static double mean(List<HeatGrid> grids) {
     return grids.stream().flatMapToDouble(HeatGrid::values).average().orElse(0);
   }
@@ -43,10 +40,7 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
         .toList();
   }
 
-  /**
-   * Returns logarithmically spaced shade boundaries for queue lengths, which span orders of
-   * magnitude. The scale reaches at least 20, so that short queues get light shades.
-   */
+  /** Returns log-spaced shade boundaries that reach at least 20, so short queues stay light. */
   private static List<Double> logarithmic(double greatest) {
     List<Integer> factors =
         greatest <= 500 ? List.of(1, 2, 5) : greatest <= 10_000 ? List.of(1, 3) : List.of(1);
@@ -58,7 +52,6 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
     return List.copyOf(bounds);
   }
 
-  /** Returns the number of shades. */
   public int shades() {
     return bounds.size() - 1;
   }
@@ -72,7 +65,6 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
     return shade;
   }
 
-  /** Returns the boundaries between the shades, formatted for display. */
   public List<String> labels() {
     return bounds.stream().map(measure::print).toList();
   }

@@ -40,10 +40,10 @@ final class LanesPlot {
     for (AnnotationLaneLayout.Bar bar : lanes.bars()) {
       draw(g2, bar, area.getX(), top + bar.lane() * height);
     }
-    for (AnnotationLaneLayout.Gauge level : lanes.levels()) {
-      double rest = level.isCompact() ? 0 : (AnnotationLaneLayout.LANES_PER_GAUGE - 1) * height;
-      double y = top + level.lane() * height;
-      draw(g2, level.curve(), area.getX(), y, BAR_HEIGHT + rest);
+    for (AnnotationLaneLayout.Gauge gauge : lanes.gauges()) {
+      double rest = gauge.isCompact() ? 0 : (AnnotationLaneLayout.LANES_PER_GAUGE - 1) * height;
+      double y = top + gauge.lane() * height;
+      draw(g2, gauge.curve(), area.getX(), y, BAR_HEIGHT + rest);
     }
     ChartPainter pen = new ChartPainter(g2, ChartStyle.LANE_FONT, ChartStyle.MUTED_TEXT);
     for (AnnotationLaneLayout.Caption caption : lanes.captions()) {
@@ -54,10 +54,7 @@ final class LanesPlot {
     }
   }
 
-  /**
-   * Draws a gauge's curve. It is filled as a single shape, because it may have a step for every
-   * pixel.
-   */
+  /** Fills a gauge's curve as a single shape, because it may have a step for every pixel. */
   private static void draw(Graphics2D g2, GaugeLane curve, double left, double top, double height) {
     Path2D area = new Path2D.Double();
     for (GaugeLane.Step step : curve.steps()) {

@@ -6,6 +6,8 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
+import dev.faultline.reports.ScatterRenderer.MarkerStyle;
+import dev.faultline.reports.StepRenderer.SeriesStyle;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
@@ -37,17 +39,11 @@ final class LatencyChart {
 
   private static final List<Quantile> SHOWN =
       List.of(
-          new Quantile(
-              "p50", Latency::p50, new StepRenderer.SeriesStyle(ChartStyle.BLACK, 1.8f, false)),
-          new Quantile(
-              "p95", Latency::p95, new StepRenderer.SeriesStyle(ChartStyle.BLUE, 1.6f, false)),
-          new Quantile(
-              "p99", Latency::p99, new StepRenderer.SeriesStyle(ChartStyle.PURPLE, 3f, false)));
+          new Quantile("p50", Latency::p50, new SeriesStyle(ChartStyle.BLACK, 1.8f, false)),
+          new Quantile("p95", Latency::p95, new SeriesStyle(ChartStyle.BLUE, 1.6f, false)),
+          new Quantile("p99", Latency::p99, new SeriesStyle(ChartStyle.PURPLE, 3f, false)));
 
-  /**
-   * The outcomes of operations that the chart distinguishes. Each matches one {@link
-   * OperationClass}, except {@code CUT_OFF}, which covers two.
-   */
+  /** The outcomes of operations that have their own marker in the chart. */
   private enum PlottedOutcome {
     OK,
     REFUSED,
@@ -76,16 +72,14 @@ final class LatencyChart {
       return this == OK ? "slowest" : "some did not succeed";
     }
 
-    ScatterRenderer.SeriesStyle style() {
+    MarkerStyle style() {
       return switch (this) {
-        case OK -> new ScatterRenderer.SeriesStyle(MarkerShape.DOT, ChartStyle.SKY_BLUE);
-        case REFUSED -> new ScatterRenderer.SeriesStyle(MarkerShape.DASH, ChartStyle.GREEN);
-        case CUT_OFF ->
-            new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, ChartStyle.MUTED_TEXT);
-        case NEVER_STARTED ->
-            new ScatterRenderer.SeriesStyle(MarkerShape.DASH, ChartStyle.MUTED_TEXT);
-        case FAILED -> new ScatterRenderer.SeriesStyle(MarkerShape.CROSS, ChartStyle.VERMILION);
-        case TIMED_OUT -> new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, ChartStyle.ORANGE);
+        case OK -> new MarkerStyle(MarkerShape.DOT, ChartStyle.SKY_BLUE);
+        case REFUSED -> new MarkerStyle(MarkerShape.DASH, ChartStyle.GREEN);
+        case CUT_OFF -> new MarkerStyle(MarkerShape.TRIANGLE, ChartStyle.MUTED_TEXT);
+        case NEVER_STARTED -> new MarkerStyle(MarkerShape.DASH, ChartStyle.MUTED_TEXT);
+        case FAILED -> new MarkerStyle(MarkerShape.CROSS, ChartStyle.VERMILION);
+        case TIMED_OUT -> new MarkerStyle(MarkerShape.TRIANGLE, ChartStyle.ORANGE);
       };
     }
   }
@@ -98,9 +92,8 @@ final class LatencyChart {
           PlottedOutcome.REFUSED,
           PlottedOutcome.CUT_OFF);
 
-  /** A latency quantile, such as p99, that is plotted as a line with one value per time window. */
-  private record Quantile(
-      String label, ToLongFunction<Latency> value, StepRenderer.SeriesStyle style) {
+  /** A latency quantile, such as p99, that is plotted as one value per time window. */
+  private record Quantile(String label, ToLongFunction<Latency> value, SeriesStyle style) {
     /** Returns the value in nanoseconds, but at least the axis minimum. */
     double of(Latency latency) {
       return (double) Math.max(LatencyScale.MIN_NANOS, value.applyAsLong(latency));
@@ -112,7 +105,7 @@ final class LatencyChart {
   }
 
   /** The position of a marker; time and latency are in nanoseconds. */
-  private record Point(PlottedOutcome ending, long time, double latency) {}
+  private record Point(PlottedOutcome outcome, long time, double latency) {}
 
   private LatencyChart() {}
 
@@ -140,14 +133,14 @@ final class LatencyChart {
         FAILURES, new ScatterRenderer(UNSUCCESSFUL.stream().map(PlottedOutcome::style).toList()));
     ThresholdLinePainter.add(plot, limits.latency(), nanos -> Math.max(latencies.from(), nanos));
 
-    Optional<WorstSloGateMeasurement> judged =
+    Optional<WorstSloGateMeasurement> checked =
         ChartThresholds.worst(limits.latency(), result)
             .flatMap(ChartThresholds.CheckedLimit::figure);
-    judged.ifPresent(figure ->
+    checked.ifPresent(figure ->
         WorstSpanMarker.add(
             plot, figure, scale, nanos -> Math.clamp(nanos, latencies.from(), latencies.to())));
     List<LegendItem> legend = legend(points, result.hasHistory(), timeline.windows());
-    judged.ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
+    checked.ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
     RunAnnotations annotations = new RunAnnotations(result, scale, List.of(), names);
     return new ChartLayout(result, scenario, finding(result, limits), annotations)
         .chart(
@@ -161,15 +154,10 @@ final class LatencyChart {
     return Math.max(LatencyScale.MIN_NANOS, operation.completed() - operation.intended());
   }
 
-  /** Returns an axis that covers all operations. */
-  static LatencyScale range(List<Operation> history) {
-    long least = Long.MAX_VALUE;
-    long most = 0;
-    for (Operation operation : history) {
-      least = Math.min(least, latency(operation));
-      most = Math.max(most, latency(operation));
-    }
-    return history.isEmpty() ? LatencyScale.empty() : LatencyScale.of(least, most);
+  private static LatencyScale range(List<Operation> history) {
+    LongSummaryStatistics all =
+        history.stream().mapToLong(LatencyChart::latency).summaryStatistics();
+    return history.isEmpty() ? LatencyScale.EMPTY : LatencyScale.of(all.getMin(), all.getMax());
   }
 
   private static LatencyScale rangeOfWindows(List<Optional<Latency>> perWindow) {
@@ -180,7 +168,7 @@ final class LatencyChart {
             .summaryStatistics();
     // Leaves room for the crosses above the slowest operation.
     return all.getCount() == 0
-        ? LatencyScale.empty()
+        ? LatencyScale.EMPTY
         : LatencyScale.of(all.getMin(), all.getMax() + all.getMax() / 3);
   }
 
@@ -202,12 +190,10 @@ final class LatencyChart {
     List<Point> points = new ArrayList<>();
     for (int i = 0; i < counts.size(); i++) {
       long middle = (timeline.windows().start(i) + timeline.end(i)) / 2;
-      latencies
-          .get(i)
-          .ifPresent(latency ->
-              points.add(
-                  new Point(
-                      PlottedOutcome.OK, middle, Math.max(axis.from(), (double) latency.max()))));
+      if (latencies.get(i).isPresent()) {
+        double slowest = (double) latencies.get(i).get().max();
+        points.add(new Point(PlottedOutcome.OK, middle, Math.max(axis.from(), slowest)));
+      }
       if (counts.get(i).succeeded() < counts.get(i).due()) {
         points.add(new Point(PlottedOutcome.FAILED, middle, nearTop));
       }
@@ -216,12 +202,12 @@ final class LatencyChart {
   }
 
   private static XYDataset marks(
-      List<Point> points, TimeScale scale, List<PlottedOutcome> endings) {
+      List<Point> points, TimeScale scale, List<PlottedOutcome> outcomes) {
     DefaultXYDataset dataset = new DefaultXYDataset();
-    for (PlottedOutcome ending : endings) {
-      List<Point> ended = points.stream().filter(point -> point.ending() == ending).toList();
+    for (PlottedOutcome outcome : outcomes) {
+      List<Point> ended = points.stream().filter(point -> point.outcome() == outcome).toList();
       dataset.addSeries(
-          ending.label(),
+          outcome.label(),
           new double[][] {
             ended.stream().mapToDouble(point -> scale.at(point.time())).toArray(),
             ended.stream().mapToDouble(Point::latency).toArray()
@@ -266,7 +252,7 @@ final class LatencyChart {
     return "p99 latency "
         + p99
         + (share < 1 ? " of the " + Units.percent(share) + " that succeeded" : "")
-        + worst.map(judged -> ", " + judged.inWords()).orElse("");
+        + worst.map(checked -> ", " + checked.inWords()).orElse("");
   }
 
   private static String numbers(RunResult result) {
@@ -292,16 +278,15 @@ final class LatencyChart {
         : "";
   }
 
-  /** Returns legend items for the markers and lines that are present. */
   private static List<LegendItem> legend(
       List<Point> points, boolean areOperations, Windows windows) {
     Set<PlottedOutcome> seen = EnumSet.noneOf(PlottedOutcome.class);
-    points.forEach(point -> seen.add(point.ending()));
+    points.forEach(point -> seen.add(point.outcome()));
     List<LegendItem> legend = new ArrayList<>();
-    for (PlottedOutcome ending : seen) {
+    for (PlottedOutcome outcome : seen) {
       legend.add(
           ChartLayout.mark(
-              areOperations ? ending.label() : ending.labelOfWindow(), ending.style()));
+              areOperations ? outcome.label() : outcome.labelOfWindow(), outcome.style()));
     }
     if (seen.contains(PlottedOutcome.OK)) {
       for (Quantile quantile : SHOWN) {

@@ -3,30 +3,18 @@ package dev.faultline.reports;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A logarithmic latency axis with round bounds that covers all values and at least one decade.
- *
- * @param from nanoseconds
- * @param to nanoseconds
- */
+/** A logarithmic latency axis in nanoseconds, with round bounds and at least one decade. */
 record LatencyScale(double from, double to) {
-  /**
-   * The lowest latency on the axis. Shorter ones, such as immediate failures, are drawn at this
-   * value because 0 has no logarithm.
-   */
+  /** The lowest latency on the axis; shorter ones are drawn here, since 0 has no logarithm. */
   static final long MIN_NANOS = 1_000;
 
-  private static final LatencyScale EMPTY = new LatencyScale(1e6, 1e9);
+  /** The axis for a run without operations: 1 ms to 1 s. */
+  static final LatencyScale EMPTY = new LatencyScale(1e6, 1e9);
 
   /** Returns the axis for latencies from {@code least} to {@code most} nanoseconds. */
   static LatencyScale of(long least, long most) {
     double from = roundDown(Math.max(MIN_NANOS, least * 0.9));
     return new LatencyScale(from, Math.max(10 * from, roundUp(Math.max(MIN_NANOS, most) * 1.1)));
-  }
-
-  /** Returns the axis for a run without operations: 1 ms to 1 s. */
-  static LatencyScale empty() {
-    return EMPTY;
   }
 
   /** Returns a copy that is wide enough to show the given limits. */

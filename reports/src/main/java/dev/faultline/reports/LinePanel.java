@@ -47,9 +47,7 @@ final class LinePanel {
     }
   }
 
-  /**
-   * @param room the area for the plot, including its axes and heading
-   */
+  /** Creates a plot that fills {@code room}, including its axes and heading. */
   LinePanel(ChartPainter pen, Rectangle2D room, Along along, MetricAxisScale scale) {
     this.pen = pen;
     this.area =
@@ -63,10 +61,7 @@ final class LinePanel {
     this.isToScale = isToScale(along.stops());
   }
 
-  /**
-   * Returns whether the x values are drawn to scale. Values such as 1, 10, 100, 1000 would bunch up
-   * at one end, so they are spaced evenly instead.
-   */
+  /** Returns false if x values such as 1, 10, 100, 1000 would bunch up and need even spacing. */
   private static boolean isToScale(List<Stop> stops) {
     double span = stops.getLast().position() - stops.getFirst().position();
     return stops.get(stops.size() / 2).position() - stops.getFirst().position() > span / 6;

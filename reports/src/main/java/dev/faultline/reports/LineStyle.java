@@ -9,10 +9,7 @@ import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 
-/**
- * The style of one of many lines. There are more lines than colour-blind-safe colours, so lines of
- * the same colour differ in symbol and dash pattern.
- */
+/** A line's colour, symbol and dashes; there are too few colour-blind-safe colours alone. */
 record LineStyle(int number) {
   static final int SAMPLE_WIDTH = 38;
 

@@ -33,10 +33,7 @@ public record LoadCurve(
         : of(ServerLoad.together("servers", servers), servers, result);
   }
 
-  /**
-   * Returns the load curves of all servers taken together, followed by those of the first few
-   * server groups.
-   */
+  /** Returns the load curves of all servers together, and then of the first few server groups. */
   public static List<LoadCurve> ofGroups(RunResult result) {
     return Stream.concat(
             ofAll(result).stream(),
@@ -84,7 +81,6 @@ public record LoadCurve(
     return measure == LoadMeasure.QUEUE && greatest() <= MIN_NOTABLE;
   }
 
-  /** Describes which servers the curve covers, for a caption. */
   public String whose() {
     return measure == LoadMeasure.REQUESTS ? name + " together" : "mean of " + name + " while up";
   }

@@ -23,7 +23,6 @@ public enum LoadMeasure {
     this.label = label;
   }
 
-  /** Returns the display name. */
   public String label() {
     return label;
   }
@@ -45,8 +44,8 @@ public enum LoadMeasure {
 
   /**
    * Converts the count of the time window at index {@code place} to a rate per second. A last
-   * window of less than half the usual length is combined with the previous one, because it would
-   * be noisy on its own.
+   * window of less than half the usual length would be noisy, so it is combined with the previous
+   * one.
    */
   static double rate(IntToLongFunction count, int place, long window, long until) {
     long nanos = Math.clamp(until - place * window, 1, window);
@@ -56,7 +55,6 @@ public enum LoadMeasure {
         : arrived * NANOS_PER_SECOND / nanos;
   }
 
-  /** Formats a value for display. */
   public String print(double value) {
     return this == UTILISATION ? Math.round(100 * value) + " %" : Units.significant(value);
   }

@@ -54,23 +54,16 @@ enum MarkerShape {
     this.opacity = opacity;
   }
 
-  /**
-   * Returns the stroke for drawing the given number of markers. Markers are larger when there are
-   * few of them.
-   */
+  /** Returns the stroke for this many markers; they are larger when there are few of them. */
   BasicStroke stroke(int marks) {
     return new BasicStroke(
         marks > DENSE_THRESHOLD ? smallWidth : largeWidth, cap, BasicStroke.JOIN_MITER);
   }
 
-  /**
-   * Returns the alpha (0 to 255) of a marker that stands for a single point. Markers that stand for
-   * many points are more opaque.
-   */
+  /** Returns the alpha (0 to 255) of a marker for one point; merged markers are more opaque. */
   int opacity() {
     return opacity;
   }
 
-  /** Adds the outline of one marker to a path. */
   abstract void append(Path2D path, double x, double y);
 }

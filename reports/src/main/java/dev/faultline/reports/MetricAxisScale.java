@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.AxisTicks.Tick;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param place maps a value to its position, from 0 at the start of the axis to 1 at its end
  * @param hasFailures whether the end of the axis stands for operations that never succeeded
  */
-record MetricAxisScale(DoubleUnaryOperator place, List<AxisTicks.Tick> ticks, boolean hasFailures) {
+record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasFailures) {
   /** The position at which finite values end, on an axis that shows failures. */
   static final double FINITE = 0.92;
 
@@ -31,13 +32,13 @@ record MetricAxisScale(DoubleUnaryOperator place, List<AxisTicks.Tick> ticks, bo
             .toList();
     boolean fails = values.contains(Double.POSITIVE_INFINITY);
     LatencyScale range = range(values);
-    List<AxisTicks.Tick> ticks = new ArrayList<>(range.ticks());
+    List<Tick> ticks = new ArrayList<>(range.ticks());
     if (range.to() < 10 * range.from()) {
-      ticks.replaceAll(tick -> new AxisTicks.Tick(tick.value(), time(tick.value())));
+      ticks.replaceAll(tick -> new Tick(tick.value(), time(tick.value())));
     }
     ticks.removeIf(tick -> tick.label().isEmpty());
     if (fails) {
-      ticks.add(new AxisTicks.Tick(Double.POSITIVE_INFINITY, time(Double.POSITIVE_INFINITY)));
+      ticks.add(new Tick(Double.POSITIVE_INFINITY, time(Double.POSITIVE_INFINITY)));
     }
     double length = StrictMath.log(range.to() / range.from()) / (fails ? FINITE : 1);
     return new MetricAxisScale(
@@ -49,10 +50,7 @@ record MetricAxisScale(DoubleUnaryOperator place, List<AxisTicks.Tick> ticks, bo
         fails);
   }
 
-  /**
-   * Returns a latency range that fits the finite values tightly, to keep the lines apart. It spans
-   * at least a factor of 4, so that the axis has two ticks.
-   */
+  /** Fits a range to the finite latencies; it spans a factor of 4 or more, to have two ticks. */
   private static LatencyScale range(List<Double> values) {
     DoubleSummaryStatistics finite =
         values.stream()
@@ -61,7 +59,7 @@ record MetricAxisScale(DoubleUnaryOperator place, List<AxisTicks.Tick> ticks, bo
             .summaryStatistics();
     double from = finite.getMin() / MARGIN;
     return finite.getCount() == 0
-        ? LatencyScale.empty()
+        ? LatencyScale.EMPTY
         : new LatencyScale(from, Math.max(4 * from, finite.getMax() * MARGIN));
   }
 
@@ -75,11 +73,7 @@ record MetricAxisScale(DoubleUnaryOperator place, List<AxisTicks.Tick> ticks, bo
     return linear(0, Math.max(1, greatest), value -> Units.plain(value) + "/s");
   }
 
-  /**
-   * Returns an axis for availability, in nines if a linear axis would hide the differences.
-   *
-   * @param from the highest value at which a linear axis may start
-   */
+  /** Returns an availability axis: in nines, or linear and starting no higher than {@code from}. */
   static MetricAxisScale availability(
       List<SeedSpread> shares, Optional<Double> limit, double from) {
     double least = shares.stream().mapToDouble(SeedSpread::low).min().orElse(0);
@@ -108,7 +102,7 @@ record MetricAxisScale(DoubleUnaryOperator place, List<AxisTicks.Tick> ticks, bo
     return new MetricAxisScale(
         value -> (value / step - first) / (last - first),
         LongStream.rangeClosed(first, last)
-            .mapToObj(i -> new AxisTicks.Tick(i * step, label.apply(i * step)))
+            .mapToObj(i -> new Tick(i * step, label.apply(i * step)))
             .toList(),
         false);
   }

@@ -14,19 +14,13 @@ import java.util.stream.DoubleStream;
 record NinesScale(int first, int last) {
   private static final int MAX_NINES = 7;
 
-  /**
-   * The length of the axis segment from the last tick, such as 99.9 %, to 100 %. The unit is the
-   * distance between two nines.
-   */
+  /** The distance from the last tick, such as 99.9 %, to 100 %; one nine is a distance of 1. */
   private static final double LAST_SEGMENT = 0.6;
 
   /** A tolerance for floating-point error, so that 99.9 % counts as exactly three nines. */
   private static final double EPSILON = 1e-6;
 
-  /**
-   * Returns whether to use a scale in nines: if a limit, or every value, is so near 100 % that a
-   * linear scale would hide it.
-   */
+  /** Returns whether a limit, or every value, is too near 100 % to show on a linear scale. */
   static boolean isPreferable(double least, List<Double> limits) {
     return limits.stream().anyMatch(limit -> limit >= 0.99) || (least >= 0.9 && least < 1);
   }

@@ -24,7 +24,6 @@ public final class OutcomeCurves {
    * @param counts one per availability window
    */
   public record Curve(String key, String label, List<Long> counts) {
-    /** Returns how many transactions had this outcome in the whole run. */
     public long total() {
       return counts.stream().mapToLong(Long::longValue).sum();
     }
@@ -60,10 +59,7 @@ public final class OutcomeCurves {
     return curves.stream().filter(curve -> curve.total() > 0).toList();
   }
 
-  /**
-   * Returns the label for transactions that have no business outcome. It names what happened to
-   * them in the words of the run's summary: {@code timed out or never started}.
-   */
+  /** Labels the transactions that got no business outcome: {@code timed out or never started}. */
   private static String withoutOutcome(ClassCounts counts) {
     String classes =
         Arrays.stream(OperationClass.values())

@@ -12,9 +12,8 @@ import org.jfree.chart.plot.XYPlot;
 
 /** A JFreeChart annotation that lets a callback draw into the plot area. */
 final class PlotOverlayAnnotation extends AbstractXYAnnotation {
-  private static final long serialVersionUID = 1;
 
-  private final transient BiConsumer<Graphics2D, Rectangle2D> drawing;
+  private final BiConsumer<Graphics2D, Rectangle2D> drawing;
 
   PlotOverlayAnnotation(BiConsumer<Graphics2D, Rectangle2D> drawing) {
     this.drawing = drawing;

@@ -1,9 +1,6 @@
 package dev.faultline.reports;
 
-/**
- * Thrown when a report cannot be produced. The message is one sentence for the user. It never
- * affects the run's verdict.
- */
+/** A report could not be produced. The message is for the user; the verdict is unaffected. */
 public final class ReportException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

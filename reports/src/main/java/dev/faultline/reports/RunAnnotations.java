@@ -4,6 +4,8 @@ import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.metrics.Availability.Outage;
+import dev.faultline.reports.AnnotationLaneLayout.Span;
+import dev.faultline.reports.AnnotationLaneLayout.SpanType;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
@@ -22,26 +24,21 @@ import org.jfree.chart.plot.ValueMarker;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.Layer;
 
-/** Annotates a chart with the run's faults, recovery phase, leaders and violations. */
-final class RunAnnotations {
+/** Annotates a chart with the run's faults, recovery phase, leaders, gauges and violations. */
+record RunAnnotations(
+    RunResult result,
+    NodeNames names,
+    List<Violation> violations,
+    long end,
+    TimeScale scale,
+    List<LeaderSpan> leaders,
+    List<Outage> outages,
+    List<GaugeLane> gauges,
+    int maxGauges) {
   private static final BasicStroke VIOLATION_STROKE = new BasicStroke(2f);
   private static final BasicStroke RECOVERY_STROKE =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 10f, new float[] {4, 3}, 0);
 
-  private final List<FaultSpan> faults;
-  private final List<Violation> violations;
-  private final long warmUp;
-  private final long duration;
-  private final long end;
-  private final boolean chartsRecovery;
-  private final TimeScale scale;
-  private final List<LeaderSpan> leaders;
-  private final List<Outage> outages;
-  private final List<GaugeLane> levels;
-  private final int maxGauges;
-  private final NodeNames names;
-
-  /** Annotates a single run, with the given outages. */
   RunAnnotations(RunResult result, TimeScale scale, List<Outage> outages, NodeNames names) {
     this(
         result,
@@ -63,43 +60,13 @@ final class RunAnnotations {
         AnnotationLaneLayout.MAX_GAUGES);
   }
 
-  private RunAnnotations(
-      RunResult result,
-      NodeNames names,
-      List<Violation> violations,
-      long end,
-      TimeScale scale,
-      List<LeaderSpan> leaders,
-      List<Outage> outages,
-      List<GaugeLane> levels,
-      int maxGauges) {
-    this.faults = List.copyOf(result.faults());
-    this.violations = List.copyOf(violations);
-    this.warmUp = result.readings().period().from();
-    this.duration = result.duration();
-    this.end = end;
-    this.chartsRecovery = result.hasHistory();
-    this.scale = scale;
-    this.leaders = List.copyOf(leaders);
-    this.outages = List.copyOf(outages);
-    this.levels = List.copyOf(levels);
-    this.maxGauges = maxGauges;
-    this.names = names;
-  }
-
-  /**
-   * Returns the annotations for a comparison of runs: only the faults, which all the runs share, up
-   * to the end of the longest run.
-   */
+  /** Annotates a comparison: only the faults, which all runs share, up to the end of the scale. */
   static RunAnnotations common(RunResult one, TimeScale scale, NodeNames names) {
     return new RunAnnotations(
         one, names, List.of(), scale.end(), scale, List.of(), List.of(), List.of(), 0);
   }
 
-  /**
-   * Returns annotations that show the faults and the load per server group, for a chart whose
-   * height grows with the number of lanes.
-   */
+  /** Annotates the servers chart with the faults, the leaders and the load of each server group. */
   static RunAnnotations ofGroups(RunResult result, TimeScale scale, NodeNames names) {
     List<GaugeLane> loads =
         LoadCurve.ofGroups(result).stream()
@@ -118,22 +85,20 @@ final class RunAnnotations {
         loads.size());
   }
 
-  TimeScale scale() {
-    return scale;
-  }
-
-  /** Returns whether the time axis includes a recovery phase. */
   private boolean hasRecovery() {
-    return duration > 0 && duration < end;
+    return result.duration() > 0 && result.duration() < end;
   }
 
-  /** Returns legend items for the annotations that are present. */
+  private long warmUp() {
+    return result.readings().period().from();
+  }
+
   List<LegendItem> legend() {
     List<LegendItem> legend = new ArrayList<>();
-    if (warmUp > 0) {
+    if (warmUp() > 0) {
       legend.add(ChartLayout.area("warm-up, not in the figures", ChartStyle.WARM_UP_BAR));
     }
-    if (faults.stream().anyMatch(fault -> fault.skipped().isEmpty())) {
+    if (result.faults().stream().anyMatch(fault -> fault.skipped().isEmpty())) {
       legend.add(ChartLayout.area("fault active", ChartStyle.FAULT_BAR));
     }
     if (hasRecovery()) {
@@ -147,18 +112,18 @@ final class RunAnnotations {
 
   /** Adds the annotations to a data plot as bands and lines. */
   void mark(XYPlot plot) {
-    if (warmUp > 0) {
-      behind(plot, area(0, scale.at(warmUp), ChartStyle.WARM_UP_BAND));
+    if (warmUp() > 0) {
+      behind(plot, area(0, scale.at(warmUp()), ChartStyle.WARM_UP_BAND));
     }
-    for (FaultBands.Band band : FaultBands.of(faults, scale)) {
+    for (FaultBands.Band band : FaultBands.of(result.faults(), scale)) {
       behind(
           plot,
           area(
               scale.atPixel(band.from()), scale.atPixel(band.to()), ChartStyle.band(band.depth())));
     }
     if (hasRecovery()) {
-      behind(plot, area(scale.at(duration), scale.max(), ChartStyle.RECOVERY_BAND));
-      behind(plot, line(duration, ChartStyle.FAULT_EDGE, RECOVERY_STROKE));
+      behind(plot, area(scale.at(result.duration()), scale.max(), ChartStyle.RECOVERY_BAND));
+      behind(plot, line(result.duration(), ChartStyle.FAULT_EDGE, RECOVERY_STROKE));
     }
     for (Outage outage : outages) {
       behind(plot, area(scale.at(outage.from()), scale.at(outage.to()), ChartStyle.OUTAGE_BAND));
@@ -175,59 +140,46 @@ final class RunAnnotations {
     }
   }
 
-  /** Returns the labelled lanes that go above the plots. */
   AnnotationLaneLayout lanes() {
-    List<AnnotationLaneLayout.Span> spans = new ArrayList<>();
-    faults.forEach(fault -> spans.add(span(fault)));
-    if (warmUp > 0) {
-      spans.add(span(AnnotationLaneLayout.SpanType.WARM_UP, "", "warm-up", 0, warmUp));
+    List<Span> spans = new ArrayList<>();
+    result.faults().forEach(fault -> spans.add(span(fault)));
+    if (warmUp() > 0) {
+      spans.add(span(SpanType.WARM_UP, "", "warm-up", 0, warmUp()));
     }
     if (hasRecovery()) {
       String label = end > scale.end() ? "recovery until " + Units.duration(end) : "recovery";
-      spans.add(
-          span(
-              AnnotationLaneLayout.SpanType.RECOVERY,
-              "",
-              chartsRecovery ? label : label + ", not charted",
-              duration,
-              end));
+      String note = result.hasHistory() ? "" : ", not charted";
+      spans.add(span(SpanType.RECOVERY, "", label + note, result.duration(), end));
     }
-    spans.addAll(leaders());
+    spans.addAll(leaderSpans());
     for (Outage outage : outages) {
       String length = Units.duration(outage.to() - outage.from());
-      spans.add(span(AnnotationLaneLayout.SpanType.OUTAGE, "", length, outage.from(), outage.to()));
+      spans.add(span(SpanType.OUTAGE, "", length, outage.from(), outage.to()));
     }
-    spans.addAll(violations());
+    spans.addAll(violationSpans());
     return AnnotationLaneLayout.of(
-        spans, levels, maxGauges, label -> LabelTextFitter.width(label, ChartStyle.LANE_FONT));
+        spans, gauges, maxGauges, label -> LabelTextFitter.width(label, ChartStyle.LANE_FONT));
   }
 
-  private AnnotationLaneLayout.Span span(FaultSpan fault) {
+  private Span span(FaultSpan fault) {
     // A crash is labelled "crash n4", a partition only "n1 | n2 n3".
     String label = names.in(fault.label());
     String name = label.startsWith(fault.kind()) ? label : fault.kind() + " " + label;
     return fault.skipped().isEmpty()
-        ? span(AnnotationLaneLayout.SpanType.FAULT, fault.kind(), name, fault.from(), fault.to())
+        ? span(SpanType.FAULT, fault.kind(), name, fault.from(), fault.to())
         : span(
-            AnnotationLaneLayout.SpanType.SKIPPED_FAULT,
-            fault.kind(),
-            name + " (skipped)",
-            fault.from(),
-            fault.from());
+            SpanType.SKIPPED_FAULT, fault.kind(), name + " (skipped)", fault.from(), fault.from());
   }
 
-  /**
-   * Returns a time span for each period of leadership. A second leader in the same term, which is a
-   * protocol bug, is marked so that it gets a separate lane.
-   */
-  private List<AnnotationLaneLayout.Span> leaders() {
-    List<AnnotationLaneLayout.Span> spans = new ArrayList<>();
+  /** Returns a span per leadership; a second leader in a term (a bug) gets a separate lane. */
+  private List<Span> leaderSpans() {
+    List<Span> spans = new ArrayList<>();
     Map<Long, NodeId> first = new HashMap<>();
     for (LeaderSpan leader : leaders) {
-      AnnotationLaneLayout.SpanType type =
+      SpanType type =
           leader.node().equals(first.computeIfAbsent(leader.term(), term -> leader.node()))
-              ? AnnotationLaneLayout.SpanType.LEADER
-              : AnnotationLaneLayout.SpanType.SECOND_LEADER;
+              ? SpanType.LEADER
+              : SpanType.SECOND_LEADER;
       String label = leader.node() + " (" + leader.term() + ")";
       spans.add(span(type, leader.node().name(), label, leader.from(), leader.to()));
     }
@@ -235,25 +187,24 @@ final class RunAnnotations {
   }
 
   /** Returns one span per failed check, at its first violation. */
-  private List<AnnotationLaneLayout.Span> violations() {
+  private List<Span> violationSpans() {
     Map<String, List<Violation>> checks = new LinkedHashMap<>();
     for (Violation violation : violations) {
       checks.computeIfAbsent(violation.check(), check -> new ArrayList<>()).add(violation);
     }
-    List<AnnotationLaneLayout.Span> spans = new ArrayList<>();
+    List<Span> spans = new ArrayList<>();
     checks.forEach((check, found) -> {
       long time = found.getFirst().time();
       String label = found.size() == 1 ? check : check + " ×" + found.size();
-      spans.add(span(AnnotationLaneLayout.SpanType.VIOLATION, check, label, time, time));
+      spans.add(span(SpanType.VIOLATION, check, label, time, time));
     });
     return spans;
   }
 
-  private AnnotationLaneLayout.Span span(
-      AnnotationLaneLayout.SpanType type, String kind, String label, long from, long to) {
+  private Span span(SpanType type, String kind, String label, long from, long to) {
     double begin =
         Math.min(scale.pixel(from), ChartStyle.PLOT_WIDTH - AnnotationLaneLayout.MIN_WIDTH);
-    return new AnnotationLaneLayout.Span(type, kind, label, begin, scale.pixel(to));
+    return new Span(type, kind, label, begin, scale.pixel(to));
   }
 
   private static void behind(XYPlot plot, Marker marker) {

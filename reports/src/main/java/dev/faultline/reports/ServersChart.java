@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.plot.XYPlot;
 
-/**
- * Charts server load over time: a small curve per server group, and a heat map each for queue
- * length, utilisation and request rate.
- */
+/** Charts queue length, utilisation and request rate over time, per group and per server. */
 final class ServersChart {
   private static final int MAX_ROWS = 100;
 
@@ -22,19 +19,19 @@ final class ServersChart {
   private static final int MAP_HEIGHT = 200;
 
   private final RunResult result;
-  private final ChartLayout frame;
+  private final ChartLayout layout;
   private final List<ChartLayout.Panel> panels = new ArrayList<>();
 
   /** Creates the chart for a run, whose servers must have workers. */
   ServersChart(RunResult result, String scenario, NodeNames names) {
     TimeScale scale = TimeScale.until(result.measured());
     this.result = result;
-    this.frame =
+    this.layout =
         new ChartLayout(
             result, scenario, finding(result), RunAnnotations.ofGroups(result, scale, names));
     List<HeatGrid> grids = HeatGrid.worthShowing(result, MAX_ROWS);
     int leastMap =
-        (frame.minHeight() - frame.heightOfStack(List.of())) / grids.size() - HeatMap.KEY_HEIGHT;
+        (layout.minHeight() - layout.heightOfStack(List.of())) / grids.size() - HeatMap.KEY_HEIGHT;
     for (HeatGrid grid : grids) {
       HeatMap map = new HeatMap(grid, HeatScale.of(List.of(grid)));
       int rows = grid.rows().size();
@@ -48,7 +45,7 @@ final class ServersChart {
   }
 
   ChartWithHeight chart() {
-    return frame.stack(numbers(), panels);
+    return layout.stack(numbers(), panels);
   }
 
   private static String finding(RunResult result) {

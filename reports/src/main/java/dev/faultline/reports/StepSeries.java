@@ -15,11 +15,7 @@ final class StepSeries {
     this.scale = scale;
   }
 
-  /**
-   * Adds a series, with a point at each end of each window.
-   *
-   * @param value maps a window's index to its value, or to {@code NaN} for none
-   */
+  /** Adds a series; {@code value} maps a time window's index to its value, or to NaN for none. */
   StepSeries add(String name, IntToDoubleFunction value) {
     Windows windows = timeline.windows();
     double[] times = new double[2 * windows.count()];

@@ -13,10 +13,8 @@ import java.util.List;
  */
 public record SuccessCurve(
     List<Double> heights, boolean isNines, List<Label> ticks, List<Label> limits) {
-  /** An axis label at a height. */
   public record Label(double at, String text) {}
 
-  /** Returns the curve of a run. */
   public static SuccessCurve of(Availability availability, ChartThresholds limits) {
     List<Counts> windows = availability.perWindow();
     SuccessRateAxis axis = SuccessRateAxis.of(windows, limits.availability());

@@ -40,10 +40,7 @@ record SuccessRateAxis(Optional<NinesScale> nines) {
     return 100 * nines.map(scale -> scale.at(share)).orElse(share);
   }
 
-  /**
-   * Returns the chart axis. It extends a little above 100 %, so that a line at 100 % is not
-   * clipped.
-   */
+  /** Returns the axis, which ends a little above 100 % so that a line at 100 % is not clipped. */
   NumberAxis axis() {
     return AxisTicks.linear(
         nines.isPresent() ? "success (nines)" : "success share", 0, 103, ticks());

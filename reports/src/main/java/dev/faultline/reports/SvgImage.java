@@ -18,19 +18,12 @@ import org.w3c.dom.Node;
 final class SvgImage {
   private static final String NAMESPACE = "http://www.w3.org/2000/svg";
 
-  /**
-   * The font families of the SVG. Labels are positioned for DejaVu Sans; the fallback Verdana has
-   * the same character widths.
-   */
+  /** Labels are positioned for DejaVu Sans; the fallback Verdana has the same character widths. */
   private static final String FONTS = "DejaVu Sans,Verdana,sans-serif";
 
   private SvgImage() {}
 
-  /**
-   * Records the drawing.
-   *
-   * @param title read out by screen readers and shown by browsers
-   */
+  /** Returns the drawing as SVG, with a title for screen readers and browsers. */
   static String of(Consumer<Graphics2D> drawing, String title, int height) {
     Document document = emptyDocument();
     SVGGeneratorContext context = SVGGeneratorContext.createDefault(document);
@@ -54,10 +47,7 @@ final class SvgImage {
     return text.append('\n').toString();
   }
 
-  /**
-   * A graphics context that records drawing as SVG. It uses fractional font metrics, so that labels
-   * have the same positions as in the PNG.
-   */
+  /** Records drawing as SVG, with fractional font metrics so that labels sit as in the PNG. */
   private static final class Recorder extends SVGGraphics2D {
     Recorder(SVGGeneratorContext context) {
       super(context, false);
@@ -77,10 +67,7 @@ final class SvgImage {
     }
   }
 
-  /**
-   * Serializes an SVG node as XML. Batik's own writer is not used, because it uses the system's
-   * line separator and adds a needless DTD.
-   */
+  /** Writes a node as XML. Batik's writer would use the system's line separator and add a DTD. */
   private static void write(Node node, StringBuilder text) {
     if (!(node instanceof Element element)) {
       text.append(escaped(node.getNodeValue()));

@@ -5,7 +5,7 @@ import dev.faultline.reports.SweepView.Measured;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
-/** The bar charts of a sweep, with one row per compared point. */
+/** The bar charts of a sweep, with one row per combination of settings that is compared. */
 record SweepBars(SweepView view) {
   private static final int NAMES = 300;
   private static final int NUMBER = 72;
@@ -14,16 +14,10 @@ record SweepBars(SweepView view) {
   /** Bars longer than this multiple of the shortest are clipped, to keep the others readable. */
   private static final int OUTLIER = 25;
 
-  /**
-   * The factor by which the latency scale extends past a check's limit, so that a clipped bar
-   * visibly crosses the limit line.
-   */
+  /** The latency axis ends this factor beyond a limit, so that a clipped bar crosses the limit. */
   private static final double PAST_LIMIT = 1.2;
 
-  /**
-   * Returns a chart that ranks the sweep's points by p99 latency, with their other measurements
-   * beside the bars.
-   */
+  /** Returns a chart that ranks the combinations of settings by p99 latency, with a table. */
   SweepLayout ranking() {
     return new SweepLayout(
         view,

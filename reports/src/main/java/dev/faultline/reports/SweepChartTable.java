@@ -8,10 +8,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * A table in a sweep chart, with one row for each point (combination of settings) that is compared.
- * It is drawn column by column.
- */
+/** A table in a sweep chart, with a row per combination of settings; drawn column by column. */
 record SweepChartTable(ChartPainter pen, List<Entry> entries) {
 
   private static final int HEAD = 28;
@@ -39,7 +36,6 @@ record SweepChartTable(ChartPainter pen, List<Entry> entries) {
     each((entry, y) -> pen.text(entry.name(), left, y, room));
   }
 
-  /** Draws each entry's rank, starting at 1. */
   void ranks(double right) {
     each((entry, y) -> pen.bold().before(Integer.toString(entries.indexOf(entry) + 1), right, y));
   }

@@ -8,10 +8,7 @@ import java.util.Optional;
 
 /** Draws the charts of a sweep. Works without a display. */
 public final class SweepCharts {
-  /**
-   * The maximum number of lines in a chart, so that they stay distinguishable and their legend fits
-   * beside it.
-   */
+  /** The most lines in a chart, so that they stay distinguishable and their legend fits. */
   public static final int MOST_LINES = 12;
 
   /** The names of all charts that a sweep may have; the first shows the main result. */
@@ -27,46 +24,42 @@ public final class SweepCharts {
    * @throws ReportException if they cannot be drawn or written
    */
   public static List<String> write(SweepView view, Path directory) {
-    Map<String, SweepLayout> sheets = new LinkedHashMap<>();
+    Map<String, SweepLayout> layouts = new LinkedHashMap<>();
     Charts.write(
         files -> {
           // Layout measures text, so it must run after the check for fonts.
-          sheets.putAll(sheets(view));
-          for (Map.Entry<String, SweepLayout> sheet : sheets.entrySet()) {
-            Charts.draw(
-                sheet.getKey(),
-                sheet.getValue().chart(),
-                sheet.getValue().height(),
-                view.scenario(),
-                files);
+          layouts.putAll(layouts(view));
+          for (Map.Entry<String, SweepLayout> layout : layouts.entrySet()) {
+            SweepLayout each = layout.getValue();
+            Charts.draw(layout.getKey(), each.chart(), each.height(), view.scenario(), files);
           }
         },
         directory);
-    return NAMES.stream().filter(sheets::containsKey).toList();
+    return NAMES.stream().filter(layouts::containsKey).toList();
   }
 
-  private static Map<String, SweepLayout> sheets(SweepView view) {
-    Map<String, SweepLayout> sheets = new LinkedHashMap<>();
+  private static Map<String, SweepLayout> layouts(SweepView view) {
+    Map<String, SweepLayout> layouts = new LinkedHashMap<>();
     if (view.compared().isEmpty()) {
-      return sheets;
+      return layouts;
     }
     SweepBars bars = new SweepBars(view);
     Optional<SweepLines> lines = view.along().map(along -> new SweepLines(view, along));
-    sheets.put("sweep", lines.map(SweepLines::overview).orElseGet(bars::ranking));
-    lines.ifPresent(each -> sheets.put("latency", each.latency()));
-    sheets.put("distribution", new SweepLatencyPercentileChart(view).sheet());
-    sheets.put(
+    layouts.put("sweep", lines.map(SweepLines::overview).orElseGet(bars::ranking));
+    lines.ifPresent(each -> layouts.put("latency", each.latency()));
+    layouts.put("distribution", new SweepLatencyPercentileChart(view).layout());
+    layouts.put(
         "availability",
         lines
             .filter(SweepLines::differInAvailability)
             .map(SweepLines::availability)
             .orElseGet(bars::availability));
     if (view.compared().stream().anyMatch(entry -> entry.load().isPresent())) {
-      sheets.put("servers", new SweepServerLoadChart(view).sheet());
+      layouts.put("servers", new SweepServerLoadChart(view).layout());
     }
     if (view.compared().stream().anyMatch(entry -> entry.flow().isPresent())) {
-      sheets.put("goodput", new SweepGoodputChart(view).sheet());
+      layouts.put("goodput", new SweepGoodputChart(view).layout());
     }
-    return sheets;
+    return layouts;
   }
 }

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Charts offered load, attempts and goodput for each compared point, all on one scale. */
+/** Charts offered load, attempts and goodput for each combination of settings, on one scale. */
 final class SweepGoodputChart {
   private static final int TOP = SweepLayout.TOP + 16;
   private static final int HEIGHT = 180;
@@ -40,7 +40,7 @@ final class SweepGoodputChart {
     return entries.stream().flatMap(entry -> entry.flow().stream());
   }
 
-  SweepLayout sheet() {
+  SweepLayout layout() {
     return new SweepLayout(
         view,
         "Goodput over time"

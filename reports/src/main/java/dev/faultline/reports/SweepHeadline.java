@@ -8,10 +8,7 @@ final class SweepHeadline {
   /** A p99 latency within this factor of the lowest one counts as a tie. */
   private static final double TIE_FACTOR = 1.05;
 
-  /**
-   * Replaces {@link #TIE_FACTOR} for a sweep with one seed. It is larger because a single seed does
-   * not show how much results vary.
-   */
+  /** The wider tie factor for a sweep with one seed, which does not show how much results vary. */
   private static final double TIE_FACTOR_ONE_SEED = 1.25;
 
   private SweepHeadline() {}
@@ -54,10 +51,7 @@ final class SweepHeadline {
         + (best.point().holds() ? describeTies(close) : ", but not all its checks hold");
   }
 
-  /**
-   * Returns the headline for a sweep over one setting; {@code holding} describes the values of the
-   * setting at which all checks pass.
-   */
+  /** Headlines a sweep of one setting; {@code holding} names the values that pass all checks. */
   static String ofLine(String setting, String holding) {
     // A lower bound already names its setting; the remark after it is left to the tables.
     if (holding.startsWith("with ")) {

@@ -11,19 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Plots the latency distribution of each compared point of a sweep. The percentile axis puts 90, 99
- * and 99.9 equally far apart.
- */
+/** Plots latency by percentile for each combination of settings; the x axis is in nines. */
 final class SweepLatencyPercentileChart {
   private static final int HEIGHT = 480;
   private static final int NUMBER = 64;
   private static final List<Double> LABELLED = List.of(10.0, 50.0, 90.0, 99.0, 99.9, 99.99);
 
-  /**
-   * The minimum number of operations above a high percentile for it to be plotted; with fewer it is
-   * too noisy.
-   */
+  /** A high percentile with fewer operations above it than this is too noisy to plot. */
   private static final int MIN_TAIL_SAMPLES = 3;
 
   private final SweepView view;
@@ -45,7 +39,7 @@ final class SweepLatencyPercentileChart {
             percent <= 90 || point.operations() * (1 - percent / 100) >= MIN_TAIL_SAMPLES);
   }
 
-  SweepLayout sheet() {
+  SweepLayout layout() {
     return new SweepLayout(
         view,
         "Latency distribution"

@@ -11,11 +11,7 @@ import org.jfree.chart.plot.Plot;
 import org.jfree.chart.plot.PlotRenderingInfo;
 import org.jfree.chart.plot.PlotState;
 
-/**
- * Lays out a sweep chart: the title and subtitle, the drawing, and a footnote.
- *
- * @param bottom the y coordinate at which the drawing ends; it starts at {@link #TOP}
- */
+/** A sweep chart: title, subtitle, a drawing from {@link #TOP} to {@code bottom}, and footnote. */
 record SweepLayout(
     SweepView view, String title, String footnote, int bottom, Consumer<ChartPainter> drawing) {
   static final int LEFT = 28;
@@ -24,36 +20,26 @@ record SweepLayout(
   static final int TOP = 72;
 
   private static final int FOOT = 36;
+  private static final String FAILED_IS_SLOWEST =
+      "In percentiles a failed operation is the slowest. ";
 
-  /** Returns the footnote for a latency chart. */
   static String latencyFootnote(SweepView view, String spread) {
     return "Percentiles are of all operations: one that failed counts as slower than any that succeeded. "
         + seedsFootnote(view, "Median", spread);
   }
 
-  /**
-   * Returns the footnote for a chart that shows both latency and availability. It says how each of
-   * them is aggregated over seeds, since the two differ.
-   */
+  /** Returns a footnote that says how latency and availability are each aggregated over seeds. */
   static String combinedFootnote(
       SweepView view, SweepMeasure latency, SweepMeasure availability, String spread) {
     String failed =
         latency.isScoped()
             ? "Unanswered operations count with the time they waited. "
-            : "In percentiles a failed operation is the slowest. ";
+            : FAILED_IS_SLOWEST;
     if (view.seeds() == 1) {
       return failed + seedsFootnote(view, "", spread);
     }
-    return failed
-        + "Of "
-        + Units.count(view.seeds(), "seed")
-        + ": "
-        + latency.middle()
-        + " latency, "
-        + availability.middle()
-        + " availability; "
-        + spread
-        + " cover all seeds.";
+    String statistics = latency.middle() + " latency, " + availability.middle() + " availability";
+    return failed + overSeeds(view, statistics, spread);
   }
 
   /** Returns the footnote for a latency chart beside a table of percentiles and availability. */
@@ -61,13 +47,13 @@ record SweepLayout(
     if (view.seeds() == 1) {
       return latencyFootnote(view, spread);
     }
-    return "In percentiles a failed operation is the slowest. Of "
-        + Units.count(view.seeds(), "seed")
-        + ": "
-        + (latency.isScoped() ? "the worst is plotted, and the table has " : "")
-        + "median latency, mean availability; "
-        + spread
-        + " cover all seeds.";
+    String worst = latency.isScoped() ? "the worst is plotted, and the table has " : "";
+    return FAILED_IS_SLOWEST + overSeeds(view, worst + "median latency, mean availability", spread);
+  }
+
+  private static String overSeeds(SweepView view, String statistics, String spread) {
+    String seeds = Units.count(view.seeds(), "seed");
+    return "Of " + seeds + ": " + statistics + "; " + spread + " cover all seeds.";
   }
 
   static String seedsFootnote(SweepView view, String middle, String spread) {
@@ -103,12 +89,11 @@ record SweepLayout(
 
   /** JFreeChart cannot put tables beside plots, so this plot draws the whole image itself. */
   private static final class FullImagePlot extends Plot {
-    private static final long serialVersionUID = 1;
 
-    private final transient SweepLayout sheet;
+    private final SweepLayout layout;
 
-    FullImagePlot(SweepLayout sheet) {
-      this.sheet = sheet;
+    FullImagePlot(SweepLayout layout) {
+      this.layout = layout;
     }
 
     @Override
@@ -119,7 +104,7 @@ record SweepLayout(
     @Override
     public void draw(
         Graphics2D g2, Rectangle2D area, Point2D anchor, PlotState parent, PlotRenderingInfo info) {
-      sheet.draw(new ChartPainter(g2, ChartStyle.SUBTITLE_FONT, ChartStyle.TEXT));
+      layout.draw(new ChartPainter(g2, ChartStyle.SUBTITLE_FONT, ChartStyle.TEXT));
     }
   }
 }

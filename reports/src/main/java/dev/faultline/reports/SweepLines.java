@@ -23,10 +23,7 @@ record SweepLines(SweepView view, Along along) {
   private static final int LEGEND_ROW = 20;
   private static final String HOLLOW = " Hollow: not all checks hold.";
 
-  /**
-   * Returns the sweep's main chart: the p99 latency against the swept setting. Beside it is a
-   * ranking of the lines or, if there is only one line, its availability.
-   */
+  /** Plots p99 latency against the swept setting, beside a ranking or one line's availability. */
   SweepLayout overview() {
     return new SweepLayout(
         view,
@@ -80,25 +77,24 @@ record SweepLines(SweepView view, Along along) {
   }
 
   /**
-   * Returns a chart of three latency percentiles on one scale. If a gate with {@code window} or
-   * {@code during} has the latency limit that is missed most often, its measurement gets a further
-   * panel.
+   * Plots p50, p99 and p99.9 latency on one scale. A fourth panel shows the value of a per-window
+   * or per-fault gate, if that gate is the latency check that fails most often.
    */
   SweepLayout latency() {
-    SweepMeasure judged = SweepMeasure.latency(view);
+    SweepMeasure gated = SweepMeasure.latency(view);
     List<SweepMeasure> measures =
         Stream.concat(
                 PERCENTILES.stream().map(percent -> SweepMeasure.percentile(view, percent)),
-                Stream.of(judged).filter(SweepMeasure::isScoped))
+                Stream.of(gated).filter(SweepMeasure::isScoped))
             .toList();
     return withLegend(
         "Latency against "
             + along.name()
             + ": "
-            + (judged.isScoped() ? judged.heading() : "p99")
+            + (gated.isScoped() ? gated.heading() : "p99")
             + " "
-            + SweepView.range(view.pointsOfLines(), judged::at, MetricAxisScale::time),
-        judged.isScoped() && view.seeds() > 1
+            + SweepView.range(view.pointsOfLines(), gated::at, MetricAxisScale::time),
+        gated.isScoped() && view.seeds() > 1
             ? "Of "
                 + Units.count(view.seeds(), "seed")
                 + ": the median, in the last panel the worst; bands cover all seeds."

@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The quantity that a panel or a bar of a sweep chart shows, such as p99 latency or availability.
+ * The metric that a panel or a bar of a sweep chart shows, such as p99 latency or availability.
  *
- * @param isScoped whether it comes from a gate with {@code window} or {@code during}
+ * @param isScoped whether it is the worst value of a per-window or per-fault gate
  */
 record SweepMeasure(
     Measure measure,
@@ -32,15 +32,12 @@ record SweepMeasure(
         false);
   }
 
-  /**
-   * Returns the latency measure whose limit is violated at the most points of the sweep; by default
-   * the p99.
-   */
+  /** Returns the latency metric whose limit is missed most often in the sweep; by default p99. */
   static SweepMeasure latency(SweepView view) {
     return mostMissed(view, percentile(view, 99));
   }
 
-  /** Returns the availability measure whose limit is violated at the most points of the sweep. */
+  /** Returns the availability metric whose limit is missed most often in the sweep. */
   static SweepMeasure availability(SweepView view) {
     Optional<Double> limit = view.availabilityLimit();
     String heading = limit.isPresent() ? "availability" : "operations that succeeded";
@@ -49,10 +46,7 @@ record SweepMeasure(
         new SweepMeasure(Measure.AVAILABILITY, heading, Measured::availability, limit, false));
   }
 
-  /**
-   * Chooses among the gates of the same kind and the whole-run measure {@code whole}. Returns the
-   * one whose limit is violated at the most points of the sweep; the first on a tie.
-   */
+  /** Returns the whole-run metric or a gate on it: whichever misses its limit most often. */
   private static SweepMeasure mostMissed(SweepView view, SweepMeasure whole) {
     List<Measured> points =
         view.lines().isEmpty()
@@ -87,17 +81,13 @@ record SweepMeasure(
         .isPresent();
   }
 
-  /** Returns the limit as an axis tick. */
   Optional<AxisTicks.Tick> tick() {
     return limit.map(it ->
         new AxisTicks.Tick(
             it, measure == Measure.LATENCY ? MetricAxisScale.time(it) : NinesScale.label(it)));
   }
 
-  /**
-   * Returns the name of the statistic that summarizes this measure over seeds: {@code worst},
-   * {@code median} or {@code mean}.
-   */
+  /** Names the statistic over seeds: {@code worst}, {@code median} or {@code mean}. */
   String middle() {
     if (isScoped) {
       return "worst";
@@ -105,7 +95,6 @@ record SweepMeasure(
     return measure == Measure.LATENCY ? "median" : "mean";
   }
 
-  /** Returns the measure's name for the start of a title. */
   String title() {
     if (measure == Measure.LATENCY) {
       return heading;

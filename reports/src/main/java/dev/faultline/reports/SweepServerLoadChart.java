@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** Draws a small heat map of server load for each compared point, all on one scale. */
+/** Draws a small heat map of server load for each combination of settings, on one scale. */
 final class SweepServerLoadChart {
   private static final int MAPS_TOP = SweepLayout.TOP + HeatMap.KEY_HEIGHT;
   private static final int MAP_HEIGHT = 200;
@@ -33,7 +33,7 @@ final class SweepServerLoadChart {
     this.height = rows * Math.clamp(MAP_HEIGHT / rows, 1, MAX_ROW_HEIGHT);
   }
 
-  SweepLayout sheet() {
+  SweepLayout layout() {
     return new SweepLayout(
         view,
         "Load per server over time"

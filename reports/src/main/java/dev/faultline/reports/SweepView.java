@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * @param along the setting on the x axis; empty if there are only points
  * @param lines sorted best first; empty without {@code along}
  * @param compared each line's point at one x value, best first; or the points of the only line
- * @param at that x value with its setting, or the server utilisation at all points
+ * @param at where the points are compared, as text: that x value, or their common utilisation
  * @param limits the latency limits of the checks, by percentile
  * @param availabilityLimit the minimum availability that the checks allow
- * @param gates the gates with {@code window} or {@code during} that were measured at every point
+ * @param gates the per-window and per-fault gates that were measured at every point
  */
 public record SweepView(
     String scenario,
@@ -36,21 +36,7 @@ public record SweepView(
     Optional<Double> availabilityLimit,
     List<Gate> gates) {
 
-  /** Creates a view without any gate that has {@code window} or {@code during}. */
-  public SweepView(
-      String scenario,
-      List<String> facts,
-      long seeds,
-      Optional<Along> along,
-      List<Line> lines,
-      List<Entry> compared,
-      Optional<String> at,
-      Map<Double, Double> limits,
-      Optional<Double> availabilityLimit) {
-    this(scenario, facts, seeds, along, lines, compared, at, limits, availabilityLimit, List.of());
-  }
-
-  /** Creates a view without an availability limit. */
+  /** Creates a view without an availability limit and without per-window or per-fault gates. */
   public SweepView(
       String scenario,
       List<String> facts,
@@ -60,12 +46,11 @@ public record SweepView(
       List<Entry> compared,
       Optional<String> at,
       Map<Double, Double> limits) {
-    this(scenario, facts, seeds, along, lines, compared, at, limits, Optional.empty());
+    this(scenario, facts, seeds, along, lines, compared, at, limits, Optional.empty(), List.of());
   }
 
   /**
-   * A gate that limits a measurement in part of a run, selected by {@code window} or {@code
-   * during}.
+   * An SLO gate that must hold in each time window or during each fault.
    *
    * @param key see {@link WorstSloGateMeasurement#key}
    * @param heading for example {@code p99 in the worst 10 s}
@@ -76,11 +61,7 @@ public record SweepView(
   /** The x axis: a setting with at least two values, ascending. */
   public record Along(String name, List<Stop> stops) {}
 
-  /**
-   * One value on the x axis.
-   *
-   * @param remark a note below its label
-   */
+  /** One value on the x axis; {@code remark} is printed below its label. */
   public record Stop(double position, String label, String remark) {}
 
   /**
@@ -134,10 +115,7 @@ public record SweepView(
       boolean holds,
       boolean isBroken,
       Map<String, SeedSpread> judged) {
-    /**
-     * Creates the measurements for a sweep without any gate that has {@code window} or {@code
-     * during}.
-     */
+    /** Creates the measurements of a sweep that has no per-window or per-fault gate. */
     public Measured(
         int place,
         SortedMap<Double, SeedSpread> latency,
@@ -161,10 +139,7 @@ public record SweepView(
     return along.isPresent() && at.isEmpty();
   }
 
-  /**
-   * Returns the end of a heading that says where the points are compared: "at" one value, or "by"
-   * the setting on the x axis.
-   */
+  /** Returns the end of a heading: " at" the compared x value, " by" the x setting, or nothing. */
   String where() {
     return at.map(value -> " at " + value)
         .or(() -> along.map(axis -> " by " + axis.name()))

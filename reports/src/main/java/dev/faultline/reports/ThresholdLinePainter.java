@@ -18,11 +18,7 @@ final class ThresholdLinePainter {
 
   private ThresholdLinePainter() {}
 
-  /**
-   * Adds the lines on top of the data.
-   *
-   * @param onAxis converts a limit to a value on the plot's axis
-   */
+  /** Adds the lines on top of the data; {@code onAxis} converts a limit to an axis value. */
   static void add(XYPlot plot, List<ChartThresholds.Line> lines, DoubleUnaryOperator onAxis) {
     if (!lines.isEmpty()) {
       plot.addAnnotation(

@@ -4,33 +4,20 @@ import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.simulation.RunResult;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/**
- * The time axis of a run: from 0 to its end, in a unit that suits its length.
- *
- * @param unit as printed: {@code ms}, {@code s}
- * @param nanosPerUnit length of the unit
- * @param end the end of the axis, virtual nanoseconds; at least 1
- */
+/** The time axis of a run, from 0 to {@code end} (virtual nanoseconds, at least 1). */
 record TimeScale(String unit, long nanosPerUnit, long end) {
   private static final long MILLIS = 1_000_000L;
   private static final long SECONDS = 1_000 * MILLIS;
   private static final long MINUTES = 60 * SECONDS;
   private static final int MAX_STEPS = 12;
 
-  /**
-   * Sets the margin that keeps the last event visible: the axis extends past that event by the
-   * event's time divided by this number.
-   */
+  /** The axis is extended by its length divided by this, so that the last event stays visible. */
   private static final int MARGIN_DIVISOR = 50;
 
-  /**
-   * Limits the idle period that is drawn at the end of a run. It is left out if it is longer than
-   * the active period divided by this number.
-   */
+  /** An idle period at a run's end is cut off if it exceeds the active period divided by this. */
   private static final int IDLE_DIVISOR = 2;
 
   /** Returns the time axis for a run, leaving out a long idle period at its end. */
@@ -120,11 +107,6 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
   }
 
   List<AxisTicks.Tick> ticks() {
-    double step = AxisTicks.step(max(), MAX_STEPS);
-    List<AxisTicks.Tick> ticks = new ArrayList<>();
-    for (int i = 0; i * step <= max(); i++) {
-      ticks.add(new AxisTicks.Tick(i * step, Units.plain(i * step)));
-    }
-    return ticks;
+    return AxisTicks.upTo(max(), MAX_STEPS);
   }
 }

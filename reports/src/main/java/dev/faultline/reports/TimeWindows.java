@@ -33,7 +33,6 @@ record TimeWindows(Windows windows, long until) {
     return result.traffic().outcomes().total() > 0;
   }
 
-  /** Returns the end time of a window. */
   long end(int window) {
     return Math.min(until, windows.start(window + 1));
   }
@@ -45,16 +44,13 @@ record TimeWindows(Windows windows, long until) {
         : padded(result.traffic().latencyPerWindow(), Optional.empty());
   }
 
-  /** Returns the operation counts per window. */
   List<Availability.Counts> counts(RunResult result) {
     return result.hasHistory()
         ? Availability.perWindow(result.history(), result.readings().ledger(), until, windows)
         : padded(result.availability().perWindow(), new Availability.Counts(0, 0, 0));
   }
 
-  /**
-   * Pads a list to one value per time window, because one run may have stopped before the others.
-   */
+  /** Pads a list to one value per time window, since a run may have stopped before the others. */
   private <T> List<T> padded(List<T> values, T padding) {
     return Stream.concat(values.stream(), Stream.generate(() -> padding))
         .limit(windows.count())

@@ -6,7 +6,6 @@ import dev.faultline.metrics.Windows;
 public final class Units {
   private static final String[] TIME = {"ns", "µs", "ms", "s"};
 
-  /** The separator between the figures of a line. */
   static final String DOT = " · ";
 
   private static final double MINUTE = 60e9;
@@ -14,12 +13,7 @@ public final class Units {
 
   private Units() {}
 
-  /**
-   * Formats a duration with three significant digits: {@code 1.25 ms}, {@code 87.2 s}, {@code 2.5
-   * min}.
-   *
-   * @param nanos at least 0
-   */
+  /** Formats nanoseconds (at least 0) with three digits: {@code 1.25 ms}, {@code 2.5 min}. */
   public static String duration(long nanos) {
     if (nanos >= 2 * HOUR) {
       return significant(nanos / HOUR) + " h";
@@ -59,11 +53,7 @@ public final class Units {
     return count(number) + " " + noun + (number == 1 ? "" : "s");
   }
 
-  /**
-   * Formats a fraction as a percentage, rounded down so that only 1 gives {@code 100 %}.
-   *
-   * @param share 0 to 1
-   */
+  /** Formats a fraction in [0, 1] as a percentage, rounded down so only 1 gives {@code 100 %}. */
   public static String percent(double share) {
     // The epsilon corrects floating-point error: 0.29 * 10000 = 2899.9999999999995.
     return fixed((long) Math.floor(share * 10_000 + 1e-9), 2) + " %";

@@ -7,36 +7,29 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * The worst measurement that a gate with {@code window} or {@code during} saw in a run, such as the
- * p99 latency in the worst 10 s.
+ * The worst value that a per-window or per-fault SLO gate measured in a run, such as the p99
+ * latency in the worst 10 s.
  *
  * @param key the name of the check, with a number appended if an earlier check has the same name
  */
 public record WorstSloGateMeasurement(String key, WorstSpan span) {
-  /**
-   * Returns the worst measurement of each gate with {@code window} or {@code during}, in the order
-   * of the run's checks.
-   */
+  /** Returns the worst value of each per-window or per-fault gate, in the order of the checks. */
   public static List<WorstSloGateMeasurement> of(RunResult result) {
     List<String> keys = keys(result.checks().stream().map(CheckResult::name).toList());
     List<WorstSloGateMeasurement> figures = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      String key = keys.get(i);
-      result
-          .checks()
-          .get(i)
-          .worst()
-          .ifPresent(span -> figures.add(new WorstSloGateMeasurement(key, span)));
+      Optional<WorstSpan> worst = result.checks().get(i).worst();
+      if (worst.isPresent()) {
+        figures.add(new WorstSloGateMeasurement(keys.get(i), worst.get()));
+      }
     }
     return figures;
   }
 
-  /**
-   * Makes check names unique by appending a number to repeated ones. Names repeat if, for example,
-   * two gates differ only in their window length.
-   */
+  /** Numbers repeated check names, as of two gates that differ only in their window length. */
   public static List<String> keys(List<String> checks) {
     Map<String, Integer> seen = new HashMap<>();
     List<String> keys = new ArrayList<>();

@@ -8,21 +8,14 @@ import org.jfree.chart.LegendItem;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleEdge;
 
-/**
- * Marks the time interval in which a gate's measurement was worst, with a horizontal bar at the
- * measured value.
- */
+/** Marks the time interval in which an SLO gate measured its worst value, with a horizontal bar. */
 final class WorstSpanMarker {
   private static final float WIDTH = 3;
   private static final int END = 6;
 
   private WorstSpanMarker() {}
 
-  /**
-   * Adds the marker to a plot.
-   *
-   * @param onAxis converts the measured value to a value on the plot's axis
-   */
+  /** Adds the marker to a plot; {@code onAxis} converts the measured value to an axis value. */
   static void add(
       XYPlot plot, WorstSloGateMeasurement figure, TimeScale scale, DoubleUnaryOperator onAxis) {
     WorstSpan span = figure.span();

@@ -209,8 +209,8 @@ class AnnotationLaneLayoutTest {
     }
     AnnotationLaneLayout lanes = levels(curves);
 
-    assertThat(lanes.levels()).extracting(AnnotationLaneLayout.Gauge::curve).isEqualTo(curves);
-    for (AnnotationLaneLayout.Gauge level : lanes.levels()) {
+    assertThat(lanes.gauges()).extracting(AnnotationLaneLayout.Gauge::curve).isEqualTo(curves);
+    for (AnnotationLaneLayout.Gauge level : lanes.gauges()) {
       int last = level.lane() + (level.isCompact() ? 0 : AnnotationLaneLayout.LANES_PER_GAUGE - 1);
       assertThat(lanes.captions())
           .noneMatch(caption -> level.lane() <= caption.lane() && caption.lane() <= last)
@@ -261,7 +261,7 @@ class AnnotationLaneLayoutTest {
   private static AnnotationLaneLayout lanes(Span... spans) {
     List<Span> byTime = new ArrayList<>(List.of(spans));
     byTime.sort(Comparator.comparingDouble(Span::from));
-    return AnnotationLaneLayout.of(byTime, AnnotationLaneLayoutTest::width);
+    return AnnotationLaneLayout.of(byTime, List.of(), 0, AnnotationLaneLayoutTest::width);
   }
 
   private static Span leader(String node, long term, double from, double to) {

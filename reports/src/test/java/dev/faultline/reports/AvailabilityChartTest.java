@@ -92,7 +92,9 @@ class AvailabilityChartTest {
       run.operation(i * MILLIS, MILLIS, ok());
       run.operation(9 * SECONDS + i * MILLIS, MILLIS, ok());
     }
-    String svg = new String(ChartImage.svg(Drawn.availability(run.result(), "x"), "x"), UTF_8);
+    String svg =
+        new String(
+            ChartImage.svg(Drawn.availability(run.result(), "x"), "x", ChartStyle.HEIGHT), UTF_8);
     Matcher line =
         Pattern.compile("stroke=\"rgb\\(0,114,178\\)\"[^>]*><path[^>]* d=\"([^\"]*)\"")
             .matcher(svg);

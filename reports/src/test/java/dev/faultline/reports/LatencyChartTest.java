@@ -83,7 +83,9 @@ class LatencyChartTest {
 
   @Test
   void noHaloOfALineHidesAnotherLine() {
-    String svg = new String(ChartImage.svg(Drawn.latency(SampleRun.typical(), "x"), "x"), UTF_8);
+    String svg =
+        new String(
+            ChartImage.svg(Drawn.latency(SampleRun.typical(), "x"), "x", ChartStyle.HEIGHT), UTF_8);
     assertThat(svg.lastIndexOf("stroke-opacity=\"0.75\""))
         .isPositive()
         .isLessThan(svg.indexOf("stroke=\"rgb(204,121,167)\""));

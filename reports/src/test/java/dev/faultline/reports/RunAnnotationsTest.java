@@ -53,11 +53,11 @@ class RunAnnotationsTest {
 
     assertThat(lanes.names())
         .containsExactly("", "leader (term)", "inDoubt", "(max 4)", "violations");
-    assertThat(lanes.levels())
+    assertThat(lanes.gauges())
         .singleElement()
         .extracting(AnnotationLaneLayout.Gauge::lane)
         .isEqualTo(2);
-    assertThat(lanes.levels().getFirst().curve().steps())
+    assertThat(lanes.gauges().getFirst().curve().steps())
         .as("the peak of a moment has a column; what the recovery adds is cut off at the top")
         .containsExactly(
             new GaugeLane.Step(90, 91, 1),
@@ -75,9 +75,9 @@ class RunAnnotationsTest {
         new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
             .lanes();
 
-    assertThat(lanes.levels()).hasSize(5);
+    assertThat(lanes.gauges()).hasSize(5);
     assertThat(lanes.names()).endsWith("level4", "level5", "+ 2 gauges");
-    assertThat(lanes.levels()).allMatch(AnnotationLaneLayout.Gauge::isCompact);
+    assertThat(lanes.gauges()).allMatch(AnnotationLaneLayout.Gauge::isCompact);
   }
 
   @Test
@@ -87,7 +87,7 @@ class RunAnnotationsTest {
         new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
             .lanes();
 
-    int first = lanes.levels().getFirst().lane();
+    int first = lanes.gauges().getFirst().lane();
     assertThat(lanes.nameCentre(first + 1) - lanes.nameCentre(first))
         .isLessThan(lanes.nameCentre(first + 2) - lanes.nameCentre(first + 1));
   }

@@ -26,7 +26,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** Invents results of runs that look like real ones; the same every time. */
-final class SampleRun {
+public final class SampleRun {
   static final long MILLIS = 1_000_000L;
   static final long SECONDS = 1_000 * MILLIS;
 
@@ -48,7 +48,7 @@ final class SampleRun {
   }
 
   /** Five nodes, a partition, a crashed leader, a pause; 200 operations per second for 60 s. */
-  static RunResult typical() {
+  public static RunResult typical() {
     return new SampleRun(60 * SECONDS, 64 * SECONDS)
         .fault("partition", "n1 n2 | n3 n4 n5", 10 * SECONDS, 25 * SECONDS)
         .fault("crash", "crash n4", 32 * SECONDS, 35 * SECONDS)

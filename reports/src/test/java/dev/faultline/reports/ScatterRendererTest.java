@@ -40,7 +40,7 @@ class ScatterRendererTest {
   }
 
   private static long marks(RunResult result) {
-    byte[] svg = ChartImage.svg(Drawn.latency(result, "x"), "x");
+    byte[] svg = ChartImage.svg(Drawn.latency(result, "x"), "x", ChartStyle.HEIGHT);
     return MARK.matcher(new String(svg, StandardCharsets.UTF_8)).results().count();
   }
 

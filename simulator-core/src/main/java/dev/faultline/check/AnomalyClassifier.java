@@ -14,41 +14,33 @@ import java.util.function.Function;
  * Classifies the anomaly of a non-linearizable history. The violation's message is left unchanged,
  * because stored failures are matched by it.
  */
-final class AnomalyClassifier<S, O, R> {
-  private final Model<S, O, R> model;
-
-  private final List<Operation> history;
-
-  AnomalyClassifier(SubHistory<S, O, R> part) {
-    this.model = part.model();
-    this.history = part.effective();
-  }
+record AnomalyClassifier<S, O, R>(SubHistory<S, O, R> part) {
 
   Anomaly of(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
     // A write that occurs twice in a value misleads the search about the order of the others.
     return repeatedIn(prefix.next()).orElseGet(() -> byKind(found, prefix));
   }
 
-  /**
-   * Finds a write that was applied twice, by undoing one by one the writes (such as appends) that
-   * built the value that {@code reader} saw.
-   */
+  /** Finds a write, such as an append, that occurs twice in the value that {@code reader} saw. */
   private Optional<Anomaly> repeatedIn(Operation reader) {
     List<Operation> varying =
-        history.stream().filter(each -> effect(each) instanceof Model.Effect.Varies).toList();
+        part.effective().stream()
+            .filter(each -> part.effect(each) instanceof Model.Effect.Varies)
+            .toList();
     Function<S, List<Integer>> authors =
-        model.authors(varying.stream().map(this::request).toList());
+        part.model().authors(varying.stream().map(part::request).toList());
     Set<S> whole = new HashSet<>();
-    whole.add(model.initial());
-    for (Operation each : history) {
-      if (effect(each) instanceof Model.Effect.Leaves<S> leaves) {
+    whole.add(part.model().initial());
+    for (Operation each : part.effective()) {
+      if (part.effect(each) instanceof Model.Effect.Leaves<S> leaves) {
         whole.add(leaves.state());
-      } else if (effect(each) instanceof Model.Effect.MayLeave<S> may) {
+      } else if (part.effect(each) instanceof Model.Effect.MayLeave<S> may) {
         whole.add(may.state());
       }
     }
     Set<Long> seen = new HashSet<>();
-    Optional<S> state = result(reader).flatMap(result -> model.needs(request(reader), result));
+    Optional<S> state =
+        part.result(reader).flatMap(result -> part.model().needs(part.request(reader), result));
     while (state.isPresent()) {
       S left = state.get();
       List<Operation> writers =
@@ -71,7 +63,7 @@ final class AnomalyClassifier<S, O, R> {
         return Optional.of(new Anomaly(headline, reader, List.of(writer, reader)));
       }
       state =
-          effect(writer) instanceof Model.Effect.Varies<S> varies
+          part.effect(writer) instanceof Model.Effect.Varies<S> varies
               ? varies.from().apply(left)
               : Optional.empty();
     }
@@ -79,12 +71,8 @@ final class AnomalyClassifier<S, O, R> {
   }
 
   private boolean mayLeave(Operation operation, S state) {
-    return effect(operation) instanceof Model.Effect.Varies<S> varies
+    return part.effect(operation) instanceof Model.Effect.Varies<S> varies
         && varies.mayLeave().test(state);
-  }
-
-  private Model.Effect<S> effect(Operation operation) {
-    return model.effect(request(operation), result(operation));
   }
 
   private Anomaly byKind(NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
@@ -127,9 +115,8 @@ final class AnomalyClassifier<S, O, R> {
   }
 
   /**
-   * Builds an anomaly and picks the operation to blame: the first one whose result cannot be
-   * linearized if it is part of the contradiction, otherwise the last one in the contradiction to
-   * return a result.
+   * Builds an anomaly. It blames the first operation that cannot be linearized if that is among the
+   * conflicting ones, and otherwise the last of them to return a result.
    */
   private static Anomaly anomaly(
       String headline, NonLinearizableSubset found, LongestLinearizablePrefix prefix) {
@@ -148,7 +135,7 @@ final class AnomalyClassifier<S, O, R> {
   private String outdated(NonLinearizableSubset found) {
     Operation last = found.named().getLast();
     String sequence = sequence(found.named());
-    if (effect(last) instanceof Model.Effect.Nothing || fitsAsRead(last)) {
+    if (part.effect(last) instanceof Model.Effect.Nothing || fitsAsRead(last)) {
       return "Stale read: " + sequence;
     }
     // The state before a blind write is only inferred from another operation's result.
@@ -157,13 +144,10 @@ final class AnomalyClassifier<S, O, R> {
         : "Lost or reordered write: " + sequence + ", but " + describe(found.witnesses().getLast());
   }
 
-  /**
-   * Returns whether an operation's result shows that it left the state unchanged, like a read. This
-   * is for models that do not declare the {@link Model.Effect} of their operations.
-   */
+  /** Returns whether the result shows that the operation only read, if the model does not say. */
   private boolean fitsAsRead(Operation operation) {
-    return result(operation)
-        .flatMap(result -> model.needs(request(operation), result))
+    return part.result(operation)
+        .flatMap(result -> part.model().needs(part.request(operation), result))
         .filter(state -> after(state, operation).equals(Optional.of(state)))
         .isPresent();
   }
@@ -183,7 +167,7 @@ final class AnomalyClassifier<S, O, R> {
     }
     List<S> states = states(prefix.order());
     S latest = states.getLast();
-    boolean twice = after(model.stepUnseen(latest, request(next)), next).isPresent();
+    boolean twice = after(part.model().stepUnseen(latest, part.request(next)), next).isPresent();
     Optional<Anomaly> stale = stale(prefix.order(), states, next);
     if (stale.isPresent() && !twice) {
       return stale.get();
@@ -232,7 +216,7 @@ final class AnomalyClassifier<S, O, R> {
   /** Returns the state before each operation, followed by the final state. */
   private List<S> states(List<Operation> order) {
     List<S> states = new ArrayList<>();
-    states.add(model.initial());
+    states.add(part.model().initial());
     for (Operation operation : order) {
       S state = states.getLast();
       states.add(after(state, operation).orElse(state));
@@ -242,16 +226,13 @@ final class AnomalyClassifier<S, O, R> {
 
   /** Returns the next state; empty if the operation cannot return its result in this state. */
   private Optional<S> after(S state, Operation operation) {
-    Optional<R> result = result(operation);
+    Optional<R> result = part.result(operation);
     return result.isPresent()
-        ? model.step(state, request(operation), result.get())
-        : Optional.of(model.stepUnseen(state, request(operation)));
+        ? part.model().step(state, part.request(operation), result.get())
+        : Optional.of(part.model().stepUnseen(state, part.request(operation)));
   }
 
-  /**
-   * Describes consecutive operations without repeating the client or the verb: {@code "c2 read v5,
-   * then nothing"}.
-   */
+  /** Describes operations without repeating client or verb: {@code "c2 read v5, then nothing"}. */
   private String sequence(List<Operation> operations) {
     StringBuilder text = new StringBuilder(describe(operations.getFirst()));
     for (int i = 1; i < operations.size(); i++) {
@@ -274,18 +255,6 @@ final class AnomalyClassifier<S, O, R> {
   }
 
   private String words(Operation operation) {
-    return model.describeBriefly(request(operation), result(operation));
-  }
-
-  @SuppressWarnings("unchecked") // a history of a service holds the service's operations
-  private O request(Operation operation) {
-    return (O) operation.operation();
-  }
-
-  @SuppressWarnings("unchecked") // and their results
-  private Optional<R> result(Operation operation) {
-    return operation.outcome() instanceof Outcome.Ok<?> ok
-        ? Optional.of((R) ok.result())
-        : Optional.empty();
+    return part.model().describeBriefly(part.request(operation), part.result(operation));
   }
 }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The backtracking stack of the linearizability search. Each entry (decision) is a choice of the
- * next operation to linearize. It stores the model state, the number of operations linearized so
+ * The backtracking stack of the linearizability search. Each entry is a decision about which
+ * operation to linearize next. It stores the model state, the number of operations linearized so
  * far, and the candidate operations, which are collected in stages.
  */
 final class BacktrackingStack {
@@ -17,7 +17,6 @@ final class BacktrackingStack {
     CERTAIN,
     /** Operations that may never take effect. */
     UNCERTAIN,
-    /** All candidates have been collected. */
     OVER
   }
 
@@ -41,7 +40,6 @@ final class BacktrackingStack {
     return size == 0;
   }
 
-  /** Returns the model state at the top decision. */
   int state() {
     return state[size - 1];
   }
@@ -56,11 +54,8 @@ final class BacktrackingStack {
     return preferred[size - 1];
   }
 
-  /**
-   * Pushes a decision with its first candidate operation, which may be {@link
-   * HistoryPartition#NONE}.
-   */
-  void open(int inState, int afterPlaced, int candidate) {
+  /** Pushes a decision with its first candidate operation, which may be {@code NONE}. */
+  void push(int modelState, int placedSoFar, int candidate) {
     if (size == state.length) {
       state = Arrays.copyOf(state, size * 2);
       placed = Arrays.copyOf(placed, size * 2);
@@ -69,8 +64,8 @@ final class BacktrackingStack {
       first = Arrays.copyOf(first, size * 2);
       next = Arrays.copyOf(next, size * 2);
     }
-    state[size] = inState;
-    placed[size] = afterPlaced;
+    state[size] = modelState;
+    placed[size] = placedSoFar;
     preferred[size] = candidate;
     stage[size] = 0;
     first[size] = pooled;
@@ -80,24 +75,17 @@ final class BacktrackingStack {
     }
   }
 
-  /** Pops the top decision. */
-  void close() {
+  void pop() {
     size--;
     pooled = first[size];
   }
 
-  /**
-   * Takes the next untried candidate operation of the top decision; {@link HistoryPartition#NONE}
-   * if there is none.
-   */
+  /** Takes the top decision's next untried operation; {@code NONE} if there is none. */
   int next() {
     return next[size - 1] < pooled ? pool[next[size - 1]++] : NONE;
   }
 
-  /**
-   * Discards the top decision's candidate operations, which have all been tried, and returns which
-   * kind of candidates to collect next.
-   */
+  /** Discards the top decision's tried operations, and returns which kind to collect next. */
   Stage nextStage() {
     int now = stage[size - 1];
     pooled = next[size - 1] = first[size - 1];
@@ -105,10 +93,7 @@ final class BacktrackingStack {
     return STAGES.get(now);
   }
 
-  /**
-   * Adds operation {@code i} to the top decision's untried candidates, which stay sorted by
-   * ascending {@code preferences}.
-   */
+  /** Adds operation {@code i} to the top decision's candidates, in order of {@code preferences}. */
   void offer(int i, long[] preferences) {
     add(i);
     int at = pooled - 1;

@@ -9,8 +9,7 @@ import org.apiguardian.api.API;
  * @param name {@code raft/election-safety}, {@code linearizable}, {@code availability}
  * @param evaluations how many facts, operations or samples it evaluated
  * @param why one sentence that explains a verdict other than pass, or says what a gate measured
- * @param worst the time interval that decided the verdict of a gate with {@code window} or {@code
- *     during}
+ * @param worst the time interval that decided the verdict of a per-window or per-fault gate
  */
 @API(status = API.Status.STABLE)
 public record CheckResult(
@@ -19,10 +18,7 @@ public record CheckResult(
     long evaluations,
     Optional<String> why,
     Optional<WorstSpan> worst) {
-  /**
-   * Creates a check result without a {@link WorstSpan}, which only gates with {@code window} or
-   * {@code during} have.
-   */
+  /** Creates a result without a {@link WorstSpan}, as for a check on the whole run. */
   public CheckResult(String name, Verdict verdict, long evaluations, Optional<String> why) {
     this(name, verdict, evaluations, why, Optional.empty());
   }

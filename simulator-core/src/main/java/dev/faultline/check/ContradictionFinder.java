@@ -27,10 +27,7 @@ final class ContradictionFinder {
     this.clusters = new OperationClustersByState(partition);
   }
 
-  /**
-   * Tries each kind of contradiction in turn, and returns the earliest instance of the first kind
-   * that it finds.
-   */
+  /** Returns the earliest instance of the first kind of contradiction that occurs, if any. */
   Optional<NonLinearizableSubset> find() {
     int[] needing = lastNeeding();
     return readBeforeWrite()
@@ -40,10 +37,7 @@ final class ContradictionFinder {
         .or(this::bothOrders);
   }
 
-  /**
-   * Finds an operation that observed a state before any operation that could produce that state was
-   * invoked.
-   */
+  /** Finds a read of a state that completed before any write of that state was invoked. */
   private Optional<NonLinearizableSubset> readBeforeWrite() {
     return IntStream.range(0, partition.completed())
         .filter(i -> partition.needed(i) != NONE && isTooEarly(i, partition.needed(i)))
@@ -74,10 +68,7 @@ final class ContradictionFinder {
         : contradiction(Kind.NEVER_WRITTEN, who + ", but nobody ever wrote what it found", i);
   }
 
-  /**
-   * Finds an operation that observed a state after another operation of the same {@linkplain
-   * OperationClustersByState cluster} had overwritten it.
-   */
+  /** Finds a stale read: a state was observed after a state derived from it had been observed. */
   private Optional<NonLinearizableSubset> staleWithinCluster(int[] last) {
     int[] first = firstToSeeOrPass();
     return IntStream.range(0, partition.knownStates())
@@ -119,10 +110,7 @@ final class ContradictionFinder {
         other);
   }
 
-  /**
-   * Finds a write that ran entirely within a time in which the operations of one {@linkplain
-   * OperationClustersByState cluster} must have taken effect, although none of them observed it.
-   */
+  /** Finds an unobserved write that ran entirely within the time span of a cluster. */
   private Optional<NonLinearizableSubset> unobservedChange() {
     return IntStream.range(0, partition.completed())
         .filter(i -> clusters.of(i) == NONE && partition.alwaysChanges(i))
@@ -132,10 +120,7 @@ final class ContradictionFinder {
         .map(i -> describeUnobservedChange(i, spanAround(i)));
   }
 
-  /**
-   * Returns the {@linkplain OperationClustersByState cluster} whose time span strictly contains
-   * operation {@code i}, or {@code NONE}.
-   */
+  /** Returns the cluster whose time span strictly contains operation {@code i}, or {@code NONE}. */
   private int spanAround(int i) {
     int span = clusters.furthestOf(clusters.spansBefore(partition.invoked(i)));
     return span != NONE && clusters.lastBegin(span) > partition.returned(i) ? span : NONE;
@@ -145,10 +130,7 @@ final class ContradictionFinder {
     return describeInversion(firstToEnd(span), i, firstToBeginAfter(i, span));
   }
 
-  /**
-   * Two operations that observed states in the wrong order: {@code first} ended before {@code last}
-   * began, but saw the newer state.
-   */
+  /** Operation {@code first} ended before {@code last} began, but observed the newer state. */
   private record Inversion(int first, int last) {}
 
   /**
@@ -166,10 +148,7 @@ final class ContradictionFinder {
     return last;
   }
 
-  /**
-   * Returns, for each state, the earliest-completing operation that observed that state or a state
-   * derived from it.
-   */
+  /** Returns, per state, the first operation to complete that saw it or a state derived from it. */
   private int[] firstToSeeOrPass() {
     int[] first = noneForEachState();
     IntStream.range(0, partition.completed())
@@ -192,10 +171,7 @@ final class ContradictionFinder {
     return operations;
   }
 
-  /**
-   * Finds two {@linkplain OperationClustersByState clusters of operations} of which each would have
-   * to precede the other.
-   */
+  /** Finds two clusters of operations that would each have to precede the other. */
   private Optional<NonLinearizableSubset> bothOrders() {
     int[] spans = clusters.spans();
     // If two spans overlap, the later one starts inside the earlier one.
@@ -213,11 +189,7 @@ final class ContradictionFinder {
         .map(this::describeBothOrders);
   }
 
-  /**
-   * Two {@linkplain OperationClustersByState clusters of operations} to test for a conflict: one
-   * that has a time span, and one with an operation invoked after that span starts. Each is
-   * identified by its first state.
-   */
+  /** Two clusters of operations that may overlap in time, each identified by its first state. */
   private record Pair(int span, int state) {}
 
   private int spanBefore(int state) {
@@ -274,10 +246,7 @@ final class ContradictionFinder {
         last);
   }
 
-  /**
-   * Returns the earliest-completing operation in the cluster of this state; {@code NONE} for the
-   * initial state.
-   */
+  /** Returns the first operation to complete in this cluster; {@code NONE} for the initial one. */
   private int firstToEnd(int state) {
     return state == partition.initial()
         ? NONE
@@ -297,16 +266,12 @@ final class ContradictionFinder {
     return clusters.members(state).boxed();
   }
 
-  /**
-   * Creates a contradiction between these operations, and adds as evidence the operations whose
-   * results reveal the states that they saw or produced.
-   */
+  /** Creates a contradiction between operations, citing the reads that reveal their states. */
   private NonLinearizableSubset contradiction(Kind kind, String message, int... operations) {
     int[] others =
         Arrays.stream(operations)
             .map(partition::witness)
-            .filter(i ->
-                i != NONE && Arrays.stream(operations).noneMatch(knownStates -> knownStates == i))
+            .filter(i -> i != NONE && Arrays.stream(operations).noneMatch(named -> named == i))
             .distinct()
             .toArray();
     String shown =

@@ -16,10 +16,6 @@ import java.util.stream.IntStream;
  * One partition of a history, with operations and states numbered for the search. Operations with a
  * result come first, then those with an unknown outcome, each by invocation. Failed operations are
  * omitted, as are those with an unknown outcome that only read or whose effect was not observed.
- *
- * @param <S> the states of the model
- * @param <O> its operations
- * @param <R> its results
  */
 final class HistoryPartition<S, O, R> {
   /** Marks the absence of a state or an operation. */
@@ -28,26 +24,21 @@ final class HistoryPartition<S, O, R> {
   /** The value of {@link #produced} for an operation that never changes the state. */
   static final int NOTHING = -2;
 
-  /**
-   * Values of {@link #produced} at or below this one mark an operation whose resulting state
-   * depends on the previous state, such as an append.
-   */
+  /** {@link #produced} is at most this if the new state depends on the old, as with an append. */
   static final int VARIES = -3;
 
   /** The completion time of an operation with an unknown outcome. */
   static final long NEVER = Long.MAX_VALUE;
 
-  /**
-   * The approximate memory of one cached state transition, in 64-bit words. The next constant is
-   * the overhead of one state.
-   */
+  /** The approximate memory of a cached state transition and of a state, in 64-bit words. */
   private static final long STEP_WORDS = 4;
 
   private static final long STATE_WORDS = 8;
 
+  private final SubHistory<S, O, R> part;
   private final Model<S, O, R> model;
   private final Operation[] operations;
-  private final List<Operation> failed;
+
   private final int completed;
   private final long[] invoked;
   private final long[] returned;
@@ -63,36 +54,25 @@ final class HistoryPartition<S, O, R> {
   private final LongIntMap steps;
   private final int initial;
   private final StateProducerIndex<S> producers;
-  private final OperationEffectInference deductions;
+  private final OperationEffectInference inference;
   private final int knownStates;
   private int indistinctId = NONE;
 
-  /**
-   * The memory that computed states retain, in 64-bit words. The next field counts the words
-   * written while computing them.
-   */
-  private long kept;
+  private long retainedWords;
 
   private long written;
 
   /**
    * Assigns integer ids to the operations and states of one partition.
    *
-   * @param history operations of one partition that may have had an effect, by invocation
-   * @param failed operations of this partition that had none, for explanations
    * @param merged whether states that the history cannot distinguish get the same id
    * @param maxWords the memory limit for {@link OperationEffectInference}, in 64-bit words; a lower
    *     one may slow the search
    */
-  HistoryPartition(
-      Model<S, O, R> model,
-      List<Operation> history,
-      List<Operation> failed,
-      boolean merged,
-      long maxWords) {
-    this.model = model;
-    this.failed = failed;
-    List<Operation> noticed = noticed(history);
+  HistoryPartition(SubHistory<S, O, R> part, boolean merged, long maxWords) {
+    this.part = part;
+    this.model = part.model();
+    List<Operation> noticed = noticed(part.effective());
     completed = (int) noticed.stream().filter(HistoryPartition::isCompleted).count();
     operations = inOrder(noticed, completed);
     int size = operations.length;
@@ -111,7 +91,7 @@ final class HistoryPartition<S, O, R> {
       classify(i);
     }
     producers = findProducers();
-    deductions = new OperationEffectInference(this, needed, maxWords);
+    inference = new OperationEffectInference(this, needed, maxWords);
     knownStates = states.size();
     findPriors();
   }
@@ -119,7 +99,7 @@ final class HistoryPartition<S, O, R> {
   private List<Operation> noticed(List<Operation> history) {
     Predicate<O> unnoticed = model.unnoticed(seen(history));
     return history.stream()
-        .filter(each -> isCompleted(each) || !unnoticed.test(operation(each)))
+        .filter(each -> isCompleted(each) || !unnoticed.test(part.request(each)))
         .toList();
   }
 
@@ -140,7 +120,7 @@ final class HistoryPartition<S, O, R> {
   private List<Model.Seen<O, R>> seen(List<Operation> history) {
     List<Model.Seen<O, R>> seen = new ArrayList<>(history.size());
     for (Operation operation : history) {
-      seen.add(new Model.Seen<>(operation(operation), result(operation)));
+      seen.add(new Model.Seen<>(part.request(operation), part.result(operation)));
     }
     return seen;
   }
@@ -169,14 +149,11 @@ final class HistoryPartition<S, O, R> {
 
   private StateProducerIndex<S> findProducers() {
     int[] varies = IntStream.range(0, operations.length).filter(this::varies).toArray();
-    List<O> request = Arrays.stream(varies).mapToObj(this::operation).toList();
-    return new StateProducerIndex<>(this, states.size(), varies, model.authors(request));
+    List<O> requests = Arrays.stream(varies).mapToObj(this::operation).toList();
+    return new StateProducerIndex<>(this, states.size(), varies, model.authors(requests));
   }
 
-  /**
-   * Returns the state that must have held before operation {@code i} produced {@code state}; {@link
-   * #NONE} unless there is exactly one.
-   */
+  /** Returns the only state from which operation {@code i} leads to this one, or {@link #NONE}. */
   int origin(int i, int state) {
     Optional<S> origin =
         switch (model.effect(operation(i), result(i))) {
@@ -189,10 +166,7 @@ final class HistoryPartition<S, O, R> {
     return origin.map(this::internComputed).orElse(NONE);
   }
 
-  /**
-   * Returns the state that must have held before operation {@code i} produced {@code state}, if
-   * only one of the model's candidates is the initial state or can be produced in this history.
-   */
+  /** Returns the only one of the model's possible previous states that this history can reach. */
   private Optional<S> onlyPossibleOrigin(int i, int state) {
     List<S> possible =
         model.origins(operation(i), states.get(state)).stream().filter(this::isPossible).toList();
@@ -204,10 +178,7 @@ final class HistoryPartition<S, O, R> {
     return id == initial || producers.some(id) != NONE;
   }
 
-  /**
-   * Orders two operations of one process when the second starts at the instant at which the first
-   * ended, since their times alone make them look concurrent.
-   */
+  /** Orders a process's back-to-back operations, whose equal times make them look concurrent. */
   private void findPriors() {
     LongIntMap last = new LongIntMap(16);
     Arrays.fill(prior, NONE);
@@ -263,19 +234,15 @@ final class HistoryPartition<S, O, R> {
     return needed[i];
   }
 
-  /**
-   * Returns whether the operation certainly took effect, may have produced an observed state, or
-   * was observed by no other operation.
-   */
   OperationEffectInference.Role role(int i) {
-    return deductions.role(i);
+    return inference.role(i);
   }
 
   /**
    * Returns another operation whose result reveals the state before or after operation {@code i}.
    */
   int witness(int i) {
-    return deductions.witness(i);
+    return inference.witness(i);
   }
 
   StateProducerIndex<S> producers() {
@@ -292,10 +259,7 @@ final class HistoryPartition<S, O, R> {
     return produced[i] <= VARIES;
   }
 
-  /**
-   * Returns whether the operation is a blind write of a state that the history cannot tell from
-   * other unobserved states. The search need try only one of several such writes.
-   */
+  /** Returns whether the operation is a blind write of a value that no client ever read. */
   boolean isInterchangeable(int i) {
     return produced[i] == indistinctId
         && produced[i] != NONE
@@ -303,10 +267,7 @@ final class HistoryPartition<S, O, R> {
         && needed[i] == NONE;
   }
 
-  /**
-   * Returns whether the operation changes the state whenever it takes effect, whatever the state
-   * was.
-   */
+  /** Returns whether the operation changes every state to which it is applied. */
   boolean alwaysChanges(int i) {
     return model.alwaysChanges(operation(i));
   }
@@ -316,10 +277,7 @@ final class HistoryPartition<S, O, R> {
     return isUnconditional[i];
   }
 
-  /**
-   * Returns whether operation {@code i} may change some other state into {@code state}; false means
-   * that it certainly cannot.
-   */
+  /** Returns false if operation {@code i} certainly cannot change another state into this one. */
   boolean mayLeave(int i, int state) {
     return varies(i)
         ? varying.get(VARIES - produced[i]).mayLeave().test(states.get(state))
@@ -335,10 +293,7 @@ final class HistoryPartition<S, O, R> {
     return knownStates;
   }
 
-  /**
-   * Returns whether this state id is the one shared by all states that the history cannot
-   * distinguish, such as values never read.
-   */
+  /** Returns whether this is the id shared by all unobserved states, such as values never read. */
   boolean isIndistinct(int state) {
     return state == indistinctId;
   }
@@ -349,13 +304,10 @@ final class HistoryPartition<S, O, R> {
 
   /** Returns the memory used by computed states and cached state transitions, in 64-bit words. */
   long words() {
-    return kept + STEP_WORDS * steps.size();
+    return retainedWords + STEP_WORDS * steps.size();
   }
 
-  /**
-   * Returns how many 64-bit words were written so far to compute states and to look up the
-   * operations that produce them, retained or not. It measures the work done.
-   */
+  /** Returns the work done so far on states and their producers, in 64-bit words written. */
   long written() {
     return written;
   }
@@ -365,11 +317,7 @@ final class HistoryPartition<S, O, R> {
     written += words;
   }
 
-  /**
-   * Performs an operation.
-   *
-   * @return the state afterwards, or {@link #NONE} when it is not possible in this state
-   */
+  /** Returns the state after operation {@code i}, or {@link #NONE} if its result is impossible. */
   int step(int state, int i) {
     if (needed[i] != NONE && needed[i] != state) {
       return NONE;
@@ -400,7 +348,7 @@ final class HistoryPartition<S, O, R> {
     int known = ids.size();
     int id = id(state);
     written += words;
-    kept += ids.size() > known ? words + STATE_WORDS : 0;
+    retainedWords += ids.size() > known ? words + STATE_WORDS : 0;
     return id;
   }
 
@@ -423,45 +371,26 @@ final class HistoryPartition<S, O, R> {
 
   /** Returns a failed operation that would have produced the state. */
   Optional<Operation> failedProducer(int state) {
-    return failed.stream()
+    return part.failed().stream()
         .filter(operation ->
-            model.effect(operation(operation), Optional.empty())
-                    instanceof Effect.Leaves<S>(S produced)
+            part.effect(operation) instanceof Effect.Leaves<S>(S produced)
                 && produced.equals(states.get(state)))
         .findFirst();
   }
 
-  /** Describes an operation with its client and its times. */
   String describe(int i) {
-    return describe(operations[i]);
+    return part.describe(operations[i]);
   }
 
   String describe(Operation operation) {
-    return operation.client()
-        + " "
-        + model.describe(operation(operation), result(operation))
-        + " ("
-        + TimeFormat.span(operation)
-        + ")";
+    return part.describe(operation);
   }
 
   O operation(int i) {
-    return operation(operations[i]);
+    return part.request(operations[i]);
   }
 
   private Optional<R> result(int i) {
-    return result(operations[i]);
-  }
-
-  @SuppressWarnings("unchecked") // a history of a service holds the service's operations
-  private O operation(Operation operation) {
-    return (O) operation.operation();
-  }
-
-  @SuppressWarnings("unchecked") // and its results
-  private Optional<R> result(Operation operation) {
-    return operation.outcome() instanceof Outcome.Ok<?>(Object result)
-        ? Optional.of((R) result)
-        : Optional.empty();
+    return part.result(operations[i]);
   }
 }

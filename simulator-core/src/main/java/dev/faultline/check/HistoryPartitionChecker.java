@@ -1,6 +1,7 @@
 package dev.faultline.check;
 
 import dev.faultline.check.Linearizability.Counterexample;
+import dev.faultline.check.LinearizationSearch.End;
 import dev.faultline.check.NonLinearizableSubset.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,6 @@ final class HistoryPartitionChecker {
     return verdict;
   }
 
-  /** Returns the number of operations that are checked. */
   int operations() {
     return part.effective().size();
   }
@@ -36,20 +36,17 @@ final class HistoryPartitionChecker {
     return counterexample;
   }
 
-  /**
-   * Searches for a linearization with a small step limit and, if none is found, scans for a
-   * contradiction.
-   */
+  /** Searches for a linearization with a small step limit, and then for a contradiction. */
   void checkQuickly(SearchBudget budget) {
     HistoryPartition<?, ?, ?> partition = part.number(true, budget.maxWords());
-    LinearizationSearch.End end = searchQuickly(partition, true, budget);
-    if (end != LinearizationSearch.End.FOUND && hasUnknown(partition)) {
+    End end = searchQuickly(partition, true, budget);
+    if (end != End.FOUND && hasUnknown(partition)) {
       end = searchQuickly(partition, false, budget);
     }
-    if (end != LinearizationSearch.End.FOUND) {
+    if (end != End.FOUND) {
       Optional<NonLinearizableSubset> contradiction =
           new ContradictionFinder(part.number(false, budget.maxWords())).find();
-      if (contradiction.isPresent() || end == LinearizationSearch.End.EXHAUSTED) {
+      if (contradiction.isPresent() || end == End.EXHAUSTED) {
         reportViolation(partition, contradiction);
       }
     }
@@ -65,30 +62,27 @@ final class HistoryPartitionChecker {
       search(partition, true, budget, budget.left() / 2);
     }
     if (verdict == Verdict.UNDECIDED
-        && search(partition, false, budget, budget.left()) == LinearizationSearch.End.EXHAUSTED) {
+        && search(partition, false, budget, budget.left()) == End.EXHAUSTED) {
       reportViolation(partition, Optional.empty());
     }
   }
 
-  /**
-   * Returns whether any operation has an unknown outcome. If none has, the heuristic and the
-   * exhaustive search are identical.
-   */
+  /** Returns whether an outcome is unknown; if none is, the two kinds of search are identical. */
   private static boolean hasUnknown(HistoryPartition<?, ?, ?> partition) {
     return partition.completed() < partition.size();
   }
 
-  private LinearizationSearch.End searchQuickly(
+  private End searchQuickly(
       HistoryPartition<?, ?, ?> partition, boolean heuristic, SearchBudget budget) {
     return search(partition, heuristic, budget, QUICK_STEPS + QUICK_STEPS_EACH * partition.size());
   }
 
-  private LinearizationSearch.End search(
+  private End search(
       HistoryPartition<?, ?, ?> partition, boolean heuristic, SearchBudget budget, long steps) {
     SearchBudget slice = budget.slice(steps);
-    LinearizationSearch.End end = new LinearizationSearch(partition, heuristic, slice).run();
+    End end = new LinearizationSearch(partition, heuristic, slice).run();
     budget.join(slice);
-    if (end == LinearizationSearch.End.FOUND) {
+    if (end == End.FOUND) {
       verdict = Verdict.PASS;
     }
     return end;
@@ -116,7 +110,7 @@ final class HistoryPartitionChecker {
       HistoryPartition<?, ?, ?> partition, LongestLinearizablePrefix prefix) {
     String what =
         prefix.certain()
-            ? "no order explains that " + partition.describe(prefix.next())
+            ? "no order explains that " + part.describe(prefix.next())
             : "no order explains all " + partition.size() + " operations";
     return prefix.order().isEmpty()
         ? new NonLinearizableSubset(Kind.NO_ORDER, List.of(prefix.next()), List.of(), what)
@@ -128,6 +122,6 @@ final class HistoryPartitionChecker {
                 + "; one that explains the "
                 + prefix.order().size()
                 + " before ends with "
-                + partition.describe(prefix.order().getLast()));
+                + part.describe(prefix.order().getLast()));
   }
 }

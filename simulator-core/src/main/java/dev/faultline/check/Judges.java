@@ -26,10 +26,6 @@ public final class Judges implements Verdicts {
       this.judgesRest = invariant.judgesRest();
     }
 
-    /**
-     * Returns whether the invariant received no facts and {@linkplain Invariant#mayBeIdle declares
-     * that acceptable}.
-     */
     private boolean isIdle() {
       return evaluations == 0 && mayBeIdle;
     }
@@ -48,10 +44,7 @@ public final class Judges implements Verdicts {
   private @Nullable Fact fact;
   private @Nullable NodeId node;
 
-  /**
-   * The current fact with its node, time and event. All invariants share one instance, because they
-   * keep it for the whole run.
-   */
+  /** The current fact as evidence; shared by all invariants, which keep it for the whole run. */
   private @Nullable Sighting sighting;
 
   private long time;
@@ -90,8 +83,8 @@ public final class Judges implements Verdicts {
     }
   }
 
-  private Violation thrown(Invariant invariant, String judged, Throwable thrown) {
-    String what = invariant.name() + " threw " + thrown + " while judging " + judged;
+  private Violation thrown(Invariant invariant, String subject, Throwable thrown) {
+    String what = invariant.name() + " threw " + thrown + " while judging " + subject;
     return Violation.thrown(what, thrown, time, event);
   }
 
@@ -105,11 +98,7 @@ public final class Judges implements Verdicts {
     atRest(now, number, "");
   }
 
-  /**
-   * Runs the quiescence checks on a system that may not have become quiescent.
-   *
-   * @param circumstances appended to the message of each violation found now
-   */
+  /** Checks the final state, quiescent or not, and appends the text to each violation's message. */
   public void atRest(long now, long number, String circumstances) {
     suffix = circumstances;
     fact = null;
@@ -130,10 +119,7 @@ public final class Judges implements Verdicts {
     }
   }
 
-  /**
-   * Returns the observed fact with its client's machine as the reporter instead of a session of
-   * that client, because traces do not distinguish sessions.
-   */
+  /** Replaces a client session by its machine as the reporter, since traces show no sessions. */
   private static Sighting onItsMachine(Sighting seen) {
     return new Sighting(seen.fact(), seen.node().machine(), seen.time(), seen.event());
   }
@@ -194,10 +180,7 @@ public final class Judges implements Verdicts {
     return List.copyOf(violations);
   }
 
-  /**
-   * Returns the result of each invariant. It is undecided if it never saw a fact, or if it checks
-   * the quiescent state and the run did not get there.
-   */
+  /** Returns each invariant's result; undecided if it saw no fact, or no quiescence it needs. */
   public List<CheckResult> results() {
     return states.stream().filter(state -> !state.isIdle()).map(Judges::result).toList();
   }

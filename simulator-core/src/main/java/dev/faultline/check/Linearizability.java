@@ -21,10 +21,6 @@ import java.util.Optional;
  *
  * <p>Partitions are checked separately: the property is local (Herlihy and Wing, "Linearizability:
  * A Correctness Condition for Concurrent Objects", TOPLAS 1990).
- *
- * @param <S> the states of the model
- * @param <O> its operations
- * @param <R> its results
  */
 public final class Linearizability<S, O, R> {
   private static final long DEFAULT_STEPS = 10_000_000;
@@ -84,10 +80,7 @@ public final class Linearizability<S, O, R> {
       culprits = List.copyOf(culprits);
     }
 
-    /**
-     * Creates a counterexample without an {@link Anomaly}, which would name the violation as, for
-     * example, a stale read.
-     */
+    /** Creates a counterexample that is not classified as an {@link Anomaly}. */
     public Counterexample(
         List<Operation> prefix, Operation unplaced, List<Operation> culprits, String message) {
       this(prefix, unplaced, culprits, message, Optional.empty());
@@ -137,17 +130,13 @@ public final class Linearizability<S, O, R> {
         case Outcome.Ok<?> ok -> part.effective().add(operation);
         case Outcome.Failed<?> failed -> part.failed().add(operation);
         case Outcome.Unknown<?> unknown -> {
-          if (mayChangeSomething(operation)) {
+          if (!(part.effect(operation) instanceof Effect.Nothing)) {
             part.effective().add(operation);
           }
         }
       }
     }
     return parts.values().stream().map(HistoryPartitionChecker::new).toList();
-  }
-
-  private boolean mayChangeSomething(Operation operation) {
-    return !(model.effect(request(operation), Optional.empty()) instanceof Effect.Nothing);
   }
 
   @SuppressWarnings("unchecked") // a history of a service holds the service's operations

@@ -7,23 +7,19 @@ import dev.faultline.history.Outcome;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Checks that the history of a run is linearizable. The result is undecided if a limit is hit or no
- * operation returned a result.
- */
+/** Checks a run's history for linearizability; undecided at a search limit or without results. */
 public final class LinearizabilityValidation implements Validation {
   /** The name that verdicts and {@code expect} use. */
   public static final String NAME = "linearizable";
 
-  private final Linearizability<?, ?, ?> judge;
+  private final Linearizability<?, ?, ?> checker;
 
-  /** Creates a validation that uses the model of the history's service. */
   public LinearizabilityValidation(Model<?, ?, ?> model) {
     this(new Linearizability<>(model));
   }
 
-  public LinearizabilityValidation(Linearizability<?, ?, ?> judge) {
-    this.judge = judge;
+  public LinearizabilityValidation(Linearizability<?, ?, ?> checker) {
+    this.checker = checker;
   }
 
   @Override
@@ -37,7 +33,7 @@ public final class LinearizabilityValidation implements Validation {
       return new Judgement(
           Verdict.UNDECIDED, 0, Optional.of("no operation returned a result"), Optional.empty());
     }
-    Report report = judge.check(ending.history());
+    Report report = checker.check(ending.history());
     return new Judgement(
         report.verdict(),
         report.operations(),
@@ -64,10 +60,7 @@ public final class LinearizabilityValidation implements Validation {
     };
   }
 
-  /**
-   * Returns advice for a user whose check gave up: first lower the concurrency, in which the search
-   * is exponential, and only then the number of operations.
-   */
+  /** Advises lowering first the concurrency, in which the search is exponential, then the load. */
   private static String advice(List<Operation> history) {
     long unknown =
         history.stream().filter(each -> each.outcome() instanceof Outcome.Unknown).count();

@@ -25,11 +25,8 @@ import java.util.Set;
  * </ul>
  */
 final class LinearizationSearch {
-  /** How a search ended. */
   enum End {
-    /** An order was found. */
     FOUND,
-    /** No order exists. */
     EXHAUSTED,
     /** The step or memory limit was hit. */
     GAVE_UP
@@ -51,8 +48,8 @@ final class LinearizationSearch {
 
   private int state;
 
-  /** How much of {@link HistoryPartition#written} has already been charged to the search budget. */
-  private long counted;
+  /** The part of the partition's work, in words written, that the budget has been charged for. */
+  private long chargedWords;
 
   /** The operation to try first in the current state, or {@link HistoryPartition#NONE}. */
   private int preferred;
@@ -70,22 +67,19 @@ final class LinearizationSearch {
     this.heuristic = heuristic;
     preferences = new OperationClustersByState(partition).preferences();
     state = partition.initial();
-    counted = partition.written();
+    chargedWords = partition.written();
   }
 
-  /**
-   * Returns the operations linearized so far, in order; after a successful search, the whole
-   * linearization.
-   */
+  /** Returns the operations linearized so far, in order; all of them after a successful search. */
   int[] order() {
     return placement.order();
   }
 
   End run() {
     placeReadOnly();
-    decisions.open(state, placement.placed(), preferred);
+    decisions.push(state, placement.placed(), preferred);
     while (!placement.isComplete()) {
-      countWriting();
+      chargeWriting();
       if (budget.isSpent(deadEnds.words() + partition.words())) {
         return End.GAVE_UP;
       }
@@ -96,16 +90,13 @@ final class LinearizationSearch {
       if (candidate != NONE) {
         advance(candidate);
       } else if (!findMore()) {
-        close();
+        backtrack();
       }
     }
     return End.FOUND;
   }
 
-  /**
-   * Appends a candidate operation to the linearization, unless it is impossible in the current
-   * state or leads to a known dead end.
-   */
+  /** Linearizes an operation next, unless its result is impossible or leads to a dead end. */
   private void advance(int candidate) {
     int after = step(candidate);
     if (after == NONE || destroysNeededState(candidate, after)) {
@@ -115,34 +106,27 @@ final class LinearizationSearch {
     state = after;
     placeReadOnly();
     if (deadEnds.contains(placement.signature(state), placement.otherSignature())) {
-      backToLatest();
+      restoreTopDecision();
     } else {
-      decisions.open(state, placement.placed(), preferred);
+      decisions.push(state, placement.placed(), preferred);
     }
   }
 
-  /**
-   * Records the current position as a dead end and backtracks, after every candidate operation has
-   * failed.
-   */
-  private void close() {
+  /** Memoizes the current position as a dead end, and returns to the previous decision. */
+  private void backtrack() {
     deadEnds.add(placement.signature(state), placement.otherSignature());
-    decisions.close();
-    backToLatest();
+    decisions.pop();
+    restoreTopDecision();
   }
 
-  private void backToLatest() {
+  private void restoreTopDecision() {
     if (!decisions.isEmpty()) {
       state = decisions.state();
       placement.undo(decisions.placed());
     }
   }
 
-  /**
-   * Collects more candidate operations for the top decision of the backtracking stack.
-   *
-   * @return false when there are none left to collect
-   */
+  /** Collects more operations to try at the current position; returns false if none are left. */
   private boolean findMore() {
     switch (decisions.nextStage()) {
       case CERTAIN -> collectCertain();
@@ -154,18 +138,13 @@ final class LinearizationSearch {
     return true;
   }
 
-  /**
-   * Appends to the linearization all read-only operations whose results match the current state,
-   * and picks the operation to try next.
-   */
+  /** Linearizes the reads that match the current state, and picks the operation to try next. */
   private void placeReadOnly() {
     preferred = NONE;
     int firstInterchangeable = NONE;
     int scanned = 0;
     long deadline = HistoryPartition.NEVER;
-    for (int i = placement.firstCertain();
-        i != NONE && partition.invoked(i) <= deadline;
-        i = placement.afterCertain(i)) {
+    for (int i = placement.firstCertain(); beganBy(i, deadline); i = placement.after(i)) {
       scanned++;
       boolean possible = isPossible(i);
       if (possible && partition.produced(i) == HistoryPartition.NOTHING && step(i) == state) {
@@ -188,10 +167,7 @@ final class LinearizationSearch {
     budget.spend(scanned / SCANS_PER_STEP);
   }
 
-  /**
-   * Returns whether to try operation {@code i} before {@code other}. Operations that need the
-   * current state go first, since they must precede any change of it.
-   */
+  /** Prefers an operation that needs the current state, since it must precede any change of it. */
   private boolean isBetter(int i, int other) {
     boolean needsThis = partition.needed(i) == state;
     return needsThis == (partition.needed(other) == state)
@@ -199,20 +175,14 @@ final class LinearizationSearch {
         : needsThis;
   }
 
-  /**
-   * Returns whether the operation could be linearized next, as far as can be told without applying
-   * it to the model.
-   */
+  /** Returns whether the operation could be linearized next, without consulting the model. */
   private boolean isPossible(int i) {
     int needed = partition.needed(i);
     int prior = partition.prior(i);
     return (needed == NONE || needed == state) && (prior == NONE || !placement.isPending(prior));
   }
 
-  /**
-   * Returns whether linearizing the candidate now would overwrite a state that pending operations
-   * still need and that none of them can restore.
-   */
+  /** Returns whether the operation overwrites a state that others need and cannot restore. */
   private boolean destroysNeededState(int candidate, int after) {
     int othersNeed = placement.needs(state) - (partition.needed(candidate) == state ? 1 : 0);
     return after != state
@@ -226,32 +196,25 @@ final class LinearizationSearch {
   /** Returns the earliest completion time of the pending operations. */
   private long deadline() {
     long deadline = HistoryPartition.NEVER;
-    for (int i = placement.firstCertain();
-        i != NONE && partition.invoked(i) <= deadline;
-        i = placement.afterCertain(i)) {
+    for (int i = placement.firstCertain(); beganBy(i, deadline); i = placement.after(i)) {
       deadline = Math.min(deadline, partition.returned(i));
     }
     return deadline;
   }
 
   /**
-   * Collects, as candidates to linearize next, the operations that certainly take effect, except
-   * the one already tried. Among interchangeable writes only those that ended first are collected,
-   * because any other could swap places with them.
+   * Collects the untried operations that certainly take effect. Of several writes that are never
+   * read, only those that ended first are collected, because any other could swap places with them.
    */
   private void collectCertain() {
     long deadline = deadline();
     long earliestEnd = HistoryPartition.NEVER;
-    for (int i = placement.firstCertain();
-        i != NONE && partition.invoked(i) <= deadline;
-        i = placement.afterCertain(i)) {
+    for (int i = placement.firstCertain(); beganBy(i, deadline); i = placement.after(i)) {
       if (isPossible(i) && partition.isInterchangeable(i)) {
         earliestEnd = Math.min(earliestEnd, partition.returned(i));
       }
     }
-    for (int i = placement.firstCertain();
-        i != NONE && partition.invoked(i) <= deadline;
-        i = placement.afterCertain(i)) {
+    for (int i = placement.firstCertain(); beganBy(i, deadline); i = placement.after(i)) {
       if (i != decisions.preferred()
           && isPossible(i)
           && (!partition.isInterchangeable(i) || partition.returned(i) == earliestEnd)
@@ -262,16 +225,13 @@ final class LinearizationSearch {
   }
 
   /**
-   * Collects, as candidates to linearize next, the operations that may never have taken effect.
-   * Among equal operations, such as increments, only the first is collected: all have begun, and
-   * none ever completes.
+   * Collects the operations that may never have taken effect. Of equal ones, such as increments,
+   * only the first is collected: all have begun, and none ever completes.
    */
   private void collectUncertain() {
     long deadline = deadline();
     Set<Object> offered = new HashSet<>();
-    for (int i = placement.firstPossible();
-        i != NONE && partition.invoked(i) <= deadline;
-        i = placement.afterPossible(i)) {
+    for (int i = placement.firstPossible(); beganBy(i, deadline); i = placement.after(i)) {
       if (isPossible(i) && offered.add(partition.operation(i)) && changes(i)) {
         decisions.offer(i, preferences);
       }
@@ -281,17 +241,13 @@ final class LinearizationSearch {
     }
   }
 
-  /**
-   * Collects, as candidates to linearize next, the writes that no operation observed and that can
-   * only serve to overwrite the current state. Only one of several interchangeable writes is
-   * collected.
-   */
+  /** Collects the unobserved writes, which can only serve to overwrite the current state. */
   private void collectOverwrites(long deadline) {
     boolean found = false;
     int scanned = 0;
     for (int i = placement.firstUnobserved();
-        i != NONE && partition.invoked(i) <= deadline && !(heuristic && found);
-        i = placement.afterUnobserved(i)) {
+        beganBy(i, deadline) && !(heuristic && found);
+        i = placement.after(i)) {
       scanned++;
       if (!(found && partition.isInterchangeable(i)) && changes(i)) {
         decisions.offer(i, preferences);
@@ -301,19 +257,18 @@ final class LinearizationSearch {
     budget.spend(scanned / SCANS_PER_STEP);
   }
 
+  private boolean beganBy(int i, long deadline) {
+    return i != NONE && partition.invoked(i) <= deadline;
+  }
+
   private boolean changes(int i) {
     int after = isPossible(i) ? step(i) : NONE;
     return after != NONE && after != state;
   }
 
-  /**
-   * Returns whether some completed operation could be linearized next, except that its result is
-   * impossible in the current state.
-   */
+  /** Returns whether only its result keeps some completed operation from being linearized next. */
   private boolean isAnyBlocked(long deadline) {
-    for (int i = placement.firstCertain();
-        i != NONE && partition.invoked(i) <= deadline;
-        i = placement.afterCertain(i)) {
+    for (int i = placement.firstCertain(); beganBy(i, deadline); i = placement.after(i)) {
       if (partition.needed(i) == NONE && isPossible(i) && step(i) == NONE) {
         return true;
       }
@@ -326,13 +281,10 @@ final class LinearizationSearch {
     return partition.step(state, i);
   }
 
-  /**
-   * Charges the search budget for the memory written while computing states, because long values
-   * are slow to process.
-   */
-  private void countWriting() {
-    long steps = (partition.written() - counted) / WORDS_PER_STEP;
-    counted += steps * WORDS_PER_STEP;
+  /** Charges the budget for the memory written to compute states, since long values are slow. */
+  private void chargeWriting() {
+    long steps = (partition.written() - chargedWords) / WORDS_PER_STEP;
+    chargedWords += steps * WORDS_PER_STEP;
     budget.spend(steps);
   }
 }

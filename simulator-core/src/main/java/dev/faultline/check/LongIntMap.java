@@ -5,7 +5,6 @@ import java.util.Arrays;
 
 /** An insert-only map from non-negative longs to ints that avoids boxing. */
 final class LongIntMap {
-  /** The value that {@link #get} returns for a missing key. */
   static final int ABSENT = Integer.MIN_VALUE;
 
   private static final long FREE = -1;

@@ -1,5 +1,6 @@
 package dev.faultline.check;
 
+import dev.faultline.check.LinearizationSearch.End;
 import dev.faultline.history.Operation;
 import java.util.Arrays;
 import java.util.List;
@@ -19,10 +20,6 @@ record LongestLinearizablePrefix(List<Operation> order, Operation next, boolean 
   private static final long STEPS_EACH = 20;
   private static final long WORDS = 2_000_000;
 
-  LongestLinearizablePrefix {
-    order = List.copyOf(order);
-  }
-
   /**
    * Finds the longest linearizable prefix of a non-linearizable history by binary search.
    *
@@ -39,27 +36,27 @@ record LongestLinearizablePrefix(List<Operation> order, Operation next, boolean 
     while (bad - good > 1) {
       middle = Math.clamp(middle, good + 1, bad - 1);
       Attempt attempt = attempt(part.until(completed.get(middle - 1)).number(true, WORDS));
-      if (attempt.end() == LinearizationSearch.End.FOUND) {
+      if (attempt.end() == End.FOUND) {
         good = middle;
         order = attempt.order();
       } else {
         bad = middle;
-        certain = attempt.end() == LinearizationSearch.End.EXHAUSTED;
+        certain = attempt.end() == End.EXHAUSTED;
       }
       middle = (good + bad) >>> 1;
     }
     return new LongestLinearizablePrefix(order, completed.get(bad - 1), certain);
   }
 
-  private record Attempt(LinearizationSearch.End end, List<Operation> order) {}
+  private record Attempt(End end, List<Operation> order) {}
 
   private static Attempt attempt(HistoryPartition<?, ?, ?> partition) {
-    LinearizationSearch.End end = LinearizationSearch.End.GAVE_UP;
+    End end = End.GAVE_UP;
     for (boolean heuristic : new boolean[] {true, false}) {
       SearchBudget budget = new SearchBudget(STEPS + STEPS_EACH * partition.size(), WORDS);
       LinearizationSearch search = new LinearizationSearch(partition, heuristic, budget);
       end = search.run();
-      if (end == LinearizationSearch.End.FOUND) {
+      if (end == End.FOUND) {
         return new Attempt(end, Arrays.stream(search.order()).mapToObj(partition::at).toList());
       }
     }

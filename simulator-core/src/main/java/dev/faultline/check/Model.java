@@ -21,7 +21,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public interface Model<S, O, R> {
-  /** The state before any operation. */
+  /** Returns the state before any operation. */
   S initial();
 
   /**
@@ -31,44 +31,23 @@ public interface Model<S, O, R> {
    */
   Optional<S> step(S state, O operation, R result);
 
-  /**
-   * Applies an operation whose result is unknown.
-   *
-   * @return the state afterwards
-   */
+  /** Returns the state after an operation whose result is unknown. */
   S stepUnseen(S state, O operation);
 
-  /**
-   * Returns an operation's partition. Partitions are independent and are checked separately.
-   *
-   * @return a key of this operation's partition, equal for equal partitions
-   */
+  /** Returns the key of an operation's partition; each partition is checked separately. */
   Object partition(O operation);
 
-  /**
-   * Returns the only state in which an operation can return this result.
-   *
-   * @return empty when there are several such states, or none
-   */
+  /** Returns the only state in which an operation can return this result; empty unless just one. */
   default Optional<S> needs(O operation, R result) {
     return Optional.empty();
   }
 
-  /**
-   * How an operation changes the state.
-   *
-   * @param result what it returned; empty if unknown
-   */
+  /** Returns how an operation changes the state; {@code result} is empty if it is unknown. */
   default Effect<S> effect(O operation, Optional<R> result) {
     return new Effect.Varies<>(state -> true, state -> Optional.empty());
   }
 
-  /**
-   * Returns whether the operation changes the state whenever it takes effect, whatever the state
-   * was.
-   *
-   * @return false when it depends, or is not known
-   */
+  /** Returns whether the operation changes every state it is applied to; false if unknown. */
   default boolean alwaysChanges(O operation) {
     return false;
   }
@@ -150,11 +129,7 @@ public interface Model<S, O, R> {
     return describe(operation, result);
   }
 
-  /**
-   * An operation and its result.
-   *
-   * @param result what it returned; empty if unknown
-   */
+  /** An operation and its result, which is empty if it is unknown. */
   record Seen<O, R>(O operation, Optional<R> result) {}
 
   /**

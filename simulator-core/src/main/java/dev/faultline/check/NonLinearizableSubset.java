@@ -2,7 +2,6 @@ package dev.faultline.check;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,60 +15,33 @@ import java.util.stream.Stream;
  */
 record NonLinearizableSubset(
     Kind kind, List<Operation> named, List<Operation> witnesses, String message) {
-  NonLinearizableSubset {
-    named = List.copyOf(named);
-    witnesses = List.copyOf(witnesses);
-  }
 
-  /**
-   * The kind of contradiction. Each constant describes the operations in {@link
-   * NonLinearizableSubset#named}, in list order.
-   */
+  /** The kind of contradiction; each constant describes the {@code named} operations in order. */
   enum Kind {
-    /**
-     * A read from the future: an operation observed a state, and the only operation that produces
-     * that state began later.
-     */
+    /** A read from the future: a read, and the only write of its value, which began later. */
     TOO_EARLY,
-    /**
-     * An aborted read: a write failed, yet another operation observed the state that it would have
-     * produced.
-     */
+    /** An aborted read: a write that failed, and a read that nevertheless saw its value. */
     FAILED_WRITE,
     /** An operation that observed a state which no operation produces. */
     NEVER_WRITTEN,
     /** An operation that would have to take effect twice, and two operations that show it. */
     TWICE,
-    /**
-     * A stale read or a lost update: the operations ran one after another, and the last observed a
-     * state that had already been overwritten.
-     */
+    /** A stale read or lost update: sequential operations, the last of which saw an old state. */
     OUTDATED,
-    /**
-     * Conflicting orders: one pair of operations shows state A before state B, and another pair
-     * shows B before A.
-     */
+    /** Two operations that show state A before state B, and two that show B before A. */
     BOTH_ORDERS,
-    /**
-     * No small contradiction was found. The operations are the last one of the longest linearizable
-     * prefix, if any, and the first one whose result cannot be linearized.
-     */
+    /** No small proof: the last operation that can be linearized, if any, and the next one. */
     NO_ORDER
   }
 
-  /**
-   * Returns the conflicting operations followed by the operations that serve as further evidence,
-   * in the order of the message.
-   */
+  /** Returns the conflicting operations and then the witnesses, in the order of the message. */
   List<Operation> operations() {
     return Stream.concat(named.stream(), witnesses.stream()).toList();
   }
 
   /** Returns a copy with {@code first} added at the front of the conflicting operations. */
   NonLinearizableSubset and(Operation first) {
-    List<Operation> all = new ArrayList<>();
-    all.add(first);
-    all.addAll(named);
+    List<Operation> all = Stream.concat(Stream.of(first), named.stream()).toList();
     return new NonLinearizableSubset(kind, all, witnesses, message);
   }
 

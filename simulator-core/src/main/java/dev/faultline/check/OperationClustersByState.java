@@ -33,7 +33,6 @@ final class OperationClustersByState {
   private final int[] spans;
   private final int[] furthest;
 
-  /** Computes the clusters of all states that operations need or produce. */
   OperationClustersByState(HistoryPartition<?, ?, ?> partition) {
     this.partition = partition;
     int knownStates = partition.knownStates();
@@ -72,10 +71,7 @@ final class OperationClustersByState {
                     && partition.producers().only(state) == producer[state]));
   }
 
-  /**
-   * Finds the first state of this state's cluster by following predecessor states, and records it
-   * for every state on the way.
-   */
+  /** Finds the first state of this state's cluster, and records it for every state on the way. */
   private void findRoot(int state) {
     int first = state;
     while (root[first] == UNKNOWN) {
@@ -88,10 +84,7 @@ final class OperationClustersByState {
     }
   }
 
-  /**
-   * Returns the state that must directly precede this one, if each of the two can hold only once in
-   * the history; otherwise the state itself.
-   */
+  /** Returns this state's only predecessor if both hold just once; otherwise the state itself. */
   int before(int state) {
     int before = once[state] && producer[state] != NONE ? partition.needed(producer[state]) : NONE;
     return before != NONE && once[before] ? before : state;
@@ -149,10 +142,7 @@ final class OperationClustersByState {
     return producer[state];
   }
 
-  /**
-   * Returns whether the state can hold during at most one time interval, because at most one
-   * operation produces it.
-   */
+  /** Returns whether at most one operation produces the state, so that it holds only once. */
   boolean once(int state) {
     return once[state];
   }
@@ -169,34 +159,22 @@ final class OperationClustersByState {
     return firstEnd[cluster];
   }
 
-  /**
-   * Returns the latest invocation time of a cluster's operations; {@link #BEFORE_ALL} if it has
-   * none.
-   */
+  /** Returns the latest invocation time in a cluster; {@link #BEFORE_ALL} if it is empty. */
   long lastBegin(int cluster) {
     return lastBegin[cluster];
   }
 
-  /**
-   * Returns whether the cluster has a time span (forward zone): one of its operations completed
-   * before another was invoked.
-   */
+  /** Returns whether one of the cluster's operations completed before another was invoked. */
   boolean isSpan(int cluster) {
     return once[cluster] && firstEnd[cluster] < lastBegin[cluster];
   }
 
-  /**
-   * Returns the clusters of operations that have a time span (forward zone), ordered by the start
-   * of the span.
-   */
+  /** Returns the clusters that have a time span (forward zone), ordered by its start. */
   int[] spans() {
     return spans;
   }
 
-  /**
-   * Returns the cluster whose time span ends last among the first {@code count} of {@link #spans},
-   * or {@code NONE}.
-   */
+  /** Returns which of the first {@code count} of {@link #spans} ends last, or {@code NONE}. */
   int furthestOf(int count) {
     return count == 0 ? NONE : furthest[count - 1];
   }

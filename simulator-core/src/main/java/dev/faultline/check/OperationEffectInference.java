@@ -14,16 +14,12 @@ import java.util.Deque;
  * its appends and their order.
  */
 final class OperationEffectInference {
-  /** Whether an operation takes effect. */
   enum Role {
     /** The operation took effect: it returned a result, or it alone produces an observed state. */
     CERTAIN,
     /** The operation may have produced an observed state. */
     POSSIBLE,
-    /**
-     * No operation observed the state that this one produces, so it can only serve to overwrite a
-     * state.
-     */
+    /** No operation observed the effect, so it can only serve to overwrite a state. */
     UNOBSERVED
   }
 
@@ -33,7 +29,7 @@ final class OperationEffectInference {
   private final Role[] roles;
   private int unobserved;
 
-  private final Deque<Integer> open = new ArrayDeque<>();
+  private final Deque<Integer> queue = new ArrayDeque<>();
   private final BitSet seen = new BitSet();
 
   /**
@@ -54,8 +50,8 @@ final class OperationEffectInference {
     for (int i = 0; i < partition.completed(); i++) {
       enqueue(i);
     }
-    while (!open.isEmpty() && partition.words() <= maxWords) {
-      int needing = open.remove();
+    while (!queue.isEmpty() && partition.words() <= maxWords) {
+      int needing = queue.remove();
       int state = needed[needing];
       int only = state == partition.initial() ? NONE : partition.producers().only(state);
       if (only != NONE) {
@@ -66,15 +62,12 @@ final class OperationEffectInference {
     }
   }
 
-  /**
-   * Queues for analysis the state in which this operation must have taken effect, unless that state
-   * was queued before.
-   */
+  /** Queues the state that this operation needs for analysis, unless it was queued before. */
   private void enqueue(int needing) {
     int state = needed[needing];
     if (state != NONE && !seen.get(state)) {
       seen.set(state);
-      open.add(needing);
+      queue.add(needing);
     }
   }
 
@@ -101,9 +94,6 @@ final class OperationEffectInference {
     return roles[i];
   }
 
-  /**
-   * Returns another operation whose result reveals the state before or after operation {@code i}.
-   */
   int witness(int i) {
     return witness[i];
   }

@@ -84,33 +84,22 @@ final class PartialLinearization {
 
   /** Returns the first pending operation that certainly takes effect, or {@code NONE}. */
   int firstCertain() {
-    return afterCertain(certainEnd);
+    return after(certainEnd);
   }
 
-  /**
-   * Returns the pending operation that follows {@code i} among those that certainly take effect.
-   * {@code i} itself may have been linearized meanwhile.
-   */
-  int afterCertain(int i) {
-    return next[i] == certainEnd ? NONE : next[i];
+  /** Returns the next pending operation in the same list as {@code i}, which may be placed. */
+  int after(int i) {
+    return next[i] >= certainEnd ? NONE : next[i];
   }
 
   /** Returns the first pending operation that may have produced an observed state. */
   int firstPossible() {
-    return afterPossible(possibleEnd);
-  }
-
-  int afterPossible(int i) {
-    return next[i] == possibleEnd ? NONE : next[i];
+    return after(possibleEnd);
   }
 
   /** Returns the first pending operation whose resulting state no other operation observed. */
   int firstUnobserved() {
-    return afterUnobserved(unobservedEnd);
-  }
-
-  int afterUnobserved(int i) {
-    return next[i] == unobservedEnd ? NONE : next[i];
+    return after(unobservedEnd);
   }
 
   boolean isPending(int i) {
@@ -126,7 +115,6 @@ final class PartialLinearization {
     return placed;
   }
 
-  /** Returns the operations linearized so far, in order. */
   int[] order() {
     return Arrays.copyOf(order, placed);
   }

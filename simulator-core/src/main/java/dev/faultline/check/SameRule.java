@@ -6,10 +6,7 @@ import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A wrapper that delegates to an invariant but overrides {@link Invariant#mayBeIdle}, because the
- * right answer depends on the system that uses the invariant.
- */
+/** Wraps an invariant to override {@link Invariant#mayBeIdle}, which depends on the system. */
 public record SameRule(Invariant rule, boolean mayBeIdle) implements Invariant {
   @Override
   public String name() {

@@ -5,20 +5,14 @@ final class SearchBudget {
   private final long maxWords;
   private long steps;
 
-  /**
-   * Creates a budget.
-   *
-   * @param steps how many operations the search may try
-   * @param maxWords how many 64-bit words of memory the search may use to remember what it tried
-   */
+  /** Allows a search to try this many operations, and to memoize this many 64-bit words. */
   SearchBudget(long steps, long maxWords) {
     this.steps = steps;
     this.maxWords = maxWords;
   }
 
-  /** Charges the budget for this many steps. */
-  void spend(long worth) {
-    steps -= worth;
+  void spend(long count) {
+    steps -= count;
   }
 
   /** Moves up to this many steps into a new, separate budget. */

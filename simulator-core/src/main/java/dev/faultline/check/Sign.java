@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A coverage goal ("sometimes" assertion) that is reached when a node reports a fact of a given
- * Java class that meets a condition.
- *
- * @param condition tested on each such fact in order, until it is met
+ * A coverage goal ("sometimes" assertion): a node reports a fact of this class that meets the
+ * condition, which is tested on each such fact in order until it is met.
  */
 public record Sign<F extends Fact>(
     String name, boolean required, Class<F> kind, Predicate<F> condition) implements Sometimes {
@@ -20,10 +18,7 @@ public record Sign<F extends Fact>(
     this(name, false, kind, fact -> true);
   }
 
-  /**
-   * Creates an optional coverage goal that is reached when a second fact of this Java class is
-   * reported.
-   */
+  /** Creates an optional coverage goal that is reached by the second fact of this Java class. */
   public static <F extends Fact> Sign<F> again(String name, Class<F> kind) {
     int[] seen = {0};
     return new Sign<>(name, false, kind, fact -> ++seen[0] > 1);

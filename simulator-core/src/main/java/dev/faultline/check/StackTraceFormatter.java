@@ -18,10 +18,7 @@ final class StackTraceFormatter {
           "dev.faultline.simulation.GuardedDeployment",
           "dev.faultline.simulation.GuardedProtocol");
 
-  /**
-   * The simulator and JDK packages that user code calls. If the simulator throws, their frames are
-   * dropped, so that the stack trace starts in the user's code.
-   */
+  /** Frames of these packages are dropped from the top of a trace that the simulator threw. */
   private static final List<String> CALLED =
       List.of(
           "dev.faultline.node.",
@@ -32,7 +29,6 @@ final class StackTraceFormatter {
 
   private StackTraceFormatter() {}
 
-  /** Formats the stack trace of a throwable and its causes. */
   static String of(Throwable thrown) {
     StringBuilder text = new StringBuilder();
     int causes = 0;
@@ -63,10 +59,7 @@ final class StackTraceFormatter {
     return thrownBySimulator ? caller : program;
   }
 
-  /**
-   * Returns whether a stack frame is in simulator or JDK code that user code calls. This includes
-   * the {@code faultline$} methods that instrumentation adds to user classes.
-   */
+  /** Returns whether a frame is of the simulator, the JDK, or a method added by instrumentation. */
   private static boolean isCalled(StackTraceElement frame) {
     return CALLED.stream().anyMatch(frame.getClassName()::startsWith)
         || frame.getMethodName().startsWith("faultline$");

@@ -7,18 +7,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/**
- * An index of the operations that may produce each state.
- *
- * @param <S> the states
- */
+/** An index from each state of a model to the operations that may produce it. */
 final class StateProducerIndex<S> {
   private static final int NOT_CACHED = NONE - 1;
 
-  /**
-   * The work charged for looking up one operation that may produce a state, in 64-bit words
-   * written.
-   */
+  /** The work charged for each operation that a lookup returns, in 64-bit words written. */
   private static final long WORDS_EACH = 2;
 
   private final HistoryPartition<S, ?, ?> partition;
@@ -27,19 +20,13 @@ final class StateProducerIndex<S> {
   private final int[] firstFixed;
   private final int[] nextFixed;
 
-  /**
-   * The operations whose resulting state depends on the previous state, such as appends. The next
-   * field finds those that may produce a given state.
-   */
+  /** The operations whose resulting state depends on the previous state, such as appends. */
   private final int[] varying;
 
   private final Function<S, List<Integer>> authors;
 
-  /**
-   * A cache by state: the first append-like operation that may produce the state, and whether there
-   * are more.
-   */
-  private int[] found;
+  /** Caches {@link #varyingProducers} by state. */
+  private int[] varyingCache;
 
   /**
    * Indexes a partition.
@@ -66,8 +53,8 @@ final class StateProducerIndex<S> {
         firstFixed[produced] = i;
       }
     }
-    found = new int[2 * states];
-    Arrays.fill(found, NOT_CACHED);
+    varyingCache = new int[2 * states];
+    Arrays.fill(varyingCache, NOT_CACHED);
   }
 
   /** Returns all operations that may produce the state. */
@@ -94,10 +81,7 @@ final class StateProducerIndex<S> {
     return nextFixed[only] == NONE && firstVarying(state) == NONE ? only : NONE;
   }
 
-  /**
-   * Returns the first operation that is known to produce exactly this state, such as a put, or
-   * {@code NONE}.
-   */
+  /** Returns the first operation, such as a put, that writes just this state, or {@code NONE}. */
   private int firstFixed(int state) {
     return state < firstFixed.length ? firstFixed[state] : NONE;
   }
@@ -108,42 +92,32 @@ final class StateProducerIndex<S> {
     return first == NONE ? firstVarying(state) : first;
   }
 
-  /**
-   * Returns the first operation that may produce this state, among those whose resulting state
-   * depends on the previous one, such as appends.
-   */
+  /** Returns the first append-like operation that may produce this state, or {@code NONE}. */
   private int firstVarying(int state) {
-    int who = varyingProducers(state);
-    return who == NONE ? NONE : who / 2;
+    int encoded = varyingProducers(state);
+    return encoded == NONE ? NONE : encoded / 2;
   }
 
-  /**
-   * Returns whether this state may be produced by several operations whose resulting state depends
-   * on the previous one, such as appends.
-   */
+  /** Returns whether several append-like operations may produce this state. */
   private boolean severalVary(int state) {
-    int who = varyingProducers(state);
-    return who != NONE && who % 2 == 1;
+    int encoded = varyingProducers(state);
+    return encoded != NONE && encoded % 2 == 1;
   }
 
-  /**
-   * Returns twice the id of the first append-like operation that may produce this state, plus 1 if
-   * there are more; or {@code NONE}. The result is cached, because the lookup may be slow and is
-   * repeated for the same states.
-   */
+  /** Returns 2 × the first append-like producer's id, + 1 if there are more; or {@code NONE}. */
   private int varyingProducers(int state) {
     if (varying.length == 0) {
       return NONE;
     }
-    if (state >= found.length) {
-      int known = found.length;
-      found = Arrays.copyOf(found, 2 * state + 1);
-      Arrays.fill(found, known, found.length, NOT_CACHED);
+    if (state >= varyingCache.length) {
+      int known = varyingCache.length;
+      varyingCache = Arrays.copyOf(varyingCache, 2 * state + 1);
+      Arrays.fill(varyingCache, known, varyingCache.length, NOT_CACHED);
     }
-    if (found[state] == NOT_CACHED) {
-      found[state] = findVarying(state);
+    if (varyingCache[state] == NOT_CACHED) {
+      varyingCache[state] = findVarying(state);
     }
-    return found[state];
+    return varyingCache[state];
   }
 
   private int findVarying(int state) {

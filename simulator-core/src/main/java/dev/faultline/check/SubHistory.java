@@ -2,34 +2,59 @@ package dev.faultline.check;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.values.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The part of a history that belongs to one partition.
+ * The part of a history that belongs to one partition, such as one key.
  *
  * @param effective operations that may have had an effect, by invocation
  * @param failed operations that had none
- * @param <S> the states of the model
- * @param <O> its operations
- * @param <R> its results
  */
 record SubHistory<S, O, R>(
     Model<S, O, R> model, List<Operation> effective, List<Operation> failed) {
-  /** Creates an empty sub-history. */
   SubHistory(Model<S, O, R> model) {
     this(model, new ArrayList<>(), new ArrayList<>());
   }
 
-  /**
-   * Assigns integer ids to the operations and states, for the search.
-   *
-   * @param merged whether states that the history cannot distinguish get the same id
-   * @param maxWords the memory limit for {@link OperationEffectInference}, in 64-bit words
-   */
+  @SuppressWarnings("unchecked") // a history of a service holds the service's operations
+  O request(Operation operation) {
+    return (O) operation.operation();
+  }
+
+  @SuppressWarnings("unchecked") // and their results
+  Optional<R> result(Operation operation) {
+    return operation.outcome() instanceof Outcome.Ok<?> ok
+        ? Optional.of((R) ok.result())
+        : Optional.empty();
+  }
+
+  Model.Effect<S> effect(Operation operation) {
+    return model.effect(request(operation), result(operation));
+  }
+
+  /** Describes an operation: {@code c1 got k4 = v17 (12.3s..12.4s)}. */
+  String describe(Operation operation) {
+    String end =
+        switch (operation.outcome()) {
+          case Outcome.Ok<?> ok -> time(operation.completed());
+          case Outcome.Failed<?> failure -> time(operation.completed()) + ", failed";
+          case Outcome.Unknown<?> unknown -> ", outcome unknown";
+        };
+    String what = model.describe(request(operation), result(operation));
+    return operation.client() + " " + what + " (" + time(operation.invoked()) + ".." + end + ")";
+  }
+
+  private static String time(long nanos) {
+    return Durations.format(nanos < 1_000 ? nanos : nanos - nanos % 1_000);
+  }
+
+  /** Numbers the operations and states for the search; see {@link HistoryPartition}. */
   HistoryPartition<S, O, R> number(boolean merged, long maxWords) {
-    return new HistoryPartition<>(model, effective, failed, merged, maxWords);
+    return new HistoryPartition<>(this, merged, maxWords);
   }
 
   /** Returns the operations that returned a result, in order of completion. */
@@ -40,10 +65,7 @@ record SubHistory<S, O, R>(
         .toList();
   }
 
-  /**
-   * Returns the history as it was when {@code last} completed; operations still open then get an
-   * unknown outcome.
-   */
+  /** Returns the history when {@code last} completed; open operations get an unknown outcome. */
   SubHistory<S, O, R> until(Operation last) {
     List<Operation> known = new ArrayList<>();
     for (Operation operation : effective) {

@@ -10,8 +10,8 @@ public interface Validation {
   String name();
 
   /**
-   * Returns whether this check itself verifies that the run exercised the system. If so, a run
-   * without a successful operation is not made undecided.
+   * Returns whether this check itself verifies that the system did useful work. If so, the run is
+   * not made undecided merely because no client operation succeeded.
    */
   default boolean seesPurpose() {
     return false;
@@ -31,8 +31,7 @@ public interface Validation {
    * @param evaluations how many operations or samples it evaluated
    * @param why one sentence: what was measured, what is wrong, or why it gave up
    * @param violation the details, if the verdict is a violation
-   * @param worst the time interval that decided the verdict of a gate with {@code window} or {@code
-   *     during}
+   * @param worst the time interval that decided the verdict of a per-window or per-fault gate
    */
   record Judgement(
       Verdict verdict,
@@ -40,10 +39,7 @@ public interface Validation {
       Optional<String> why,
       Optional<Violation> violation,
       Optional<WorstSpan> worst) {
-    /**
-     * Creates a check result without a {@link WorstSpan}, which only gates with {@code window} or
-     * {@code during} have.
-     */
+    /** Creates a result without a {@link WorstSpan}, as for a check on the whole run. */
     public Judgement(
         Verdict verdict, long evaluations, Optional<String> why, Optional<Violation> violation) {
       this(verdict, evaluations, why, violation, Optional.empty());

@@ -38,10 +38,7 @@ public record Violation(
   /** The name of the check that a run depends only on its scenario and its seed. */
   public static final String DETERMINISM = "determinism";
 
-  /**
-   * The text that a violation's message contains if overload caused it; the evidence of overload
-   * follows it.
-   */
+  /** The text in a violation's message that precedes the evidence of overload, if there is any. */
   public static final String OVERLOADED = "; the system is overloaded: ";
 
   /** The suffix of a liveness message if clients make no progress without faults either. */
@@ -77,10 +74,7 @@ public record Violation(
         Optional.empty());
   }
 
-  /**
-   * Creates a violation without a {@link Standstill} or an {@link Anomaly}, which describe liveness
-   * and linearizability violations.
-   */
+  /** Creates a violation without a {@link Standstill} (liveness) or an {@link Anomaly}. */
   public Violation(
       String check,
       String message,

@@ -73,10 +73,7 @@ final class AdminCommandQueue {
         });
   }
 
-  /**
-   * Schedules an action to run as a separate handler on the administrator node, because the caller
-   * may be inside another handler.
-   */
+  /** Runs an action in a new handler of the administrator, as the caller may be inside another. */
   private void call(TypeName type, @Nullable Object content, Consumer<Administrator<?>> action) {
     Machine<?> machine = cluster.administrator();
     engine.schedule(

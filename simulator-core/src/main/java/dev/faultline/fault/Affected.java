@@ -32,10 +32,7 @@ public record Affected(List<NodeId> nodes, boolean isolated) {
     };
   }
 
-  /**
-   * Returns the nodes affected by a fault on the links from one list of nodes to another. An empty
-   * list stands for all nodes.
-   */
+  /** Returns the nodes affected by a fault on these links; an empty list stands for all nodes. */
   private static Affected between(List<NodeId> from, List<NodeId> to) {
     return new Affected(
         Stream.concat(from.stream(), to.stream()).distinct().toList(),

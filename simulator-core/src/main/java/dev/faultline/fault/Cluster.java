@@ -28,7 +28,7 @@ public final class Cluster {
   private final Set<NodeId> serverNames = new HashSet<>();
   private List<NodeId> members = new ArrayList<>();
   private long membersSince = Long.MIN_VALUE;
-  private int newCore;
+  private int reportedCore;
 
   /** The servers that lost their disk and have not been added back by an admin command. */
   private final Set<NodeId> wipedServers = new TreeSet<>();
@@ -36,7 +36,6 @@ public final class Cluster {
   /** The number of membership changes that were started and not reported as successful. */
   private int unconfirmedChanges;
 
-  /** The server groups that the deployment declares, by name. */
   private final Map<String, Group> groups = new TreeMap<>();
 
   private final List<NodeId> clients = new ArrayList<>();
@@ -48,18 +47,10 @@ public final class Cluster {
 
   private long leaderships;
 
-  /**
-   * Nodes with the same role.
-   *
-   * @param core how many of them must be up for the system to make progress
-   */
+  /** Nodes with the same role, of which {@code core} must be up for the system to make progress. */
   record Group(List<NodeId> nodes, int core) {}
 
-  /**
-   * Adds a server.
-   *
-   * @param member whether it is an initial member, as opposed to a spare
-   */
+  /** Adds a server: an initial member, or else a spare. */
   public void addServer(Machine<?> machine, boolean member) {
     add(machine);
     servers.add(machine);
@@ -69,7 +60,6 @@ public final class Cluster {
     }
   }
 
-  /** Adds the node that executes admin commands. */
   public void addAdministrator(Machine<?> machine) {
     add(machine);
     administrator = machine;
@@ -85,11 +75,7 @@ public final class Cluster {
     clients.add(machine.id());
   }
 
-  /**
-   * Adds a group of servers.
-   *
-   * @param core how many of them must be up for the system to make progress
-   */
+  /** Adds a group of servers, of which {@code core} must be up for the system to make progress. */
   public void addGroup(String name, List<NodeId> servers, int core) {
     groups.put(name, new Group(servers, core));
   }
@@ -99,11 +85,7 @@ public final class Cluster {
     return groups.values();
   }
 
-  /**
-   * Returns the nodes of a group, in order.
-   *
-   * @throws IllegalArgumentException when there is no such group
-   */
+  /** Returns the nodes of a group in order; throws if there is no such group. */
   List<NodeId> group(String name) {
     Group group = groups.get(name);
     if (group == null && !name.equals(Target.Group.CLIENTS)) {
@@ -125,11 +107,7 @@ public final class Cluster {
     return servers;
   }
 
-  /**
-   * Returns the machine of the node that executes admin commands.
-   *
-   * @throws IllegalArgumentException if the system does not support admin commands
-   */
+  /** Returns the machine that executes admin commands; throws if the system supports none. */
   Machine<?> administrator() {
     if (administrator == null) {
       throw new IllegalArgumentException("the system takes no orders");
@@ -137,15 +115,12 @@ public final class Cluster {
     return administrator;
   }
 
-  /** Returns the current voting members, in order. */
+  /** Returns the servers that are currently voting members of the cluster, in order. */
   public List<NodeId> members() {
     return members;
   }
 
-  /**
-   * Returns the number of members that are up, excluding those that lost their disk and have not
-   * been added back; see {@link #needsRejoin}.
-   */
+  /** Counts the members that are up and, if they lost their disk, have been added back. */
   long membersUp() {
     return countUp(members);
   }
@@ -162,12 +137,10 @@ public final class Cluster {
     return administrator != null && wipedServers.contains(server);
   }
 
-  /** Records that a server lost its disk. */
   void wiped(NodeId server) {
     wipedServers.add(server);
   }
 
-  /** Records that the administrator has started a command. */
   void commandStarted(Order order) {
     if (!(order instanceof Order.Transfer)) {
       unconfirmedChanges++;
@@ -183,7 +156,6 @@ public final class Cluster {
     return unconfirmedChanges == 0;
   }
 
-  /** Records that a command has succeeded. */
   void commandSucceeded(Order order) {
     if (!(order instanceof Order.Transfer)) {
       unconfirmedChanges--;
@@ -197,13 +169,9 @@ public final class Cluster {
     }
   }
 
-  /**
-   * Returns how many members are needed for a quorum.
-   *
-   * @param initial the number to return if the membership has never changed
-   */
+  /** Returns the quorum size, which is {@code initial} until the membership changes. */
   int core(int initial) {
-    return membersSince == Long.MIN_VALUE ? initial : newCore;
+    return membersSince == Long.MIN_VALUE ? initial : reportedCore;
   }
 
   /** Returns the servers that are up and are not members, in order. */
@@ -219,12 +187,11 @@ public final class Cluster {
   void membershipReported(Membership membership) {
     if (membership.position() > membersSince) {
       membersSince = membership.position();
-      newCore = membership.core();
+      reportedCore = membership.core();
       members = membership.members().stream().filter(this::isServer).sorted().toList();
     }
   }
 
-  /** Returns whether the deployment declares server groups. */
   boolean hasGroups() {
     return !groups.isEmpty();
   }
@@ -256,14 +223,12 @@ public final class Cluster {
     return machine;
   }
 
-  /** Records that a node became the leader. */
   void becameLeader(NodeId node) {
     leaders.remove(node);
     leaders.add(node);
     leaderships++;
   }
 
-  /** Returns how often any node became the leader. */
   long leaderships() {
     return leaderships;
   }

@@ -225,10 +225,7 @@ public sealed interface Effect {
           .toList();
     }
 
-    /**
-     * The restart of one batch of nodes in a rolling restart. Its times are offsets from the start
-     * of the first batch's restart.
-     */
+    /** The restart of one batch of nodes; its times are offsets from the first batch's start. */
     public record Turn(Duration start, Duration end, List<NodeId> nodes) {
       public Turn {
         nodes = List.copyOf(nodes);
@@ -489,10 +486,7 @@ public sealed interface Effect {
     }
   }
 
-  /**
-   * Degrades network links, for example with latency or loss. Each value that is present overrides
-   * the links' own setting.
-   */
+  /** Degrades links, as with latency or loss; each present value overrides the link's own. */
   record Noise(
       List<NodeId> from,
       List<NodeId> to,
@@ -631,7 +625,6 @@ public sealed interface Effect {
     }
   }
 
-  /** Validates a slowdown factor. */
   private static void requireSlowdown(double factor) {
     if (!(factor >= 1 && factor <= 1e6)) {
       throw new IllegalArgumentException("factor is between 1 and 1000000, got " + factor);

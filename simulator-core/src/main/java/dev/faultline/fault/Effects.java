@@ -14,9 +14,11 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -29,23 +31,17 @@ final class Effects {
   private final Cluster cluster;
   private final Network network;
   private final Engine engine;
-  private final PartitionFilters shapes;
-  private final AdminCommandQueue administration;
+  private final PartitionFilters filters;
+  private final AdminCommandQueue adminCommands;
 
-  /**
-   * For each node, the number of active faults that keep it down. The node restarts when the last
-   * of them ends.
-   */
+  /** The number of active faults that keep each node down; it restarts when the last one ends. */
   private final Map<NodeId, Integer> heldDown = new TreeMap<>();
 
-  /**
-   * For each node, a stack of clock drifts: the clock's original drift first, and the drift set by
-   * the newest fault last.
-   */
+  /** Each node's stack of clock drifts: its original drift first, the newest fault's last. */
   private final Map<NodeId, List<DriftEntry>> drifts = new TreeMap<>();
 
   /** Callbacks that end the crashes and pauses which {@link #keepOutside} prolonged. */
-  private final List<Runnable> kept = new ArrayList<>();
+  private final List<Runnable> prolonged = new ArrayList<>();
 
   /** Wraps a drift to give it an identity, because two faults may set the same value. */
   private static final class DriftEntry {
@@ -58,10 +54,10 @@ final class Effects {
 
   Effects(Cluster cluster, Network network, Engine engine) {
     this.engine = engine;
-    this.administration = new AdminCommandQueue(engine, cluster);
+    this.adminCommands = new AdminCommandQueue(engine, cluster);
     this.cluster = cluster;
     this.network = network;
-    this.shapes = new PartitionFilters(cluster);
+    this.filters = new PartitionFilters(cluster);
   }
 
   /** A handle that ends an active fault. */
@@ -74,10 +70,7 @@ final class Effects {
       return "";
     }
 
-    /**
-     * Returns the virtual time from which the fault has no further impact although it has not
-     * ended, or {@link Long#MAX_VALUE} if there is no such time.
-     */
+    /** Returns the virtual time from which the fault affects nothing more; by default never. */
     default long spent() {
       return Long.MAX_VALUE;
     }
@@ -89,24 +82,26 @@ final class Effects {
     return cause -> nodes.forEach(node -> end.accept(cluster.get(node), cause));
   }
 
-  /**
-   * Wraps the handle that ends a disk fault, so that it also reports whether the fault had any
-   * impact.
-   *
-   * @param disturbed counts the disk operations that the fault affects
-   * @param idle the reason to report if there were none
-   * @param undo ends the fault
-   */
+  /** Makes a disk fault report {@code idle} unless it raised the counter {@code disturbed}. */
   Undo onDisks(
       List<NodeId> nodes, ToLongFunction<SimulatedDisk> disturbed, String idle, Undo undo) {
-    List<SimulatedDisk> all = nodes.stream().map(node -> cluster.get(node).disk()).toList();
-    DiskActivityTracker disks = new DiskActivityTracker(all, disturbed);
-    return undo(
-        cause -> {
-          disks.over();
-          undo.run(cause);
-        },
-        () -> disks.isTouched() ? "" : idle);
+    List<SimulatedDisk> disks = nodes.stream().map(node -> cluster.get(node).disk()).toList();
+    LongSupplier count = () -> disks.stream().mapToLong(disturbed).sum();
+    long before = count.getAsLong();
+    return new Undo() {
+      private OptionalLong atEnd = OptionalLong.empty();
+
+      @Override
+      public void run(long cause) {
+        atEnd = OptionalLong.of(count.getAsLong());
+        undo.run(cause);
+      }
+
+      @Override
+      public String idle() {
+        return atEnd.orElseGet(count) > before ? "" : idle;
+      }
+    };
   }
 
   /** Damages a random fraction of the durable records on the nodes' disks. */
@@ -119,19 +114,15 @@ final class Effects {
     return undo(cause -> {}, () -> idle);
   }
 
-  /**
-   * Cuts links.
-   *
-   * @param nodes the resolved target of the cut; empty if it has no target
-   */
+  /** Cuts links; {@code nodes} is the resolved target of the cut, or empty if it has none. */
   Undo cut(Cut cut, List<NodeId> nodes) {
-    TrackedLinkFilter links = new TrackedLinkFilter(shapes.links(cut, nodes));
+    TrackedLinkFilter links = new TrackedLinkFilter(filters.links(cut, nodes));
     network.cut(links);
     return undo(cause -> network.mend(links), links::idle);
   }
 
   Undo clog(List<NodeId> from, List<NodeId> to) {
-    TrackedLinkFilter links = new TrackedLinkFilter(shapes.oneWay(from, to));
+    TrackedLinkFilter links = new TrackedLinkFilter(filters.oneWay(from, to));
     network.clog(links);
     return undo(cause -> network.unclog(links), links::idle);
   }
@@ -153,19 +144,18 @@ final class Effects {
   /** Submits admin commands, and returns a handle that abandons those that have not completed. */
   Undo order(List<Order> orders, Consumer<String> whenOver) {
     AdminCommandQueue.Batch batch =
-        administration.submit(
+        adminCommands.submit(
             orders,
             refusals ->
                 whenOver.accept(
                     refusals.isEmpty() ? "" : "refused: " + String.join("; ", refusals)));
     return cause -> {
-      if (administration.giveUp(batch)) {
+      if (adminCommands.giveUp(batch)) {
         whenOver.accept("given up");
       }
     };
   }
 
-  /** Erases the disk of a machine that is down. */
   void wipe(Machine<?> machine) {
     machine.wipe();
     cluster.wiped(machine.id());
@@ -198,7 +188,6 @@ final class Effects {
     }
   }
 
-  /** Returns whether any fault holds this node down. */
   boolean isHeldDown(NodeId node) {
     return heldDown.getOrDefault(node, 0) > 0;
   }
@@ -209,8 +198,8 @@ final class Effects {
    * those faults end. Links within the core and links of clients heal as usual.
    */
   void keepOutside(List<NodeId> core) {
-    BitSet inside = shapes.indexes(core);
-    BitSet servers = shapes.indexes(shapes.serverIds());
+    BitSet inside = filters.indexes(core);
+    BitSet servers = filters.indexes(filters.serverIds());
     network.keep((a, b) ->
         servers.get(a.index())
             && servers.get(b.index())
@@ -225,19 +214,19 @@ final class Effects {
   private void keepStopped(Machine<?> machine) {
     if (!machine.isUp()) {
       heldDown.merge(machine.id(), 1, Integer::sum);
-      kept.add(() -> release(machine.id(), 0));
+      prolonged.add(() -> release(machine.id(), 0));
     }
     if (machine.isPaused()) {
       machine.pause();
-      kept.add(() -> machine.resume(0));
+      prolonged.add(() -> machine.resume(0));
     }
   }
 
   /** Ends the crashes, pauses and link faults that {@link #keepOutside} prolonged. */
   void healOutside() {
     network.keep((a, b) -> false);
-    kept.forEach(Runnable::run);
-    kept.clear();
+    prolonged.forEach(Runnable::run);
+    prolonged.clear();
   }
 
   /** Ends a disk fault, and restarts the node if the fault had crashed it. */
@@ -248,10 +237,7 @@ final class Effects {
     }
   }
 
-  /**
-   * Sets the drift of the nodes' clocks. If such faults overlap, the newest applies; when all have
-   * ended, the original drift is restored.
-   */
+  /** Sets the drift of the nodes' clocks; of several active faults, the newest one applies. */
   Undo drift(List<NodeId> nodes, Drift drift) {
     DriftEntry entry = new DriftEntry(drift);
     for (NodeId node : nodes) {
@@ -271,9 +257,8 @@ final class Effects {
     cluster.get(node).drift(given.get(given.size() - 1).drift);
   }
 
-  /** Degrades links. */
   Undo noise(Effect.Noise effect) {
-    TrackedLinkFilter links = new TrackedLinkFilter(shapes.oneWay(effect.from(), effect.to()));
+    TrackedLinkFilter links = new TrackedLinkFilter(filters.oneWay(effect.from(), effect.to()));
     Noise noise =
         new Noise(
             links,
@@ -290,13 +275,7 @@ final class Effects {
   /** Installs a rule that interferes with individual messages. */
   Undo messages(Effect.MessageFault fault) {
     MessageFaultRule rule =
-        new MessageFaultRule(
-            engine,
-            network,
-            shapes.oneWay(fault.from(), fault.to()),
-            fault.message().orElse(null),
-            fault.count(),
-            fault.fate().interference());
+        new MessageFaultRule(engine, network, filters.oneWay(fault.from(), fault.to()), fault);
     network.addRule(rule);
     return rule;
   }

@@ -34,41 +34,27 @@ public final class FaultInjector {
   private final Network network;
   private final Effects effects;
   private final TargetResolver targets;
-  private final TriggerRegistry triggers;
+  private final TriggerRegistry triggers = new TriggerRegistry();
   private final long end;
-  private final List<ActiveFault> active = new ArrayList<>();
+  private final List<FaultRecord> active = new ArrayList<>();
   private final List<AwaitingLeader> waitingForLeader = new ArrayList<>();
-  private final List<FaultRecord> done = new ArrayList<>();
+  private final List<FaultRecord> records = new ArrayList<>();
   private final UnusedFaultTracker unusedFaults = new UnusedFaultTracker();
   private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
 
-  /** A fault that is in progress. */
-  private static final class ActiveFault {
-    private final FaultRecord done;
-    private final FaultAction action;
-    private final long event;
-    private final Runnable whenOver;
-
-    ActiveFault(FaultRecord done, FaultAction action, long event, Runnable whenOver) {
-      this.done = done;
-      this.action = action;
-      this.event = event;
-      this.whenOver = whenOver;
-    }
-  }
-
   /** A fault that targets the leader, and is waiting until there is a leader. */
   private record AwaitingLeader(FaultAction action, long until, Runnable whenOver) {}
 
-  /** The record of a fault that was injected or skipped, for the report at the end of the run. */
+  /** A fault that was injected or skipped. */
   private static final class FaultRecord {
     private final FaultAction recorded;
     private final FaultSpan span;
     private long to;
+    private long beginEvent;
     private Effects.Undo undo = cause -> {};
 
-    /** A note on how the fault ended, or an empty string. */
+    /** How an admin command ended, such as "given up"; otherwise empty. */
     private String end = "";
 
     FaultRecord(FaultAction recorded, FaultSpan span) {
@@ -93,12 +79,7 @@ public final class FaultInjector {
     }
   }
 
-  /**
-   * Creates the injector for one run.
-   *
-   * @param end when the fault phase ends, in virtual nanoseconds; no fault begins later or lasts
-   *     beyond it
-   */
+  /** Creates an injector whose faults all end by {@code end}, in virtual nanoseconds. */
   public FaultInjector(
       Cluster cluster,
       Engine engine,
@@ -112,7 +93,7 @@ public final class FaultInjector {
     this.network = network;
     this.effects = new Effects(cluster, network, engine);
     this.targets = new TargetResolver(cluster, choices);
-    this.triggers = new TriggerRegistry();
+
     this.end = end;
   }
 
@@ -170,9 +151,8 @@ public final class FaultInjector {
   }
 
   /**
-   * Replaces a fault's {@link Target.Reporter} target with the node that triggered the fault. This
-   * is done if that node is a server. In a system with server groups, it is also done for a client
-   * if the fault stops or pauses it.
+   * Aims a fault with the target {@link Target.Reporter} at the node that triggered it. That node
+   * must be a server or, if the system has server groups and the fault stops or pauses, a client.
    */
   FaultAction bindReporter(FaultAction action, NodeId reporter) {
     boolean stops =
@@ -190,7 +170,6 @@ public final class FaultInjector {
         : action;
   }
 
-  /** Notifies a listener on every occurrence of a trigger until the fault phase ends. */
   void subscribe(FaultRule.Trigger trigger, TriggerRegistry.Listener listener) {
     triggers.subscribe(trigger, listener);
   }
@@ -235,10 +214,7 @@ public final class FaultInjector {
     }
   }
 
-  /**
-   * Schedules the restart of each batch of nodes in a rolling restart. The rolling restart is over
-   * when its last batch is.
-   */
+  /** Schedules each batch of a rolling restart; {@code over} runs when the last batch is done. */
   private void scheduleRollingRestart(
       FaultAction action, Effect.RollingRestart rolling, List<NodeId> nodes, Runnable over) {
     // Start 1 ns after a sync trigger: a replay would run a fault of that instant before the sync.
@@ -292,37 +268,35 @@ public final class FaultInjector {
             until,
             Affected.by(effect, nodes));
     FaultRecord record = new FaultRecord(recorded(action, effect, now), span);
-    ActiveFault begun =
-        new ActiveFault(record, action, event, action.lasts().isEmpty() ? () -> {} : over);
-    record.undo = effect.begin(effects, nodes, how -> ended(begun, how));
+    record.beginEvent = event;
+    Runnable finish =
+        () -> {
+          if (finish(record) && action.lasts().isPresent()) {
+            over.run();
+          }
+        };
+    record.undo = effect.begin(effects, nodes, how -> ended(record, how, finish));
     recorder.end();
-    done.add(record);
+    records.add(record);
     times.began(now);
-    active.add(begun);
+    active.add(record);
     if (action.lasts().isEmpty()) {
       over.run();
     } else if (until < end) {
-      engine.scheduleFaultEnd(until, due -> finishAndNotify(begun));
+      engine.scheduleFaultEnd(until, due -> finish.run());
     }
   }
 
   /** Handles a fault that has ended by itself, or that was abandoned when its duration ran out. */
-  private void ended(ActiveFault which, String how) {
-    which.done.end = how;
-    if (active.contains(which)) {
-      engine.scheduleFaultEnd(engine.now(), due -> finishAndNotify(which));
-    }
-  }
-
-  private void finishAndNotify(ActiveFault begun) {
-    if (active.remove(begun)) {
-      end(begun);
-      begun.whenOver.run();
+  private void ended(FaultRecord fault, String how, Runnable finish) {
+    fault.end = how;
+    if (active.contains(fault)) {
+      engine.scheduleFaultEnd(engine.now(), due -> finish.run());
     }
   }
 
   private long begin(EventKind kind, @Nullable NodeId node, Effect effect, long cause) {
-    TypeName type = FaultLabels.type(effect);
+    TypeName type = TypeName.of(effect.kind());
     long peer = node == null ? 0 : node.key();
     long event = recorder.begin(engine.now(), kind, FAULTS.key(), peer, type);
     if (recorder.wantsDescriptions()) {
@@ -337,10 +311,7 @@ public final class FaultInjector {
         : List.of();
   }
 
-  /**
-   * Returns a copy of a fault with a concrete time and concrete targets, to be recorded for
-   * replays.
-   */
+  /** Returns a copy of a fault with a concrete time and concrete targets, for replays. */
   private static FaultAction recorded(FaultAction action, Effect effect, long now) {
     Anchor anchor =
         action.anchor() instanceof Anchor.OnDisk
@@ -349,18 +320,17 @@ public final class FaultInjector {
     return new FaultAction(action.id(), anchor, action.lasts(), effect);
   }
 
-  private void finish(ActiveFault begun) {
-    if (active.remove(begun)) {
-      end(begun);
+  /** Ends a fault; returns false if it had already ended. */
+  private boolean finish(FaultRecord fault) {
+    if (!active.remove(fault)) {
+      return false;
     }
-  }
-
-  private void end(ActiveFault begun) {
-    begun.done.to = Math.min(engine.now(), end);
-    times.ended(begun.done.to);
-    long event = begin(EventKind.FAULT_END, null, begun.action.effect(), begun.event);
+    fault.to = Math.min(engine.now(), end);
+    times.ended(fault.to);
+    long event = begin(EventKind.FAULT_END, null, fault.recorded.effect(), fault.beginEvent);
     recorder.end();
-    begun.done.undo.run(event);
+    fault.undo.run(event);
+    return true;
   }
 
   private void skip(FaultAction action, String why) {
@@ -369,7 +339,7 @@ public final class FaultInjector {
     FaultSpan span =
         new FaultSpan(
             action.id(), effect.kind(), effect.kind() + " skipped", List.of(), now, now, why);
-    done.add(new FaultRecord(recorded(action, effect, now), span));
+    records.add(new FaultRecord(recorded(action, effect, now), span));
     times.began(now);
   }
 
@@ -423,9 +393,9 @@ public final class FaultInjector {
    */
   public void heal(int core) {
     endPending();
-    List<ActiveFault> held = new ArrayList<>();
-    for (ActiveFault each : List.copyOf(active)) {
-      boolean endless = each.action.effect().keepsDown() && each.action.lasts().isEmpty();
+    List<FaultRecord> held = new ArrayList<>();
+    for (FaultRecord each : List.copyOf(active)) {
+      boolean endless = each.recorded.effect().keepsDown() && each.recorded.lasts().isEmpty();
       if (endless) {
         held.add(each);
       } else {
@@ -434,8 +404,8 @@ public final class FaultInjector {
     }
     restartServers();
     int enough = cluster.core(core);
-    for (ActiveFault each : held) {
-      List<NodeId> nodes = each.done.span.nodes();
+    for (FaultRecord each : held) {
+      List<NodeId> nodes = each.span.nodes();
       boolean ofMembers = nodes.stream().anyMatch(cluster.members()::contains);
       if (!cluster.isMembershipKnown()
           || (ofMembers && cluster.membersUp() < enough)
@@ -472,8 +442,8 @@ public final class FaultInjector {
    * up and connected. Permanently stopped clients stay down.
    */
   public void healServers() {
-    for (ActiveFault each : List.copyOf(active)) {
-      if (each.done.span.nodes().stream().anyMatch(cluster::isServer)) {
+    for (FaultRecord each : List.copyOf(active)) {
+      if (each.span.nodes().stream().anyMatch(cluster::isServer)) {
         finish(each);
       }
     }
@@ -504,7 +474,7 @@ public final class FaultInjector {
    * replay might be able to resolve their targets and would then inject them.
    */
   public List<FaultAction> recording() {
-    return done.stream()
+    return records.stream()
         .filter(each -> each.span.skipped().isEmpty())
         .map(each -> each.recorded)
         .toList();
@@ -517,7 +487,7 @@ public final class FaultInjector {
 
   /** Returns the faults as they happened, in order. */
   public List<FaultSpan> spans() {
-    return done.stream().map(FaultRecord::toSpan).toList();
+    return records.stream().map(FaultRecord::toSpan).toList();
   }
 
   /** Returns the scenario's faults that had no effect, in scenario order. */
@@ -525,11 +495,7 @@ public final class FaultInjector {
     return unusedFaults.idle(spans());
   }
 
-  /**
-   * Returns the periods of leadership in chronological order.
-   *
-   * @param until when the run ended, virtual nanoseconds
-   */
+  /** Returns the periods of leadership up to {@code until}, in virtual nanoseconds, in order. */
   public List<LeaderSpan> leaders(long until) {
     return leaders.spans(spans(), until);
   }

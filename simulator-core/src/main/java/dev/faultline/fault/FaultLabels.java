@@ -1,7 +1,6 @@
 package dev.faultline.fault;
 
 import dev.faultline.network.Placement.Site;
-import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,11 +17,6 @@ final class FaultLabels {
   private static final Pattern NUMBERED = Pattern.compile("([a-z]+)([1-9][0-9]{0,8})");
 
   private FaultLabels() {}
-
-  /** Returns the type name under which a fault's events appear in the trace. */
-  static TypeName type(Effect effect) {
-    return TypeName.of(effect.kind());
-  }
 
   /** Returns a label, including the kind, for a fault whose target is not yet resolved. */
   static String label(Effect effect) {
@@ -48,10 +42,7 @@ final class FaultLabels {
     };
   }
 
-  /**
-   * Returns a label for a fault on these nodes. Nodes that make up whole regions, zones or racks
-   * are shown by the names of those domains.
-   */
+  /** Labels a fault on these nodes, naming whole regions, zones or racks instead of their nodes. */
   static String label(Effect effect, List<NodeId> nodes, List<Site> sites) {
     Function<List<NodeId>, String> side = some -> bySite(some, sites, Site::nodes);
     return switch (effect) {

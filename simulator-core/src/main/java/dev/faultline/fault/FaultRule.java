@@ -29,10 +29,7 @@ public record FaultRule(
     return id + "." + number;
   }
 
-  /**
-   * Given the id of a fault, returns the id of the rule that generated it, or the same id if no
-   * rule did.
-   */
+  /** Returns the id of the rule that generated a fault, or the fault's own id if no rule did. */
   static String idOf(String action) {
     return NUMBERED.matcher(action).matches()
         ? action.substring(0, action.lastIndexOf('.'))

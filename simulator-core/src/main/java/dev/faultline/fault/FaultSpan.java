@@ -32,10 +32,7 @@ public record FaultSpan(
     nodes = List.copyOf(nodes);
   }
 
-  /**
-   * Creates a fault record in which only the nodes that the fault hit may be suspected because of
-   * it.
-   */
+  /** Creates a fault record in which only the nodes that were hit may be suspected of failing. */
   public FaultSpan(
       String id,
       String kind,
@@ -69,10 +66,7 @@ public record FaultSpan(
     this(id, kind, label, nodes, from, to, skipped, to);
   }
 
-  /**
-   * Returns whether the fault keeps its nodes down while it lasts, so that they restart when it
-   * ends.
-   */
+  /** Returns whether the fault keeps its nodes down while it lasts, and then restarts them. */
   public boolean takesNodesDown() {
     return switch (kind) {
       case "crash", "wipe", "kill", "stop", "upgrade" -> true;

@@ -6,14 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads and replaces the {@link Target} of an {@link Effect}. The target is a field of the effect's
- * record, or of a record nested in it.
- */
+/** Reads and replaces the {@link Target} of an {@link Effect}, at any depth of its record. */
 final class FaultTargetAccessor {
   private FaultTargetAccessor() {}
 
-  /** Returns the target of an effect, or empty if it has none. */
   static Optional<Target> target(Effect effect) {
     return Optional.ofNullable(in(effect));
   }
@@ -44,7 +40,6 @@ final class FaultTargetAccessor {
     return target(effect).isEmpty() ? effect : at(effect, new Target.Named(nodes));
   }
 
-  /** Returns the effect with its target, if any, replaced by another. */
   static Effect at(Effect effect, Target target) {
     return (Effect) replaced(effect, target);
   }

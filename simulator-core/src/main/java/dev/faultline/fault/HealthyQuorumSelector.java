@@ -14,14 +14,7 @@ import java.util.function.Predicate;
  * selected, breaking ties by connectivity and then by name. It first selects as many servers from
  * each group as that group needs to make progress.
  */
-final class HealthyQuorumSelector {
-  private final Cluster cluster;
-  private final Network network;
-
-  HealthyQuorumSelector(Cluster cluster, Network network) {
-    this.cluster = cluster;
-    this.network = network;
-  }
+record HealthyQuorumSelector(Cluster cluster, Network network) {
 
   private static final class Candidate {
     private final NodeId id;
@@ -44,10 +37,7 @@ final class HealthyQuorumSelector {
           .thenComparingInt(candidate -> -candidate.connections)
           .thenComparing(candidate -> candidate.id);
 
-  /**
-   * Selects {@code size} members to heal, or all members if there are fewer, and returns them
-   * sorted.
-   */
+  /** Returns {@code size} members to heal, sorted; all members if there are fewer. */
   List<NodeId> of(int size) {
     List<Candidate> remaining = candidates();
     List<NodeId> core = new ArrayList<>();
@@ -63,10 +53,7 @@ final class HealthyQuorumSelector {
     return core.stream().sorted().toList();
   }
 
-  /**
-   * Selects up to {@code count} more servers from the candidates, preferring those that need the
-   * least healing.
-   */
+  /** Moves up to {@code count} servers into the core, preferring those that need least healing. */
   private void choose(
       long count, Predicate<Candidate> wanted, List<Candidate> remaining, List<NodeId> core) {
     for (long i = 0; i < count; i++) {

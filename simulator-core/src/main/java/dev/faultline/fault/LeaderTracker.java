@@ -48,7 +48,6 @@ final class LeaderTracker {
     return outOfOrder < OUT_OF_ORDER_LIMIT || outOfOrder < inOrder;
   }
 
-  /** Returns whether the node is currently a leader. */
   boolean isLeader(NodeId node) {
     for (int i = 0; i < current.size(); i++) {
       if (current.get(i).node().equals(node)) {
@@ -71,12 +70,7 @@ final class LeaderTracker {
     ended.add(new LeaderSpan(span.node(), span.term(), span.from(), now));
   }
 
-  /**
-   * Returns all periods of leadership, sorted by start time.
-   *
-   * @param faults the faults of the run; a leadership ends when its node is stopped
-   * @param until when the run ended
-   */
+  /** Returns all periods of leadership by start time; a fault that stops the leader ends one. */
   List<LeaderSpan> spans(List<FaultSpan> faults, long until) {
     List<FaultSpan> stops = faults.stream().filter(FaultSpan::takesNodesDown).toList();
     List<LeaderSpan> spans = new ArrayList<>(ended);

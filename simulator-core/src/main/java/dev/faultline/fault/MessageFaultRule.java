@@ -21,25 +21,13 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
   private boolean matched;
   private long spent = Long.MAX_VALUE;
 
-  /**
-   * Creates a rule for one message fault.
-   *
-   * @param type the simple name of the message class to match; null for any
-   * @param count the number of messages to affect, at least 1
-   */
-  MessageFaultRule(
-      Engine engine,
-      Network network,
-      LinkFilter links,
-      @Nullable String type,
-      int count,
-      Interference interference) {
+  MessageFaultRule(Engine engine, Network network, LinkFilter links, Effect.MessageFault fault) {
     this.engine = engine;
     this.network = network;
     this.links = links;
-    this.type = type;
-    this.remaining = count;
-    this.interference = Optional.of(interference);
+    this.type = fault.message().orElse(null);
+    this.remaining = fault.count();
+    this.interference = Optional.of(fault.fate().interference());
   }
 
   @Override

@@ -14,18 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /** Converts the shape of a partition into a filter for the links that it cuts. */
-final class PartitionFilters {
-  private final Cluster cluster;
+record PartitionFilters(Cluster cluster) {
 
-  PartitionFilters(Cluster cluster) {
-    this.cluster = cluster;
-  }
-
-  /**
-   * Returns the links that a cut covers.
-   *
-   * @param nodes the resolved target of the cut; empty if it has no target
-   */
+  /** Returns the links that a cut covers; {@code nodes} is its resolved target, if it has one. */
   LinkFilter links(Cut cut, List<NodeId> nodes) {
     return switch (cut) {
       case Cut.Groups(List<List<NodeId>> groups) -> between(groups);

@@ -52,10 +52,7 @@ public final class RuleExpander {
         });
   }
 
-  /**
-   * Schedules the next fault of a random rule. It begins after the previous fault has ended, the
-   * rule's stability period has passed, and a further random wait is over.
-   */
+  /** Schedules a random rule's next fault, after its stability period and a random wait. */
   private void randomly(FaultRule rule, FaultRule.AtRandom random, long number, long after) {
     Distribution waits =
         new Distribution.Exponential(Duration.ofNanos((long) random.rate().meanNanos()));

@@ -11,14 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Resolves a target to concrete nodes, based on the current state of the cluster. */
-final class TargetResolver {
-  private final Cluster cluster;
-  private final Choices choices;
-
-  TargetResolver(Cluster cluster, Choices choices) {
-    this.cluster = cluster;
-    this.choices = choices;
-  }
+record TargetResolver(Cluster cluster, Choices choices) {
 
   /**
    * Returns the nodes of a target.
@@ -28,7 +21,7 @@ final class TargetResolver {
    */
   List<NodeId> resolve(Target target, String action, long now) {
     List<NodeId> all = cluster.members();
-    List<NodeId> up = all.stream().filter(node -> cluster.get(node).isUp()).toList();
+    List<NodeId> up = up(all);
     return switch (target) {
       case Target.Named(List<NodeId> nodes) -> nodes;
       case Target.Leader() -> leader();
@@ -46,20 +39,11 @@ final class TargetResolver {
       case Target.RandomSets sets -> drawSets(sets, action, now);
       case Target.Group(String name) -> cluster.group(name);
       case Target.RandomOf(int count, String group) ->
-          draw(
-              cluster.group(group).stream().filter(node -> cluster.get(node).isUp()).toList(),
-              count,
-              action,
-              now);
+          draw(up(cluster.group(group)), count, action, now);
     };
   }
 
-  /**
-   * If the fault is a replace command that names no replacement server, fills in a random spare.
-   * Any other fault is returned unchanged.
-   *
-   * @return empty if a spare is needed and none is up
-   */
+  /** Fills in a random spare if a replace command names none; empty if no spare is up. */
   Optional<Effect> withSpare(Effect effect, String action, long now) {
     if (effect instanceof Effect.Order(Ask ask, Target target)
         && ask.equals(new Ask.Replace(Optional.empty()))) {
@@ -70,10 +54,7 @@ final class TargetResolver {
     return Optional.of(effect);
   }
 
-  /**
-   * Picks random sets of nodes, such as zones, among the sets that have a node up, and returns all
-   * their nodes. The random draw identifies each set by its first node.
-   */
+  /** Returns all nodes of random sets, such as zones, among the sets that have a node up. */
   private List<NodeId> drawSets(Target.RandomSets target, String action, long now) {
     List<List<NodeId>> alive =
         target.sets().stream()
@@ -86,6 +67,10 @@ final class TargetResolver {
         .flatMap(List::stream)
         .sorted()
         .toList();
+  }
+
+  private List<NodeId> up(List<NodeId> nodes) {
+    return nodes.stream().filter(node -> cluster.get(node).isUp()).toList();
   }
 
   private List<NodeId> leader() {

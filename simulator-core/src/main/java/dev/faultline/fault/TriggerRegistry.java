@@ -21,7 +21,6 @@ final class TriggerRegistry {
   private final Map<Anchor.DiskPoint, List<Subscription>> disks =
       new EnumMap<>(Anchor.DiskPoint.class);
 
-  /** A callback for a trigger. */
   @FunctionalInterface
   interface Listener {
     /** Called with the node and the virtual time in nanoseconds at which the trigger occurred. */
@@ -33,10 +32,7 @@ final class TriggerRegistry {
     private final Optional<NodeId> only;
     private final Listener listener;
 
-    /**
-     * Which occurrence of the trigger notifies the listener, counted from 1; 0 for every
-     * occurrence.
-     */
+    /** The occurrence of the trigger that notifies the listener, from 1; 0 for every occurrence. */
     private final int nth;
 
     private int seen;
@@ -47,10 +43,7 @@ final class TriggerRegistry {
       this.listener = listener;
     }
 
-    /**
-     * Returns how often the trigger has occurred so far. Counting stops at the occurrence that the
-     * listener waits for.
-     */
+    /** Returns how often the trigger has occurred, up to the awaited occurrence. */
     int seen() {
       return seen;
     }

@@ -74,10 +74,7 @@ final class TriggeredRuleExpander {
     return choices.bits(Decision.STRIKE, who, now, ordinal);
   }
 
-  /**
-   * Schedules the fault for the given time, but no earlier than the next nanosecond, because the
-   * handler that triggered it has already run.
-   */
+  /** Schedules the fault at least 1 ns from now, because the triggering handler has already run. */
   private void injectLater(NodeId node, long time, Optional<Duration> lasts) {
     long next = Math.max(engine.now() + 1, time);
     long leaderTimeout = lasts.map(Duration::toNanos).orElse(injector.end());

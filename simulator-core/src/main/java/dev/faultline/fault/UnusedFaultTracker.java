@@ -10,17 +10,10 @@ import java.util.function.Supplier;
 
 /** Tracks the faults of a scenario, to report after the run which of them had no effect. */
 final class UnusedFaultTracker {
-  /**
-   * The scenario's faults by id. All faults that one rule generates share an entry, even in a
-   * replay, where they are listed individually.
-   */
+  /** The scenario's faults by id; those of one rule share an entry, even in a replay. */
   private final Map<String, Item> items = new LinkedHashMap<>();
 
-  /**
-   * A fault or a rule.
-   *
-   * @param why supplies the reason why it never began; only called in that case
-   */
+  /** A fault or a rule; {@code why} is called only if it never began, and gives the reason. */
   private record Item(Effect effect, Supplier<String> why) {}
 
   void at(FaultAction action, long nanos) {
@@ -60,11 +53,7 @@ final class UnusedFaultTracker {
     };
   }
 
-  /**
-   * Returns the faults that had no effect, in scenario order.
-   *
-   * @param spans all faults that were injected or skipped
-   */
+  /** Returns the faults that had no effect, in scenario order. */
   List<IdleFault> idle(List<FaultSpan> spans) {
     Map<String, String> skipped = new HashMap<>();
     for (FaultSpan span : spans) {
@@ -81,10 +70,7 @@ final class UnusedFaultTracker {
     return idle;
   }
 
-  /**
-   * Combines the reasons why two occurrences of a fault were skipped. The result is empty if either
-   * is, because a rule that had an effect even once does not count as skipped.
-   */
+  /** Returns no reason if either occurrence has none: a rule that had one effect is not idle. */
   private static String mergeSkipReasons(String one, String other) {
     return one.isEmpty() ? one : other;
   }

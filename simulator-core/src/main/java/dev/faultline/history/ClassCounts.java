@@ -30,7 +30,7 @@ public final class ClassCounts {
     return byClass[type.ordinal()];
   }
 
-  /** The number of operations with a business outcome. */
+  /** Returns the number of business transactions, such as orders, that ended with this outcome. */
   public long of(BusinessOutcome outcome) {
     return byOutcome[outcome.ordinal()];
   }
@@ -40,15 +40,12 @@ public final class ClassCounts {
     return Arrays.stream(byClass).sum();
   }
 
-  /** Returns the number of operations that count for availability: its denominator. */
+  /** Returns the number of operations in the denominator of availability. */
   public long counted() {
     return Arrays.stream(countedByClass).sum();
   }
 
-  /**
-   * Returns the number of operations that ended in this way and are in the denominator of
-   * availability.
-   */
+  /** Returns how many operations in the denominator of availability ended in this way. */
   public long counted(OperationClass type) {
     return countedByClass[type.ordinal()];
   }

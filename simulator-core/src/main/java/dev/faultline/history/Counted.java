@@ -2,10 +2,7 @@ package dev.faultline.history;
 
 import java.util.Optional;
 
-/**
- * A result that summaries count by category, for services whose response is not always a success:
- * {@code completed}, {@code refused by stock}.
- */
+/** A result that summaries count by category: {@code completed}, {@code refused by stock}. */
 public interface Counted {
   /** Returns a short category name; results with the same name are counted together. */
   String countedAs();
@@ -15,10 +12,7 @@ public interface Counted {
     return Optional.empty();
   }
 
-  /**
-   * Returns how this result counts for availability: as its business outcome says, or else as a
-   * success.
-   */
+  /** Returns how this result counts for availability: by its business outcome, or as a success. */
   default OperationClass operationClass() {
     return businessOutcome().map(BusinessOutcome::operationClass).orElse(OperationClass.SUCCEEDED);
   }

@@ -37,8 +37,8 @@ public record Disruptions(
     BlockedTime blocked,
     Optional<Tally.Span> onlyRefusals) {
   /**
-   * A service dip is not attributed to a fault if it begins this many nanoseconds or more after the
-   * fault and its previous dip have ended.
+   * A service dip counts for a fault only if it begins less than this many nanoseconds after the
+   * end of the fault or of the fault's previous dip.
    */
   public static final long QUIET = 5_000_000_000L;
 

@@ -15,25 +15,23 @@ public final class FaultTimes {
   private long first = NEVER;
   private long last;
 
-  /** Records the start of a fault. */
   public void began(long time) {
     first = Math.min(first, time);
     starts.add(time);
     ended(time);
   }
 
-  /** Records the end of a fault. */
   public void ended(long time) {
     last = Math.max(last, time);
     changes.add(time);
   }
 
-  /** When the first fault began. */
+  /** Returns when the first fault began, or {@link #NEVER}. */
   public long first() {
     return first;
   }
 
-  /** When the first fault after a moment began. */
+  /** Returns the first fault start after a time, or {@link #NEVER}. */
   public long startAfter(long time) {
     return Objects.requireNonNullElse(starts.higher(time), NEVER);
   }

@@ -39,12 +39,11 @@ public final class History {
     operations.set(Math.toIntExact(ended.id()), ended);
   }
 
-  /** How many operations there are so far. */
   public int size() {
     return operations.size();
   }
 
-  /** All operations, by invocation. */
+  /** Returns all operations in order of invocation. */
   public List<Operation> operations() {
     return List.copyOf(operations);
   }

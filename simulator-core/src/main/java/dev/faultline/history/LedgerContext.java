@@ -34,16 +34,13 @@ public record LedgerContext(
     return new LedgerContext(new TreeMap<>(), Optional.empty(), 0, Optional.empty());
   }
 
-  /**
-   * Returns the ledger entry of one of the run's operations, which says how the operation is
-   * counted.
-   */
+  /** Returns how one of the run's operations is counted: as succeeded, timed out and so on. */
   public LedgerEntry entryOf(Operation operation) {
     LedgerEntry entry = interrupted.get(operation.id());
     return entry == null ? LedgerEntry.of(operation) : entry;
   }
 
-  /** The operations of a history that count as successes. */
+  /** Returns the operations of a history that count as successes. */
   public List<Operation> successes(List<Operation> history) {
     return history.stream().filter(operation -> entryOf(operation).succeeded()).toList();
   }

@@ -10,8 +10,7 @@ import org.apiguardian.api.API;
  *
  * @param counted whether it is in the denominator of availability
  * @param cutOffAfter present if the end of the load, the fault phase or the run cut the operation
- *     off: the nanoseconds since it was scheduled, or since the oldest operation ahead of it at its
- *     client was
+ *     off: how many nanoseconds it had waited, or the oldest operation ahead of it at its client
  */
 @API(status = API.Status.STABLE)
 public record LedgerEntry(

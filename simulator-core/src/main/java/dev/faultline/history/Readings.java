@@ -35,10 +35,7 @@ public record Readings(
     boolean idleBandwidth,
     LedgerContext ledger) {
 
-  /**
-   * The default measurements, for a run that keeps its history and has no warm-up and no servers
-   * with worker threads.
-   */
+  /** The measurements of a run that keeps its history, and has no warm-up and no worker threads. */
   public static final Readings NONE =
       new Readings(Period.NEVER, Optional.empty(), List.of(), List.of(), false);
 
@@ -96,7 +93,7 @@ public record Readings(
                 .thenComparingDouble(ServerLoad::meanQueue));
   }
 
-  /** The busiest server, if it had practically no idle time: more clients would not help. */
+  /** Returns the busiest server if it was practically never idle, so more clients cannot help. */
   public Optional<Saturation> saturated() {
     return ledger.saturation();
   }

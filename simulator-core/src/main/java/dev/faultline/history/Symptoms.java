@@ -50,7 +50,7 @@ public record Symptoms(
       bySlot = Collections.unmodifiableSortedMap(new TreeMap<>(bySlot));
     }
 
-    /** Returns how often the symptom occurred in the whole run. */
+    /** Returns how often the symptom, such as a lost write, occurred in the whole run. */
     public long total() {
       return between(0, Long.MAX_VALUE);
     }

@@ -61,10 +61,7 @@ public record Availability(
     return of(history, until, windows, Windows.of(until).length());
   }
 
-  /**
-   * Measures availability with a given minimum outage length, because a history alone has no
-   * latency baseline from which to derive one.
-   */
+  /** Takes the minimum outage length as given, since a history alone has no latency baseline. */
   private static Availability of(
       List<Operation> history, long until, Windows windows, long shortestOutage) {
     ClassCounts counts = new ClassCounts();

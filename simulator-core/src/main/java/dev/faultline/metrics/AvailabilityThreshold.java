@@ -15,7 +15,6 @@ import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,7 +25,6 @@ import java.util.Optional;
  */
 @About("Least share of the operations that succeed.")
 public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Validation {
-  /** Creates a gate on operations of all kinds. */
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -59,9 +57,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     }
     SloGateMeasurement reading = read(served.get(), stats, traffic.disruptions());
     if (of.isEmpty()) {
-      reading =
-          reading.withText(
-              ThresholdResults.with(reading.words(), List.of(longestOutage(traffic, ending))));
+      reading = reading.withText(reading.words() + longestOutage(traffic, ending));
     }
     reading = reading.onAppliedLoad(stats, ending.readings());
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
@@ -80,10 +76,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return of.isEmpty() ? omitted.limitLosses(reading, tolerated(), span) : reading;
   }
 
-  /**
-   * Returns this availability limit as a {@link SloGate}, which can be evaluated on any time
-   * interval of a run.
-   */
+  /** Returns this limit in a form that can be evaluated on any time interval of a run. */
   SloGate gate(Readings readings, CoordinatedOmission omitted) {
     return new SloGate(
         expected(),
@@ -128,7 +121,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         false);
   }
 
-  /** The share of operations that may be lost. */
+  /** Returns the share of operations that may be lost. */
   private double tolerated() {
     return 1 - atLeast.value();
   }
@@ -148,10 +141,12 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         : Optional.of(new Tally.Served(counts.counted(), counts.of(OperationClass.SUCCEEDED)));
   }
 
-  private static Optional<String> longestOutage(Traffic traffic, Ending ending) {
+  private static String longestOutage(Traffic traffic, Ending ending) {
     return Availability.outagesAfter(ending.readings().period().from(), traffic.disruptions())
         .stream()
         .max(Comparator.comparingLong((Outage outage) -> outage.to() - outage.from()))
-        .map(outage -> "longest outage " + ThresholdResults.span(outage.from(), outage.to()));
+        .map(
+            outage -> " (longest outage " + ThresholdResults.span(outage.from(), outage.to()) + ")")
+        .orElse("");
   }
 }

@@ -29,10 +29,7 @@ public record ClientLoad(
     int clients, double rate, long neverStarted, int clientsNeeded, double rateCarried) {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /**
-   * The factor by which the number of clients grows in each step of the search for a number that
-   * sustains the load.
-   */
+  /** The factor by which the search for a sufficient number of clients grows in each step. */
   private static final double STEP = 1.1;
 
   /** The safety factor on the estimated number of clients, because other seeds may need more. */
@@ -41,15 +38,15 @@ public record ClientLoad(
   /** The load and timings of one client. */
   private static final class Client {
     private final ReducedLoadModel load = new ReducedLoadModel();
-    private final List<Long> taken = new ArrayList<>();
-    private int judged;
+    private final List<Long> serviceTimes = new ArrayList<>();
+    private int ended;
     private int neverStarted;
     private boolean hasWaited;
     private long busyUntil;
     private boolean hadSeveralOpen;
 
     private void add(Operation operation, long until) {
-      judged++;
+      ended++;
       if (operation.isClientBusy()) {
         neverStarted++;
       }
@@ -59,18 +56,17 @@ public record ClientLoad(
         busyUntil = operation.completed();
       }
       if (operation.outcome() instanceof Outcome.Ok<?> && operation.completed() < until) {
-        taken.add(operation.completed() - operation.invoked());
+        serviceTimes.add(operation.completed() - operation.invoked());
         hasWaited |= operation.invoked() > operation.intended();
       }
     }
 
-    /**
-     * Returns whether this client's operations timed out in its queue, or its queue at the end
-     * shows overload.
-     */
+    /** Returns whether operations timed out in this client's queue, or a backlog was left. */
     private boolean isOverloaded(long until) {
       return neverStarted > 0
-          || (judged < load.count() && hasWaited && load.count() * (double) median(taken) >= until);
+          || (ended < load.count()
+              && hasWaited
+              && load.count() * (double) median(serviceTimes) >= until);
     }
   }
 

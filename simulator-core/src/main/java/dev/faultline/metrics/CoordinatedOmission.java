@@ -24,10 +24,7 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
         new Span(ending.readings().period().from(), ending.duration()));
   }
 
-  /**
-   * Returns whether closed-loop clients were in an outage, or were blocked, for more than this
-   * fraction of a time interval.
-   */
+  /** Returns whether closed-loop clients waited for more than this share of a time interval. */
   boolean exceeds(double share, Span span) {
     if (loops == 0 || span.to() <= span.from()) {
       return false;
@@ -41,20 +38,14 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
         || found.blocked().share(span, loops) > share;
   }
 
-  /**
-   * Turns a pass into undecided if closed-loop clients were in an outage, or were blocked, for more
-   * than the tolerated fraction of a time interval.
-   */
+  /** Turns a pass into undecided if closed-loop clients waited for too much of a time interval. */
   SloGateMeasurement limit(SloGateMeasurement reading, double tolerated, Span span) {
     return reading.verdict() == Verdict.PASS && exceeds(tolerated, span)
         ? reading.undecided(WHY)
         : reading;
   }
 
-  /**
-   * Turns a pass into undecided if closed-loop clients spent more than the tolerated fraction of a
-   * time interval on quick errors and on being blocked.
-   */
+  /** Turns a pass into undecided if quick errors and waits took too much of the clients' time. */
   SloGateMeasurement limitLosses(SloGateMeasurement reading, double tolerated, Span span) {
     if (loops == 0 || span.to() <= span.from() || reading.verdict() != Verdict.PASS) {
       return reading;

@@ -28,16 +28,10 @@ final class DisruptionCounter {
   /** The maximum number of buckets; longer runs get longer buckets, to bound memory. */
   private static final long MAX_BUCKETS = 20_000;
 
-  /**
-   * The bit shift that maps a time to its place in the cache of recent time buckets; each place
-   * covers about a quarter of a second.
-   */
+  /** Maps a time to its index in the bucket cache; each index covers about a quarter second. */
   private static final int RECENT_SHIFT = 28;
 
-  /**
-   * The minimum number of successes from which the baseline p99 latency is computed. With fewer
-   * after the warm-up, those of the warm-up are included.
-   */
+  /** With fewer successes than this after the warm-up, the baseline p99 includes the warm-up. */
   private static final int MIN_BASELINE = 100;
 
   private final FaultTimes faults;
@@ -114,7 +108,7 @@ final class DisruptionCounter {
       noteBlocking(entry);
     }
     if (entry.succeeded()) {
-      learn(operation);
+      addToBaseline(operation);
       Count bucket = bucketOf(operation.intended());
       bucket.succeeded++;
       if (lastResumed > bucket.from) {
@@ -145,11 +139,8 @@ final class DisruptionCounter {
     }
   }
 
-  /**
-   * Adds the latency of a successful operation to the pre-fault baseline, unless it began during
-   * start-up, before the first success.
-   */
-  private void learn(Operation success) {
+  /** Adds a success before the first fault to the latency baseline, unless it began in start-up. */
+  private void addToBaseline(Operation success) {
     firstSuccess = Math.min(firstSuccess, success.completed());
     long took = success.completed() - success.invoked();
     fastest = Math.min(fastest, took);
@@ -167,10 +158,7 @@ final class DisruptionCounter {
     return entry.cutOffAfter().isPresent() && entry.cutOffAfter().getAsLong() < threshold();
   }
 
-  /**
-   * Records how long an operation blocked its closed-loop client. Times are rounded to 1 % of a
-   * time bucket, to bound memory.
-   */
+  /** Records when an operation blocked its closed-loop client; rounded, to bound memory. */
   private void noteBlocking(LedgerEntry entry) {
     long due = entry.operation().intended();
     long from = entry.isLost() ? due : Math.max(due, faults.first());
@@ -219,10 +207,7 @@ final class DisruptionCounter {
     return bucket;
   }
 
-  /**
-   * Rounds a time down to the start of its time bucket. The usual one-second case uses a constant
-   * divisor, which avoids a division per operation.
-   */
+  /** Rounds a time down to its bucket; the usual constant divisor avoids a slow division. */
   private long roundDown(long time) {
     return time - (bucketLength == SECOND ? time % SECOND : time % bucketLength);
   }

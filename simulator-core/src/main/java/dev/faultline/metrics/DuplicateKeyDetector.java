@@ -19,16 +19,12 @@ final class DuplicateKeyDetector {
   private long[] older = new long[1];
   private int size;
 
-  /** Creates a set that remembers at least this many of the latest keys. */
+  /** Creates a detector that remembers at least this many of the latest keys. */
   DuplicateKeyDetector(int remembered) {
     this.remembered = remembered;
   }
 
-  /**
-   * Returns whether this key has occurred exactly once before.
-   *
-   * @param keep whether to remember the key if it is new
-   */
+  /** Returns whether a key occurred exactly once before; a new key is stored if {@code keep}. */
   boolean isSecond(long key, boolean keep) {
     long entry = (Hash.mix(key) | USED) & ~REPEATED;
     int place = placeOf(entry, newer);

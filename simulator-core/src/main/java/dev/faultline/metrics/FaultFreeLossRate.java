@@ -5,16 +5,10 @@ import dev.faultline.history.Disruptions.Bucket;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The rate at which a system loses operations without any fault, sampled shortly before the first
- * fault.
- */
+/** The share of operations that a system loses without any fault, as a sample of two counts. */
 record FaultFreeLossRate(long lost, long succeeded) {
 
-  /**
-   * The z-score above which the losses of a single time bucket are significant; it is high because
-   * a run has many buckets.
-   */
+  /** The z-score at which one time bucket's losses are significant; high, as a run has many. */
   private static final double BUCKET_Z_SCORE = 4;
 
   /** The z-score above which the pooled losses of many time buckets are significant. */
@@ -73,10 +67,7 @@ record FaultFreeLossRate(long lost, long succeeded) {
         .anyMatch(i -> sum(before.subList(i, i + STEADY_BUCKETS)).isExceededBy(this, tests));
   }
 
-  /**
-   * Returns the losses of each time bucket in the second half of the time before the first fault,
-   * which skips the start-up.
-   */
+  /** Returns the loss rate per bucket in the later half before the first fault, past start-up. */
   private static List<FaultFreeLossRate> beforeFaults(
       Disruptions found, long warmUp, long firstFault) {
     List<FaultFreeLossRate> warm = between(found, Math.max(warmUp, firstFault / 2), firstFault);
@@ -123,10 +114,7 @@ record FaultFreeLossRate(long lost, long succeeded) {
     return (double) lost / (double) Math.max(1, due());
   }
 
-  /**
-   * Returns whether a time bucket lost significantly more operations than the expected loss ratio
-   * {@code share} explains.
-   */
+  /** Returns whether a time bucket lost significantly more than the expected {@code share}. */
   static boolean isOutlier(long lost, long succeeded, double share) {
     double expected = (double) (lost + succeeded) * share;
     return lost > expected + 1 + BUCKET_Z_SCORE * StrictMath.sqrt(expected * (1 - share));

@@ -10,8 +10,8 @@ import org.apiguardian.api.API;
  * The impact of one fault; {@code docs/reference/figures.md} defines each metric. Times are virtual
  * nanoseconds.
  *
- * @param until the end of its impact period (stretch): the fault is over, and service is back or no
- *     longer awaited
+ * @param until the end of its impact period: the fault is over and service is back, or the next
+ *     fault begins, or the fault phase ends
  * @param overlaps whether another fault was active at the same time; effects then count for both
  * @param served the operations of the impact period that succeeded
  * @param lost those that did not, including those that were open when the fault was injected

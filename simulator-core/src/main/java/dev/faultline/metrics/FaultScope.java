@@ -12,29 +12,16 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Selects the time intervals on which a gate with {@code during: faults} is evaluated, and finds
- * reasons why a pass on them is inconclusive.
+ * Selects the time intervals on which a per-fault SLO gate ({@code during: faults}) is evaluated,
+ * and finds reasons why a pass on them is inconclusive.
  */
-final class FaultScope {
-  /**
-   * The minimum length of the interval evaluated while a fault lasts, in nanoseconds; a shorter one
-   * has too few operations for a ratio.
-   */
-  private static final long SHORTEST_PART = 1_000_000_000;
+record FaultScope(
+    Validation gate, SloGateIntervalEvaluator reader, List<FaultImpact> impacts, Ending ending) {
+  /** The shortest interval to evaluate, in nanoseconds; less has too few operations for a ratio. */
+  private static final long MIN_INTERVAL = 1_000_000_000;
 
-  private final Validation gate;
-  private final SloGateIntervalEvaluator reader;
-  private final Ending ending;
-  private final List<FaultImpact> impacts;
-  private final long warmUp;
-
-  FaultScope(
-      Validation gate, SloGateIntervalEvaluator reader, List<FaultImpact> impacts, Ending ending) {
-    this.gate = gate;
-    this.reader = reader;
-    this.ending = ending;
-    this.impacts = impacts;
-    this.warmUp = ending.readings().period().from();
+  private long warmUp() {
+    return ending.readings().period().from();
   }
 
   Stream<Span> spans() {
@@ -48,13 +35,11 @@ final class FaultScope {
   private Stream<Span> spans(FaultImpact impact, long until, long next) {
     return LongStream.of(until, slowUntil(until, next))
         .distinct()
-        .mapToObj(to -> new Span(Math.max(warmUp, impact.fault().from()), Math.max(warmUp, to)));
+        .mapToObj(
+            to -> new Span(Math.max(warmUp(), impact.fault().from()), Math.max(warmUp(), to)));
   }
 
-  /**
-   * Returns the end of the interval to evaluate. For a latency gate it extends past {@code until}
-   * while responses stay slow, because slowness alone is not a service dip.
-   */
+  /** Extends a latency gate's interval while responses stay slow, which alone is no service dip. */
   private long slowUntil(long until, long next) {
     if (!(gate instanceof LatencyThreshold latency)) {
       return until;
@@ -70,14 +55,11 @@ final class FaultScope {
     return Traffic.of(ending).disruptions().slowUntil(until, next, slow, share);
   }
 
-  /**
-   * Returns the time in which the fault itself was active as a further interval to evaluate, so
-   * that a long recovery cannot dilute the measured value.
-   */
+  /** Returns the fault's own duration as an interval, which a long recovery cannot dilute. */
   private Stream<Span> whileItLasts(FaultImpact impact) {
     long from = impact.fault().from();
     Span span =
-        new Span(Math.max(warmUp, from), Math.max(impact.fault().spent(), from + SHORTEST_PART));
+        new Span(Math.max(warmUp(), from), Math.max(impact.fault().spent(), from + MIN_INTERVAL));
     return span.from() < span.to() && span.to() < impact.until() ? Stream.of(span) : Stream.empty();
   }
 
@@ -88,7 +70,7 @@ final class FaultScope {
 
   private Optional<String> faultInWarmUp() {
     return impacts.stream()
-        .filter(impact -> impact.until() <= warmUp && impact.lost() > 0)
+        .filter(impact -> impact.until() <= warmUp() && impact.lost() > 0)
         .findFirst()
         .map(impact -> impact.inWords() + " lost operations in the warm-up, which is not measured");
   }
@@ -107,9 +89,8 @@ final class FaultScope {
   }
 
   /**
-   * Returns a reason for an undecided verdict if a fault lasts to the end of the run and the gate
-   * fails on its service dips alone. A longer run would dilute the value measured over the whole
-   * fault.
+   * Returns a reason for an undecided verdict if a fault lasts to the end of the run, and the gate
+   * fails on the time until service recovered. The healthy rest of the run dilutes the figure.
    */
   private Optional<String> dilution() {
     return impacts.stream()

@@ -32,10 +32,7 @@ record HistoryBasedTrafficStats(
     return entries().filter(entry -> entry.operation().intended() >= readings.period().from());
   }
 
-  /**
-   * Returns the operation totals counted during the run. For a history without its run they are
-   * computed, assuming no faults.
-   */
+  /** Returns the totals counted during the run, or else computes them as if it had no faults. */
   @Override
   public Tally.Breakdown breakdown() {
     return readings.ledger().totals().orElseGet(this::countTotals);

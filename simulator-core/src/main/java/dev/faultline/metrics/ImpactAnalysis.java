@@ -24,20 +24,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Attributes the dips of a run to its faults, and measures the impact period of each fault. Times
- * are virtual nanoseconds.
+ * Attributes the service dips of a run (outages and periods of excess losses) to its faults, and
+ * measures the impact period of each fault. Times are virtual nanoseconds.
  */
 final class ImpactAnalysis {
-  /**
-   * A dip that begins within this many nanoseconds after a fault starts or ends is attributed to
-   * that start or end.
-   */
-  private static final long PROMPT = 1_000_000_000;
+  /** A service dip that begins this soon after a fault's start or end is attributed to it. */
+  private static final long NEAR = 1_000_000_000;
 
-  /**
-   * The number of tests assumed in the multiple-comparison correction, because the test for excess
-   * losses is repeated for many seeds.
-   */
+  /** The number of tests in the multiple-comparison correction, as users test many seeds. */
   private static final int MANY_SEEDS = 10;
 
   private final List<FaultSpan> faults;
@@ -58,7 +52,7 @@ final class ImpactAnalysis {
   private final NavigableMap<Long, Dip> dips = new TreeMap<>();
 
   /** The dips that are attributed to some fault because they directly follow it; never iterated. */
-  private final Set<Dip> claimed = new HashSet<>();
+  private final Set<Dip> attributed = new HashSet<>();
 
   /** Analyzes a run; empty if no fault had an effect. */
   static Optional<ImpactAnalysis> of(Ending ending) {
@@ -87,7 +81,7 @@ final class ImpactAnalysis {
         PreFaultLossBaseline.of(disruptions, ending.readings().period().from(), byStart.firstKey());
     ServiceDipFinder.of(disruptions, baseline.background(), byStart.navigableKeySet(), measured)
         .forEach(dip -> dips.put(dip.from(), dip));
-    faults.forEach(fault -> claimed.addAll(dipsAfter(fault)));
+    faults.forEach(fault -> attributed.addAll(dipsAfter(fault)));
     perFault = List.copyOf(measureAll());
   }
 
@@ -128,7 +122,7 @@ final class ImpactAnalysis {
     Set<Dip> explained = new HashSet<>();
     faults.forEach(fault -> explained.addAll(dipsOf(fault)));
     return dips.values().stream()
-        .filter(dip -> !explained.contains(dip) && ownLosses(dip) >= UnexplainedLoss.LEAST)
+        .filter(dip -> !explained.contains(dip) && ownLosses(dip) >= UnexplainedLoss.MIN_LOST)
         .filter(dip ->
             background.lost() == 0 || background.isExceededBy(bucketsOf(dip), buckets.size()))
         .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), ownLosses(dip)))
@@ -153,10 +147,7 @@ final class ImpactAnalysis {
     return baseline.isPeak();
   }
 
-  /**
-   * A service dip that is attributed to a later fault, although {@code fault} was still active and
-   * may have caused it.
-   */
+  /** A service dip that counts for a later fault, but may be due to this still active one. */
   record SharedDip(FaultSpan fault, long from, long to) {}
 
   Stream<SharedDip> sharedDips() {
@@ -170,17 +161,14 @@ final class ImpactAnalysis {
   private Stream<SharedDip> sharedDips(FaultSpan fault) {
     Set<Dip> own = new HashSet<>(dipsOf(fault));
     return dipsOfLaterFaults(fault).stream()
-        .filter(dip -> claimed.contains(dip) && !own.contains(dip))
+        .filter(dip -> attributed.contains(dip) && !own.contains(dip))
         .filter(dip ->
-            (!isPrompt(dip) && !isStray(dip, fault.from()))
-                || (!own.isEmpty() && Math.abs(dip.to() - fault.spent()) < PROMPT))
+            (!isNearFault(dip) && !isStray(dip, fault.from()))
+                || (!own.isEmpty() && Math.abs(dip.to() - fault.spent()) < NEAR))
         .map(dip -> new SharedDip(fault, dip.from(), Math.min(dip.to(), measured)));
   }
 
-  /**
-   * Returns how many operations a dip lost, excluding those that were still open when the next
-   * fault began.
-   */
+  /** Returns a dip's lost operations, except those still open when the next fault began. */
   private static long ownLosses(Dip dip) {
     return dip.lost() - dip.interrupted();
   }
@@ -189,10 +177,7 @@ final class ImpactAnalysis {
     return List.copyOf(around(buckets, dip.from(), dip.to()));
   }
 
-  /**
-   * Measures the impact of one fault. Operations scheduled before time {@code covered} already
-   * count for earlier faults.
-   */
+  /** Measures one fault; operations scheduled before {@code covered} count for earlier faults. */
   private FaultImpact measure(FaultSpan fault, boolean overlaps, long covered) {
     long from = fault.from();
     long next = startAfter(Math.max(from, fault.spent() - 1));
@@ -221,15 +206,12 @@ final class ImpactAnalysis {
         symptoms.writesLost().map(counts -> count(counts, from, next)));
   }
 
-  /**
-   * Returns the dips attributed to a fault. These include dips that begin while it overlaps later
-   * faults, if those do not explain them.
-   */
+  /** Returns a fault's service dips, including those that overlapping faults do not explain. */
   private List<Dip> dipsOf(FaultSpan fault) {
     List<Dip> own = dipsAfter(fault);
     boolean mayRelapse = !own.isEmpty();
     for (Dip dip : dipsOfLaterFaults(fault)) {
-      if ((!claimed.contains(dip) || (mayRelapse && !isPrompt(dip)))
+      if ((!attributed.contains(dip) || (mayRelapse && !isNearFault(dip)))
           && !isStray(dip, fault.from())) {
         own.add(dip);
       }
@@ -249,20 +231,14 @@ final class ImpactAnalysis {
     return byBeginning.subMap(first, Math.max(first, to)).values();
   }
 
-  /**
-   * Returns whether a dip begins just after some fault starts or ends, or just before a fault
-   * starts.
-   */
-  private boolean isPrompt(Dip dip) {
+  /** Returns whether a dip begins just after any fault's start or end, or just before a start. */
+  private boolean isNearFault(Dip dip) {
     long next = startAfter(dip.from());
-    return dip.from() - changeUpTo(dip.from()) < PROMPT
+    return dip.from() - changeUpTo(dip.from()) < NEAR
         || (next < measured && next - dip.from() < threshold);
   }
 
-  /**
-   * Returns the dips that directly follow a fault: those in progress when it starts, and those that
-   * begin before the next fault does.
-   */
+  /** Returns the service dips in progress when a fault starts, or that begin before the next. */
   private List<Dip> dipsAfter(FaultSpan fault) {
     long later = startAfter(fault.from());
     // A fault also hits the operations in progress, so its dip may begin just before it.
@@ -284,10 +260,7 @@ final class ImpactAnalysis {
     return own;
   }
 
-  /**
-   * Returns whether a dip consists only of a rare error, which the sample taken before the first
-   * fault may have missed by chance.
-   */
+  /** Returns whether a dip is only a rare error, which the pre-fault sample may have missed. */
   private boolean isStray(Dip dip, long previous) {
     long since = Math.max(previous, changeUpTo(dip.from()));
     if (dip.lost() > ServiceDipFinder.STRAY || since >= dip.from()) {
@@ -300,10 +273,10 @@ final class ImpactAnalysis {
   }
 
   /**
-   * Returns the time to recover from a fault: the longest time from a disturbance to the end of a
-   * dip. The end of the fault is a second disturbance, so a dip after it is timed from there. A dip
-   * without losses that begins amid normal service, such as a failback, is timed from its own
-   * start.
+   * Returns the time to recover from a fault: the longest time from a cause to the end of its
+   * service dip. The cause is the fault's start or, for a dip that begins after the fault, the
+   * latest start or end of any fault. A dip without losses amid normal service, such as a failback,
+   * is timed from its own start.
    */
   private TimeTo recovery(FaultSpan fault, List<Dip> own, long next) {
     if (own.isEmpty()) {
@@ -315,7 +288,7 @@ final class ImpactAnalysis {
       long since = fault.from();
       if (dip.from() >= fault.spent()) {
         long change = changeUpTo(dip.from());
-        boolean standsAlone = dip.lost() == 0 && dip.from() - Math.max(change, lastEnd) >= PROMPT;
+        boolean standsAlone = dip.lost() == 0 && dip.from() - Math.max(change, lastEnd) >= NEAR;
         since = standsAlone ? dip.from() : change;
       }
       longest = Math.max(longest, Math.min(dip.to(), next) - since);
@@ -381,17 +354,14 @@ final class ImpactAnalysis {
   }
 
   /**
-   * Returns whether the fault stops or pauses nodes. Its time to detect then lasts until the last
-   * node is suspected; for other faults the first suspicion counts.
+   * For a fault that stops or pauses nodes, the time to detect lasts until the last node is
+   * suspected, instead of the first.
    */
   private static boolean stopsNodes(FaultSpan fault) {
     return fault.takesNodesDown() || fault.kind().equals("pause");
   }
 
-  /**
-   * Returns whether a later fault explains why a node was suspected. That suspicion then does not
-   * count as the detection of this fault, if this fault was harmless.
-   */
+  /** Returns whether a later fault explains why the node was suspected of having failed. */
   private boolean isOfLaterFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
     return byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
         .flatMap(List::stream)

@@ -38,10 +38,7 @@ final class ImpactPeriods {
         .anyMatch(areSlow);
   }
 
-  /**
-   * Returns a predicate on time buckets that holds if more than a tenth of their successful
-   * operations were slow.
-   */
+  /** Returns a test for whether more than a tenth of the buckets' successes were slow. */
   static Predicate<List<Bucket>> byCount(ToLongFunction<Bucket> slow) {
     return buckets -> {
       long count = buckets.stream().mapToLong(slow).sum();
@@ -51,10 +48,7 @@ final class ImpactPeriods {
     };
   }
 
-  /**
-   * Returns a predicate on time buckets that holds if closed-loop clients spent more than a tenth
-   * of their time on slow successful operations.
-   */
+  /** Returns a test for whether slow successes took over a tenth of closed-loop clients' time. */
   static Predicate<List<Bucket>> byTime(int loops) {
     return buckets -> {
       double length =
@@ -66,10 +60,7 @@ final class ImpactPeriods {
     };
   }
 
-  /**
-   * Returns, in order, those time buckets that do not overlap the impact period of any fault after
-   * this one.
-   */
+  /** Returns the time buckets that do not overlap the impact period of any later fault. */
   List<Bucket> withoutLaterFaults(List<Bucket> buckets, FaultImpact impact) {
     List<Bucket> own = new ArrayList<>();
     long seen = impact.fault().from();

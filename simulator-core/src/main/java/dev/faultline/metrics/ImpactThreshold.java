@@ -1,5 +1,9 @@
 package dev.faultline.metrics;
 
+import static dev.faultline.metrics.PassVerdictDowngrader.downgradeIf;
+import static dev.faultline.metrics.PassVerdictDowngrader.ifDipsMasked;
+import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
+
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
@@ -13,7 +17,6 @@ import java.util.function.Function;
 
 /** A gate on one metric of {@link FaultImpact}; it is undecided if the metric is unavailable. */
 public sealed interface ImpactThreshold extends Validation {
-  /** Returns the limit on the metric. */
   Threshold threshold();
 
   @Override
@@ -40,16 +43,12 @@ public sealed interface ImpactThreshold extends Validation {
           new MissedFaultDetectionFinder(threshold, impacts, ending);
       Function<FaultImpact, TimeTo> figure =
           impact -> missed.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
-      return PassVerdictDowngrader.ifDipsMasked(
-          PassVerdictDowngrader.downgradeIf(
-              times(this, ending, impacts, figure, "detection"), missed::caveat),
+      return ifDipsMasked(
+          downgradeIf(times(this, ending, impacts, figure, "detection"), missed::caveat),
           impacts.stream().filter(impact -> impact.detect().stayedOut()));
     }
 
-    /**
-     * Returns the time to detect, or no value if detection was unnecessary: service recovered in
-     * time by itself, or a brief fault affected no operation.
-     */
+    /** Returns the time to detect; none if service recovered in time or was never affected. */
     private TimeTo needed(FaultImpact impact, Ending ending) {
       boolean isBackInTime =
           impact.recover().equals(TimeTo.UNTOLD)
@@ -61,10 +60,7 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /**
-   * A gate on the time from the start of a fault until service is back; it must hold for each
-   * fault.
-   */
+  /** A gate on the time from the start of each fault until service is back. */
   @About("The time from the beginning of a fault until service is back, for each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
 
@@ -83,8 +79,7 @@ public sealed interface ImpactThreshold extends Validation {
       List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
       Judgement measured = times(this, ending, impacts, FaultImpact::recover, "recovery");
       Judgement judgement =
-          PassVerdictDowngrader.ifUnattributedLosses(
-              PassVerdictDowngrader.ifDipsMasked(measured, impacts.stream()), analysis, ending);
+          ifUnattributedLosses(ifDipsMasked(measured, impacts.stream()), analysis, ending);
       if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
         return judgement;
       }
@@ -96,8 +91,8 @@ public sealed interface ImpactThreshold extends Validation {
     }
 
     /**
-     * Returns a reason for an undecided verdict if the limit would be missed were a dip attributed
-     * to the earlier of two overlapping faults instead of the later one.
+     * Returns a reason for an undecided verdict if the limit is met only because a service dip
+     * counts for the later of two overlapping faults.
      */
     private Optional<String> sharedDip(Optional<ImpactAnalysis> analysis) {
       return analysis.stream()
@@ -112,10 +107,7 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /**
-   * A gate on the number of operations that did not succeed because of one fault; the fault with
-   * the most decides.
-   */
+  /** A gate on the number of operations that did not succeed because of the worst fault. */
   @About("The number of operations lost to the worst fault.")
   record RequestsLost(Threshold threshold) implements ImpactThreshold {
     public RequestsLost {
@@ -132,10 +124,9 @@ public sealed interface ImpactThreshold extends Validation {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
       Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
       List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
-      Judgement judgement =
-          PassVerdictDowngrader.downgradeIf(worst(impacts, ending), () -> carriedOver(impacts));
-      return PassVerdictDowngrader.downgradeIf(
-          PassVerdictDowngrader.ifUnattributedLosses(judgement, analysis, ending),
+      Judgement judgement = downgradeIf(worst(impacts, ending), () -> carriedOver(impacts));
+      return downgradeIf(
+          ifUnattributedLosses(judgement, analysis, ending),
           () ->
               Optional.of(CoordinatedOmission.WHY)
                   .filter(why -> omitted.exceeds(0, omitted.measured())));
@@ -184,7 +175,7 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return PassVerdictDowngrader.downgradeIf(
+      return downgradeIf(
           total(this, ending, Symptoms::executedTwice, "requests executed twice"),
           () -> stillWaiting(ending));
     }
@@ -216,7 +207,7 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return PassVerdictDowngrader.downgradeIf(
+      return downgradeIf(
           total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),
           () -> uncounted(ending));
     }

@@ -80,10 +80,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
                 "no operation succeeded" + ThresholdResults.afterWarmUp(ending)));
   }
 
-  /**
-   * Returns this latency limit as a {@link SloGate}, which can be evaluated on any time interval of
-   * a run.
-   */
+  /** Returns this limit in a form that can be evaluated on any time interval of a run. */
   SloGate gate(Readings readings) {
     return new SloGate(
         threshold.toString(),
@@ -92,10 +89,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
         (stats, span) -> read(stats, span, readings));
   }
 
-  /**
-   * Returns the share of operations that may exceed the limit, such as 1 % for p99. A limit on the
-   * mean is treated like one on p99.
-   */
+  /** Returns the share of operations that may exceed the limit: 1 % for p99, and for the mean. */
   double tolerated() {
     return (100 - quantile.percent()) / 100.0;
   }

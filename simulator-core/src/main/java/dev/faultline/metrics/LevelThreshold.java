@@ -24,7 +24,6 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
   public enum Measure {
     /** The longest time above zero without a break. */
     LASTS(Unit.DURATION),
-    /** The greatest value. */
     MOST(Unit.NUMBER);
 
     private final Unit unit;
@@ -38,7 +37,6 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the unit of a limit on this statistic. */
     public Unit unit() {
       return unit;
     }
@@ -68,10 +66,7 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
             ThresholdResults.undecided("no node reported " + level + others(ending.levels())));
   }
 
-  /**
-   * Lists the names of the gauges that nodes did report, for the message, in case the gate's gauge
-   * name is misspelt.
-   */
+  /** Lists the gauges that nodes did report, in case the gate's gauge name is misspelt. */
   private static String others(List<LevelCurve> reported) {
     return reported.isEmpty()
         ? ""

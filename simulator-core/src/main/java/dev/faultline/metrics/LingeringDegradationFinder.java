@@ -8,19 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Finds evidence that service was still degraded when the time limit for recovery had passed,
- * although no dip shows it.
- */
+/** Finds evidence that service was degraded beyond the recovery limit, although no dip shows it. */
 final class LingeringDegradationFinder {
 
   private static final long SECOND = 1_000_000_000;
 
-  /**
-   * An operation counts as hung only if it takes this many times the maximum latency before the
-   * faults. This allows for a long latency tail.
-   */
-  private static final int TAIL = 3;
+  /** An operation is hung if it takes this many times the slowest pre-fault one, or longer. */
+  private static final int HANG_FACTOR = 3;
 
   private final Threshold limit;
   private final List<FaultImpact> impacts;
@@ -50,7 +44,7 @@ final class LingeringDegradationFinder {
             .mapToLong(Bucket::slowest)
             .max()
             .orElse(0);
-    this.hang = Math.max(Disruptions.hang(found.outageThreshold()), TAIL * slowestBefore);
+    this.hang = Math.max(Disruptions.hang(found.outageThreshold()), HANG_FACTOR * slowestBefore);
     this.isUnsettled =
         baseline.background().lost() > 0
             && (FaultFreeLossRate.isTransient(found, warmUp, firstFault, lastEnd)

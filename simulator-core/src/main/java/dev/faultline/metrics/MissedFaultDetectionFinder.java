@@ -33,10 +33,7 @@ final class MissedFaultDetectionFinder {
     this.suspicions = ImpactAnalysis.suspicionsByTime(ending);
   }
 
-  /**
-   * Returns whether responses were still slow after the time limit for detecting the fault had
-   * passed. Retries can turn lost operations into slow ones.
-   */
+  /** Returns whether responses stayed slow past the detection limit, as retries can hide losses. */
   boolean isSlowAfterLimit(FaultImpact impact) {
     // Time spent queued at a busy client is not attributed to the system.
     return periods.isSlow(
@@ -64,10 +61,7 @@ final class MissedFaultDetectionFinder {
         .map(why -> "detection may have been needed; " + why);
   }
 
-  /**
-   * Finds a fault that degraded service until it ended, and that affected some nodes which no
-   * failure detector suspected.
-   */
+  /** Finds a fault that degraded service to its end while some of its nodes were not suspected. */
   private Optional<String> partlySuspected() {
     return impacts.stream()
         .filter(impact -> affected(impact).size() > 1 && impact.detect().measured().isPresent())
@@ -99,10 +93,7 @@ final class MissedFaultDetectionFinder {
         .filter(each -> impact.fault().affected().explains(each.node(), each.suspect()));
   }
 
-  /**
-   * Counts the nodes affected by a fault that were suspected of having failed, or that suspected
-   * the node at the other end of a link.
-   */
+  /** Counts a fault's nodes that were suspected, or that suspected a peer across a faulty link. */
   private long suspected(FaultImpact impact) {
     return suspicions(impact)
         .flatMap(each -> Stream.of(each.suspect(), each.node()))

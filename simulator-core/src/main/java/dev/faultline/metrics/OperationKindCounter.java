@@ -26,10 +26,7 @@ final class OperationKindCounter {
     }
   }
 
-  /**
-   * Returns the numbers of scheduled and successful operations, by the name of the operation's Java
-   * class.
-   */
+  /** Returns the scheduled and successful operations by the name of their Java class. */
   SortedMap<String, Tally.Served> counts() {
     SortedMap<String, Tally.Served> counts = new TreeMap<>();
     byName.forEach((name, count) -> counts.put(name, new Tally.Served(count.due, count.succeeded)));

@@ -11,18 +11,15 @@ import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 
 /**
- * Finds the {@linkplain Availability.Outage outages} in entries that arrive in the order in which
- * they ended. Times are virtual nanoseconds.
+ * Finds {@linkplain Availability.Outage outages} in operations that are added in order of
+ * completion. Times are virtual nanoseconds.
  */
 final class OutageFinder {
   /** After this long without an operation, an outage is no longer assumed to continue. */
-  private static final long IDLE = 1_000_000_000;
+  private static final long MAX_IDLE = 1_000_000_000;
 
-  /**
-   * A gap between successes with at most this many slow or failed operations may be tail latency
-   * under a light load, instead of an outage.
-   */
-  private static final int FEW = 2;
+  /** A gap with at most this many slow or lost operations may be tail latency, not an outage. */
+  private static final int MAX_TAIL_OPERATIONS = 2;
 
   private final long shortest;
 
@@ -39,39 +36,32 @@ final class OutageFinder {
     private long from;
     private long to = Long.MAX_VALUE;
 
-    /**
-     * The latest scheduled time among the operations that succeeded before the gap. Operations
-     * scheduled earlier are stragglers, and are ignored.
-     */
+    /** The latest scheduled time of a success before the gap; older stragglers are ignored. */
     private long newestServed;
 
     private long firstDue = Long.MAX_VALUE;
     private long lastEnd;
 
-    /** The number of operations in the gap that were lost or slow. */
-    private int harmed;
+    private int lostOrSlow;
 
-    /** The scheduled time of the success that ends the gap. */
+    /** The scheduled time of the successful operation that ends the gap. */
     private long endedByDue;
 
-    void add(long due, long end, boolean isHarmed) {
+    void add(long due, long end, boolean isLostOrSlow) {
       if (due >= newestServed && due < to && end > from) {
         firstDue = Math.min(firstDue, due);
         lastEnd = Math.max(lastEnd, end);
-        harmed += isHarmed ? 1 : 0;
+        lostOrSlow += isLostOrSlow ? 1 : 0;
       }
     }
 
     long outageEnd(long threshold) {
-      boolean wasIdle = to - endedByDue < threshold && endedByDue - lastEnd > IDLE;
+      boolean wasIdle = to - endedByDue < threshold && endedByDue - lastEnd > MAX_IDLE;
       return to == Long.MAX_VALUE || wasIdle ? lastEnd : to;
     }
   }
 
-  /**
-   * Creates a finder that ignores gaps between successes that are shorter than {@code shortest}
-   * nanoseconds.
-   */
+  /** Creates a finder that ignores gaps between successes of under {@code shortest} nanoseconds. */
   OutageFinder(long shortest) {
     this.shortest = shortest;
   }
@@ -86,13 +76,13 @@ final class OutageFinder {
     int before = gaps.size();
     long due = entry.operation().intended();
     long end = entry.operation().completed();
-    boolean isHarmed = entry.isLost() || end - due >= shortest;
+    boolean isLostOrSlow = entry.isLost() || end - due >= shortest;
     if (before > 0 && due < gaps.getLast().to) {
       for (Gap gap : gaps.reversed()) {
         if (due >= gap.to) {
           break;
         }
-        gap.add(due, end, isHarmed);
+        gap.add(due, end, isLostOrSlow);
       }
     }
     if (!entry.succeeded()) {
@@ -104,7 +94,7 @@ final class OutageFinder {
         open.endedByDue = due;
         if (due >= open.newestServed) {
           open.firstDue = Math.min(open.firstDue, due);
-          open.harmed += isHarmed ? 1 : 0;
+          open.lostOrSlow += isLostOrSlow ? 1 : 0;
         }
         gaps.add(open);
         open = new Gap();
@@ -113,7 +103,7 @@ final class OutageFinder {
       open.newestServed = newestServed;
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
-      open.harmed = 0;
+      open.lostOrSlow = 0;
     }
     return gaps.size() > before;
   }
@@ -155,7 +145,7 @@ final class OutageFinder {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);
       long end = Math.min(gap.outageEnd(threshold), until);
       boolean isTail =
-          gap.harmed <= FEW
+          gap.lostOrSlow <= MAX_TAIL_OPERATIONS
               && end - start < Disruptions.hang(threshold)
               && mayBeTail.test(gap.from, new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {

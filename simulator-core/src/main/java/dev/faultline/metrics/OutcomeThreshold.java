@@ -35,10 +35,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       }
     }
 
-    /**
-     * Returns whether this limit sets a minimum of successful operations, so that an operation that
-     * ends in any other way counts against it.
-     */
+    /** Returns whether this limit demands a minimum number or share of successes. */
     private boolean demandsSuccess() {
       return !threshold.admits(0)
           && (key.equals(OperationClass.SUCCEEDED.key())
@@ -72,10 +69,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
           .sum();
     }
 
-    /**
-     * Returns whether this limit is on a kind of failure in which an unanswered operation might
-     * still have ended: failed, timed out, compensated or set aside.
-     */
+    /** Returns whether this limits a failure in which an unanswered operation may yet end. */
     private boolean isAboutLoss() {
       return isBusinessLoss()
           || key.equals(OperationClass.FAILED.key())
@@ -109,10 +103,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     }
   }
 
-  /**
-   * Returns the names that a limit can refer to: those of each {@link OperationClass}, then those
-   * of each {@link BusinessOutcome}.
-   */
+  /** Returns the keys of each {@link OperationClass} and then each {@link BusinessOutcome}. */
   public static List<String> keys() {
     return Stream.concat(
             Arrays.stream(OperationClass.values()).map(OperationClass::key),
@@ -202,10 +193,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         .orElse(reading);
   }
 
-  /**
-   * Counts the operations without an answer that might have ended in the way that this limit
-   * restricts, and that no other limit of the gate covers.
-   */
+  /** Counts the unanswered operations that might break this limit, unless another covers them. */
   private long unresolved(Bound bound, ClassCounts counts, Ending ending) {
     if (!bound.isAboutLoss()) {
       return 0;

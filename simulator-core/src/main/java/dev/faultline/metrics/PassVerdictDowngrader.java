@@ -11,10 +11,7 @@ import java.util.stream.Stream;
 final class PassVerdictDowngrader {
   private PassVerdictDowngrader() {}
 
-  /**
-   * Turns a pass into undecided if, for a long time, operations were refused and none succeeded, as
-   * when a shop's stock runs out.
-   */
+  /** Turns a pass into undecided after a long period of only refusals, as when stock runs out. */
   static Judgement ifOnlyRefusals(Judgement judgement, Ending ending) {
     return downgradeIf(
         judgement,
@@ -56,7 +53,7 @@ final class PassVerdictDowngrader {
         impacts.hidesDips()
             ? " cannot be distinguished from a peak of losses before the faults; let the system settle first"
             : " are more than before the faults, perhaps a lasting effect of one";
-    return lost < UnexplainedLoss.LEAST
+    return lost < UnexplainedLoss.MIN_LOST
         ? Optional.empty()
         : Optional.of(lost + " operations that were lost later" + why);
   }

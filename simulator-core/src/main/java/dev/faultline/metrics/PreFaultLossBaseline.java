@@ -23,10 +23,7 @@ record PreFaultLossBaseline(
         background.isPeak(found, warmUp, firstFault));
   }
 
-  /**
-   * Returns whether these time buckets have a significantly higher loss rate than at least one of
-   * the two pre-fault samples.
-   */
+  /** Returns whether these buckets lose significantly more than either pre-fault sample. */
   boolean isExceededBy(List<Bucket> buckets, int tests) {
     return background.isExceededBy(buckets, tests) || wholeBaseline.isExceededBy(buckets, tests);
   }

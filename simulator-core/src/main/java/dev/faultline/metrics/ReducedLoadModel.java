@@ -15,10 +15,7 @@ final class ReducedLoadModel {
   private final List<Operation> started = new ArrayList<>();
   private long longestWait;
 
-  /**
-   * Records the time at which an operation was scheduled, in virtual nanoseconds; calls must be in
-   * time order.
-   */
+  /** Records an operation's scheduled time, in virtual nanoseconds; calls must be in time order. */
   void due(long time) {
     due.add(time);
   }
@@ -33,11 +30,7 @@ final class ReducedLoadModel {
     return due.size();
   }
 
-  /**
-   * Returns whether the client could have kept up with this fraction of its operations.
-   *
-   * @param share in (0, 1]
-   */
+  /** Returns whether the client could have kept up with a share, in (0, 1], of its operations. */
   boolean canSustain(double share) {
     int last = 0;
     long free = 0;
@@ -68,10 +61,7 @@ final class ReducedLoadModel {
     return started.get(index).completed() - started.get(index).invoked();
   }
 
-  /**
-   * Returns whether the operation with this index is in a pseudo-random sample of the given share.
-   * A larger sample includes every smaller one.
-   */
+  /** Returns whether an operation is in a pseudo-random sample, which includes all smaller ones. */
   private static boolean isSampled(double share, int index) {
     return (Hash.mix(index + 1L) >>> 11) * 0x1p-53 < share;
   }

@@ -11,11 +11,8 @@ import org.jspecify.annotations.Nullable;
  * be added in order of completion. Times are virtual nanoseconds.
  */
 final class RefusalPeriodFinder {
-  /**
-   * The minimum number of refusals without a success between them. So many are unlikely by chance
-   * even if nine in ten operations are refused.
-   */
-  private static final int LEAST = 100;
+  /** So many refusals without a success are unlikely by chance even if nine in ten are refused. */
+  private static final int MIN_REFUSALS = 100;
 
   private final long shortest;
   private @Nullable Span found;
@@ -33,7 +30,9 @@ final class RefusalPeriodFinder {
     } else if (entry.type() == OperationClass.REFUSED) {
       long now = entry.operation().completed();
       from = refusals++ == 0 ? now : from;
-      if (refusals >= LEAST && now - from >= shortest && (found == null || found.from() == from)) {
+      if (refusals >= MIN_REFUSALS
+          && now - from >= shortest
+          && (found == null || found.from() == from)) {
         found = new Span(from, now);
       }
     }

@@ -1,5 +1,9 @@
 package dev.faultline.metrics;
 
+import static dev.faultline.metrics.PassVerdictDowngrader.downgradeIf;
+import static dev.faultline.metrics.PassVerdictDowngrader.ifOnlyRefusals;
+import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
+
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
@@ -22,10 +26,7 @@ import java.util.stream.Stream;
  * @param window the length of the sliding window; empty for the impact period of each fault
  */
 public record ScopedThreshold(Validation gate, Optional<Duration> window) implements Validation {
-  /**
-   * The sliding window advances by its length divided by this number. Windows overlap, so that a
-   * window boundary cannot split an incident in two.
-   */
+  /** A window slides by its length in this many steps, so no boundary splits an incident. */
   private static final int STEPS = 10;
 
   private static final Comparator<SloGateMeasurement> SEVERITY =
@@ -60,21 +61,13 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, omitted, ending);
     if (window.isPresent()) {
       return worst(windows(window.get().toNanos(), ending), reader)
-          .map(worst ->
-              judgement(
-                  worst,
-                  limit,
-                  ending,
-                  plain -> PassVerdictDowngrader.ifOnlyRefusals(plain, ending)))
+          .map(worst -> judgement(worst, limit, ending, plain -> ifOnlyRefusals(plain, ending)))
           .orElseGet(() -> ThresholdResults.undecided("no window has an operation to check"));
     }
     Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
     FaultScope faults = new FaultScope(gate, reader, ImpactAnalysis.perFault(analysis), ending);
     UnaryOperator<Judgement> downgrade =
-        plain ->
-            PassVerdictDowngrader.downgradeIf(
-                PassVerdictDowngrader.ifUnattributedLosses(plain, analysis, ending),
-                faults::caveat);
+        plain -> downgradeIf(ifUnattributedLosses(plain, analysis, ending), faults::caveat);
     return worst(faults.spans(), reader)
         .map(worst -> judgement(worst, limit, ending, downgrade))
         .orElseGet(() -> ThresholdResults.undecided("no fault affected an operation"));

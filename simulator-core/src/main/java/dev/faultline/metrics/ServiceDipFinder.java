@@ -19,19 +19,13 @@ final class ServiceDipFinder {
   /** The end time of a dip that was not seen to end. */
   static final long NO_END = Long.MAX_VALUE;
 
-  /**
-   * How far a time bucket's loss ratio must exceed the background ratio to be a dip. One dead
-   * server in 100 exceeds it, stray errors do not.
-   */
+  /** A loss ratio this far above normal is a dip: one dead server in 100, but not stray errors. */
   static final double MARGIN = 0.005;
 
   /** Up to this many lost operations count as stray errors. */
   static final int STRAY = 2;
 
-  /**
-   * A dip has ended once this many further losses would have been expected at its loss rate, and
-   * service was normal instead.
-   */
+  /** A dip is over once normal service has lasted long enough for this many losses at its rate. */
   private static final int CONCLUSIVE = 5;
 
   private static final long SECOND = 1_000_000_000;

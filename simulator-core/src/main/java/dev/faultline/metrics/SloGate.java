@@ -23,10 +23,7 @@ record SloGate(
     Predicate<LedgerEntry> covers,
     BiFunction<OperationStats, Span, Optional<SloGateMeasurement>> reader) {
 
-  /**
-   * Evaluates the limit on the operations scheduled in a time interval; empty if there is nothing
-   * to measure.
-   */
+  /** Evaluates the limit on the operations of a time interval; empty if there is no such metric. */
   Optional<SloGateMeasurement> read(OperationStats stats, Span span, CoordinatedOmission omitted) {
     Optional<SloGateMeasurement> reading = reader.apply(stats, span);
     if (reading.isEmpty() && omitted.exceeds(tolerated, span)) {

@@ -12,10 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Evaluates a gate on any time interval of a run that kept its history. Times are virtual
- * nanoseconds.
- */
+/** Evaluates an SLO gate on any interval (virtual nanoseconds) of a run that kept its history. */
 final class SloGateIntervalEvaluator {
   private final NavigableMap<Long, List<LedgerEntry>> byDue;
   private final SloGate gate;
@@ -37,18 +34,12 @@ final class SloGateIntervalEvaluator {
     this.longest = dueIn(0, Long.MAX_VALUE).mapToLong(LedgerEntry::latency).max().orElse(0);
   }
 
-  /**
-   * Returns the ledger entries of the operations scheduled in {@code [from, to)} and after the
-   * warm-up.
-   */
+  /** Returns the operations scheduled in {@code [from, to)} and after the warm-up. */
   Stream<LedgerEntry> dueIn(long from, long to) {
     return byDue.subMap(from, to).values().stream().flatMap(List::stream);
   }
 
-  /**
-   * Evaluates the gate on the operations scheduled in a time interval; empty if there is nothing to
-   * measure.
-   */
+  /** Evaluates the gate on the operations scheduled in an interval; empty if it measures none. */
   Optional<SloGateMeasurement> read(Span span) {
     return read(span, dueIn(span.from(), span.to()));
   }

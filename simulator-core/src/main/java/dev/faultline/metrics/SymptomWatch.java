@@ -29,16 +29,10 @@ import org.jspecify.annotations.Nullable;
  * from the facts that nodes report.
  */
 public final class SymptomWatch implements FactObserver {
-  /**
-   * How many request keys to remember for finding duplicate executions, if faults or message loss
-   * can delay a duplicate for long.
-   */
+  /** The request keys kept to find duplicates, if faults or message loss can delay one for long. */
   private static final int REMEMBERED_WITH_FAULTS = 1 << 18;
 
-  /**
-   * How many request keys to remember in a run without faults or message loss. Duplicates then
-   * arrive soon, and this many keys fit the CPU cache.
-   */
+  /** The request keys kept otherwise: duplicates then arrive soon, and these fit the CPU cache. */
   private static final int REMEMBERED = 1 << 14;
 
   private final long until;
@@ -120,10 +114,7 @@ public final class SymptomWatch implements FactObserver {
     return route.toArray(FactObserver[]::new);
   }
 
-  /**
-   * Records that {@code node} suspects {@code suspect} of having failed. Only the first suspicion
-   * against a node in each time slot is kept.
-   */
+  /** Records that one node suspects another; only a suspect's first suspicion per slot is kept. */
   private void suspects(NodeId node, @Nullable NodeId suspect, long time) {
     detects = true;
     if (suspect != null
@@ -133,10 +124,7 @@ public final class SymptomWatch implements FactObserver {
     }
   }
 
-  /**
-   * Records that a request was executed, to count duplicates. Requests first executed in the
-   * recovery phase are not tracked.
-   */
+  /** Records an execution of a request; those first executed in the recovery phase are ignored. */
   private void executed(Effectuation fact, long time) {
     executes = true;
     executed.add(fact.requestKey(), slotOf(time), time < until);
@@ -157,7 +145,6 @@ public final class SymptomWatch implements FactObserver {
     return Math.max(measured - measured % slot, faults.changeUpTo(measured));
   }
 
-  /** Returns the symptoms observed so far. */
   public Symptoms symptoms() {
     return new Symptoms(
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),

@@ -32,10 +32,7 @@ public final class Tallier implements Counter {
     this(period, new OperationStatsAccumulator(period, new FaultTimes()));
   }
 
-  /**
-   * Creates a counter that adds each operation to these totals, and also counts operations over
-   * time and by kind.
-   */
+  /** Creates a counter that adds to these totals, and also counts over time and by kind. */
   public Tallier(Period period, OperationStatsAccumulator totals) {
     int count = period.windowsBefore(period.until());
     this.period = period;
@@ -60,7 +57,6 @@ public final class Tallier implements Counter {
     add(entry);
   }
 
-  /** Counts an operation that has ended; operations must be added in order of completion. */
   public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due >= period.until()) {

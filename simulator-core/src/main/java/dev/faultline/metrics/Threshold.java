@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param unit the unit of the limit
  */
 public record Threshold(Comparison comparison, double limit, Unit unit) {
-  private static final Pattern FORM = Pattern.compile("(<=|>=|<|>)\\s*(.+)");
+  private static final Pattern SYNTAX = Pattern.compile("(<=|>=|<|>)\\s*(.+)");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{0,15}\\.?[0-9]{1,15}");
 
   /** How a measured value relates to its limit. */
@@ -40,11 +40,9 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
     }
   }
 
-  /** The unit of a limit. */
   public enum Unit {
     /** A length of virtual time, in nanoseconds. */
     DURATION("a duration such as '< 800ms'"),
-    /** A plain number. */
     NUMBER("a number such as '< 9'"),
     /** A share in [0, 1]. */
     SHARE("a share such as '<= 5%'");
@@ -69,7 +67,7 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
    * @throws IllegalArgumentException when the text has another form
    */
   public static Threshold parse(String text) {
-    Matcher matcher = FORM.matcher(text.strip());
+    Matcher matcher = SYNTAX.matcher(text.strip());
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "expected a comparison such as '< 800ms', '< 9' or '<= 5%', got '" + text + "'");
@@ -94,10 +92,7 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
     return parse(text).require(unit);
   }
 
-  /**
-   * Returns this threshold if its limit has the expected unit, and otherwise throws an {@link
-   * IllegalArgumentException}.
-   */
+  /** Returns this threshold; throws {@link IllegalArgumentException} unless it has this unit. */
   Threshold require(Unit expected) {
     if (unit != expected) {
       throw new IllegalArgumentException("expected " + expected.example + ", got '" + this + "'");

@@ -9,13 +9,11 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Builds the results of threshold checks and formats their numbers. */
 final class ThresholdResults {
   private ThresholdResults() {}
 
-  /** Returns an undecided result with this reason. */
   static Judgement undecided(String why) {
     return new Judgement(Verdict.UNDECIDED, 0, Optional.of(why), Optional.empty());
   }
@@ -38,16 +36,7 @@ final class ThresholdResults {
         Verdict.VIOLATION, evaluations, Optional.of(message), Optional.of(violation));
   }
 
-  /** Appends the remarks that are present to a measured value, in parentheses. */
-  static String with(String measured, List<Optional<String>> remarks) {
-    String all = remarks.stream().flatMap(Optional::stream).collect(Collectors.joining("; "));
-    return all.isEmpty() ? measured : measured + " (" + all + ")";
-  }
-
-  /**
-   * Formats {@code part / whole} as a percentage; never rounded up, so that 94.999 % does not read
-   * as 95 %.
-   */
+  /** Formats {@code part / whole} as a percentage, rounded down so 94.999 % never reads as 95 %. */
   static String percent(long part, long whole) {
     return decimal(part * 100, whole) + "%";
   }
@@ -60,7 +49,6 @@ final class ThresholdResults {
         .toPlainString();
   }
 
-  /** Formats a time interval. */
   static String span(long from, long to) {
     return time(from) + ".." + time(to);
   }

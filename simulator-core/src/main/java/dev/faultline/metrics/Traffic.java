@@ -24,8 +24,10 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTrafficStats {
   /**
+   * Returns the statistics of a run, from its history or else from the counts in its readings.
+   *
    * @param until the end of the fault phase, as far as the run came; virtual nanoseconds
-   * @param planned how long it would have been
+   * @param planned the planned length of the fault phase
    */
   static Traffic of(List<Operation> history, Readings readings, long until, long planned) {
     return readings
@@ -71,7 +73,7 @@ public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTr
     return breakdown().clientBusy();
   }
 
-  /** How the operations ended. */
+  /** Returns how many operations succeeded, failed, have an unknown outcome or stayed queued. */
   default Tally.Outcomes outcomes() {
     return breakdown().outcomes();
   }

@@ -10,5 +10,5 @@ import org.apiguardian.api.API;
 public record UnexplainedLoss(long from, long to, long lost) {
 
   /** The minimum number of lost operations to report; fewer may be noise. */
-  static final int LEAST = 10;
+  static final int MIN_LOST = 10;
 }

@@ -53,12 +53,12 @@ public record Windows(long length, int count) {
     return new Windows(length, Math.toIntExact(Math.ceilDiv(duration, length)));
   }
 
-  /** The window that contains a moment; moments beyond the last window belong to the last. */
+  /** Returns the index of the window that contains a time; later times belong to the last. */
   public int indexOf(long time) {
     return (int) Math.min(count - 1, time / length);
   }
 
-  /** When a window begins. */
+  /** Returns the start time of the window with this index. */
   public long start(int index) {
     return index * length;
   }

@@ -28,6 +28,6 @@ public interface Chooser {
   /** The text that this client last wrote to {@link #key}; {@code "none"} before it wrote any. */
   String lastWritten();
 
-  /** The client's last operation that has ended, if one has. */
+  /** Returns the client's last operation that has ended, if there is one. */
   Optional<Operation> last();
 }

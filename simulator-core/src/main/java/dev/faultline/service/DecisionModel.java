@@ -39,10 +39,7 @@ public final class DecisionModel
     };
   }
 
-  /**
-   * Returns the state that a proposal must have seen. Only a losing proposal reveals it: the value
-   * that was already decided.
-   */
+  /** Only a losing proposal reveals the state that it saw: the value that was already decided. */
   @Override
   public Optional<Optional<String>> needs(DecisionOperation operation, DecisionResult result) {
     return won(operation, result) ? Optional.empty() : Optional.of(decided(result));

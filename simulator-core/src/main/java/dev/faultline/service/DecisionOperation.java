@@ -2,9 +2,7 @@ package dev.faultline.service;
 
 import dev.faultline.values.About;
 
-/** The operations of a decision service. */
 public sealed interface DecisionOperation {
-  /** Proposes a value for a key; the result is the decided value. */
   @About("Proposes a value for a key; the answer is the value that was decided.")
   record Propose(
       @Key @About("what is decided about, any text") String key,

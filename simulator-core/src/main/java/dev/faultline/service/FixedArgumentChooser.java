@@ -3,7 +3,6 @@ package dev.faultline.service;
 import dev.faultline.history.Operation;
 import java.util.Optional;
 
-/** A chooser that returns fixed values. */
 record FixedArgumentChooser(String key, String unique, String lastWritten) implements Chooser {
   @Override
   public String otherKey() {

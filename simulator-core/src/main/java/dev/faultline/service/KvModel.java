@@ -19,10 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * The sequential model of a key-value store. Keys are independent, so the state is the value of one
- * key, or empty if it is absent.
- */
+/** The sequential model of a key-value store; the state is one key's value, or empty if absent. */
 public final class KvModel implements Model<Optional<String>, KvOperation, KvResult> {
   @Override
   public Optional<String> initial() {
@@ -100,10 +97,7 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     return operation instanceof Append append && !append.value().isEmpty();
   }
 
-  /**
-   * Returns the possible values before an append. If the resulting value is only the appended text,
-   * the key was either absent or empty.
-   */
+  /** If a value is only the appended text, the key was either absent or empty before. */
   @Override
   public List<Optional<String>> origins(KvOperation operation, Optional<String> left) {
     return operation instanceof Append append && left.equals(Optional.of(append.value()))
@@ -111,10 +105,7 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
         : List.of();
   }
 
-  /**
-   * Returns a lookup from a value to the appends that may have produced it: those whose text is a
-   * suffix of the value.
-   */
+  /** The appends that may have produced a value are those whose text is a suffix of it. */
   @Override
   public Function<Optional<String>, List<Integer>> authors(List<KvOperation> varying) {
     Map<String, List<Integer>> byText = new HashMap<>();
@@ -166,10 +157,7 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     return next != null && next.startsWith(start);
   }
 
-  /**
-   * Estimates the memory of a value in 64-bit words, at one byte per character, because appends
-   * create new strings.
-   */
+  /** Counts one byte per character, because appends create new strings. */
   @Override
   public long words(Optional<String> state) {
     return 1L + state.map(String::length).orElse(0) / Long.BYTES;

@@ -6,7 +6,7 @@ import org.apiguardian.api.API;
 /** The operations of a key-value store. */
 @API(status = API.Status.STABLE)
 public sealed interface KvOperation {
-  /** The key it reads or writes. */
+  /** Returns the key that the operation reads or writes. */
   String key();
 
   /** Reads a key. */

@@ -16,16 +16,12 @@ import java.util.Optional;
 final class OperationText {
   private OperationText() {}
 
-  /** Returns the {@link About} text of a record or of a record component. */
   static String about(AnnotatedElement element) {
     About about = element.getAnnotation(About.class);
     return about == null ? "" : about.value();
   }
 
-  /**
-   * Formats the value of an operation's field as scenarios write it; empty for a field that is left
-   * out.
-   */
+  /** Formats an operation's field as scenarios write it; empty for a field that is left out. */
   static Optional<String> of(Object value) {
     return switch (value) {
       case Optional<?> optional -> optional.flatMap(OperationText::of);
@@ -34,7 +30,6 @@ final class OperationText {
     };
   }
 
-  /** Returns the exception for an operation kind that the service does not have. */
   static IllegalArgumentException unknownKind(Service service, String name) {
     return new IllegalArgumentException(
         service.name()

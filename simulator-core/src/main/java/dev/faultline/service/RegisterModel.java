@@ -75,10 +75,7 @@ public final class RegisterModel
     };
   }
 
-  /**
-   * Returns a test for values that were never observed: no read returned them and no
-   * compare-and-set expected them.
-   */
+  /** Values are indistinct if no read returned them and no compare-and-set expected them. */
   @Override
   public Predicate<Optional<String>> indistinct(
       List<Seen<RegisterOperation, RegisterResult>> history) {

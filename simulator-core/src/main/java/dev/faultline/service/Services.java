@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** The registry of services. */
 public final class Services {
   private static final List<Service> ALL = visibleTo(Services.class.getClassLoader());
 

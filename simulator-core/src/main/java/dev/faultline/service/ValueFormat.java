@@ -17,11 +17,7 @@ final class ValueFormat {
     return " = " + shorten(value);
   }
 
-  /**
-   * Describes a compare-and-set and its result.
-   *
-   * @param matched its result, if known
-   */
+  /** Describes a compare-and-set; {@code matched} is its result, if known. */
   static String compareAndSet(
       String what, String expected, String value, Optional<Boolean> matched) {
     String from = shorten(expected);

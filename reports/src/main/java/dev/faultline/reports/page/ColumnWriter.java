@@ -6,11 +6,9 @@ import java.util.List;
 
 /** Accepts a table row by row and stores it by column, which compresses far better. */
 final class ColumnWriter {
-  /** The encoding of a column. */
   enum Kind {
-    /** Each value is stored unchanged. */
     PLAIN,
-    /** Each value is stored as the difference to the previous row; values must not decrease. */
+    /** Stores the difference to the previous row; values must not decrease. */
     DELTA
   }
 
@@ -25,11 +23,7 @@ final class ColumnWriter {
     this.kinds.forEach(kind -> bytes.add(new ByteArrayOutputStream()));
   }
 
-  /**
-   * Adds a row.
-   *
-   * @throws IllegalArgumentException if a value is negative, or a delta-encoded one decreases
-   */
+  /** Adds a row; throws if a value is negative, or if a delta-encoded one decreases. */
   void row(long... values) {
     if (values.length != kinds.size()) {
       throw new IllegalArgumentException(
@@ -52,10 +46,6 @@ final class ColumnWriter {
       rest /= 128;
     }
     out.write((int) rest);
-  }
-
-  int rows() {
-    return rows;
   }
 
   Packed packed() {

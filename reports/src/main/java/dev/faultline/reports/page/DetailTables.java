@@ -1,5 +1,7 @@
 package dev.faultline.reports.page;
 
+import static dev.faultline.reports.page.PageData.micros;
+
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Happening.Step;
@@ -21,35 +23,19 @@ import java.util.List;
 import java.util.Map;
 
 /** Builds the page's text tables: facts, message contents, node states, delays and operations. */
-final class DetailTables {
+record DetailTables(
+    Account account, PageEventSelector selection, NodeIndex nodes, StringTable names) {
   /** Longer texts are truncated to this many characters. */
   private static final int MAX_TEXT_LENGTH = 600;
 
   /** The limit on facts per event: a restarting server may report thousands of similar ones. */
   private static final int MAX_FACTS_PER_EVENT = 100;
 
-  /**
-   * A field of a node's state that changes at most this often, such as role or term, has all its
-   * changes kept for the whole run.
-   */
+  /** A state field that changes at most this often, such as a node's role, keeps every change. */
   private static final int MAX_RARE_CHANGES = 500;
 
   /** The number of most recent operations whose descriptions the page keeps. */
-  private static final int OPERATIONS = 5_000;
-
-  private final Account account;
-  private final Recording recording;
-  private final PageEventSelector selection;
-  private final NodeIndex nodes;
-  private final StringTable names;
-
-  DetailTables(Account account, PageEventSelector selection, NodeIndex nodes, StringTable names) {
-    this.account = account;
-    this.recording = account.recording();
-    this.selection = selection;
-    this.nodes = nodes;
-    this.names = names;
-  }
+  private static final int MAX_OPERATIONS = 5_000;
 
   Details details(String scenario) {
     return new Details(facts(), contents(), states(), held(), operations(), scenario);
@@ -62,7 +48,7 @@ final class DetailTables {
   private Facts facts() {
     Facts facts =
         new Facts(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    List<Reported> all = recording.facts();
+    List<Reported> all = account.recording().facts();
     int next = 0;
     while (next < all.size()) {
       int first = next;
@@ -91,7 +77,7 @@ final class DetailTables {
 
   private Contents contents() {
     Contents contents = new Contents(new ArrayList<>(), new ArrayList<>());
-    for (Step step : recording.steps()) {
+    for (Step step : account.recording().steps()) {
       if (step.content() != null && selection.details(step.event())) {
         contents.event().add(step.event());
         contents.text().add(shortened(step.text()));
@@ -103,19 +89,18 @@ final class DetailTables {
   private record Field(NodeId node, String name) {}
 
   /**
-   * Builds the table of changes in node state. If the page keeps no details for an event, its
-   * changes to frequently changing fields are moved to a later event that has details, so that the
-   * state shown there is correct.
+   * Builds the table of changes in node state. A frequently changing field is written only at the
+   * events that are kept in detail, each time with its latest value.
    */
   private States states() {
     Map<Field, Integer> frequency = new HashMap<>();
-    for (StateChange change : recording.changes()) {
+    for (StateChange change : account.recording().changes()) {
       frequency.merge(new Field(change.node(), change.field()), 1, Integer::sum);
     }
     States states =
         new States(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     Map<Field, StateChange> pending = new LinkedHashMap<>();
-    for (StateChange change : recording.changes()) {
+    for (StateChange change : account.recording().changes()) {
       Field field = new Field(change.node(), change.field());
       boolean kept = selection.details(change.event());
       if (kept) {
@@ -143,10 +128,10 @@ final class DetailTables {
 
   private Held held() {
     Held held = new Held(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    for (Recording.Wait wait : recording.waits()) {
+    for (Recording.Wait wait : account.recording().waits()) {
       if (selection.details(wait.event())) {
         held.event().add(wait.event());
-        held.time().add(MicrosecondConverter.of(wait.to() - wait.from()));
+        held.time().add(micros(wait.to() - wait.from()));
         held.why().add(wait.why());
       }
     }
@@ -156,7 +141,8 @@ final class DetailTables {
   private Operations operations() {
     Operations table = new Operations(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     List<Operation> history = account.result().history();
-    for (int place = Math.max(0, history.size() - OPERATIONS); place < history.size(); place++) {
+    int first = Math.max(0, history.size() - MAX_OPERATIONS);
+    for (int place = first; place < history.size(); place++) {
       table.place().add(place);
       table.text().add(shortened(account.words(history.get(place))));
       table.result().add(result(history.get(place)));

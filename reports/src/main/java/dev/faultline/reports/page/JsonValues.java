@@ -21,7 +21,6 @@ import tools.jackson.core.json.JsonFactory;
 public final class JsonValues {
   private JsonValues() {}
 
-  /** Serializes a record as a JSON document. */
   static String text(Record record) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {

@@ -36,10 +36,7 @@ final class NodeIndex {
             .toList();
   }
 
-  /**
-   * Returns the note that the page shows with a node's name. For a node with a display name this is
-   * its id, which messages and commands use; otherwise it is the node's tier.
-   */
+  /** Returns the note beside a node's name: its id if it has a display name, else its tier. */
   private static String note(NodeId node, PageRun run) {
     return run.names().byNode().containsKey(node)
         ? node.name()

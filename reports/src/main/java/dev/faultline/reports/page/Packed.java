@@ -10,10 +10,7 @@ import java.util.zip.DeflaterOutputStream;
 
 /** A table of numbers for the page: stored by column as varints, deflated and base64-encoded. */
 public record Packed(int rows, String data) {
-  /**
-   * The zlib compression level. It compresses nearly as well as the highest level, in a third of
-   * the time.
-   */
+  /** This zlib level compresses nearly as well as the highest, in a third of the time. */
   private static final int LEVEL = 5;
 
   /** Compresses the bytes with zlib and encodes them in base64. */

@@ -7,11 +7,7 @@ package dev.faultline.reports.page;
  * @param json the run as a JSON object
  */
 public record PackedRun(String program, String json) {
-  /**
-   * Serializes a run.
-   *
-   * @param share the number of runs that share the page's size budget
-   */
+  /** Serializes a run that shares the page's size budget with {@code share - 1} other runs. */
   public static PackedRun of(PageRun run, int share) {
     return new PackedRun(run.program(), JsonValues.text(RunData.of(run, share)));
   }

@@ -9,6 +9,10 @@ import java.util.List;
 record PageData(int format, String program, String title) {
   static final int FORMAT = 1;
 
+  static long micros(long nanos) {
+    return nanos / 1_000;
+  }
+
   record Run(
       String label,
       String scenario,

@@ -27,10 +27,7 @@ final class PageEventSelector {
   /** The number of events kept after each fault, to show its effect. */
   private static final int EVENTS_AFTER_FAULT = 100;
 
-  /**
-   * The maximum number of faults for which the subsequent events are kept. Faults that appear in
-   * the run's explanation take precedence.
-   */
+  /** Only this many faults keep the events after them; those in the explanation come first. */
   private static final int MAX_FAULTS = 50;
 
   private final BitSet pinned = new BitSet();
@@ -40,11 +37,7 @@ final class PageEventSelector {
   private final long detailed;
   private final String afterFaults;
 
-  /**
-   * Selects the events of one run.
-   *
-   * @param share the number of runs that share the page's size budget
-   */
+  /** Selects the events of one of {@code share} runs, which share the page's size budget. */
   PageEventSelector(Recording recording, Story story, List<FaultSpan> faults, int share) {
     this.steps = Math.min(MAX_EVENTS / share, recording.steps().size());
     this.onlyLast = recording.steps().size() <= MAX_EVENTS && recording.forgotten() > 0;

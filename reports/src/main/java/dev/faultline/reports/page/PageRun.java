@@ -33,7 +33,7 @@ public record PageRun(
     NodeNames names,
     Map<NodeId, String> tiers) {
 
-  /** Creates a run without limits, names and tiers. */
+  /** Creates a run without threshold lines, display names of nodes, and server tiers. */
   public PageRun(
       String label,
       String program,

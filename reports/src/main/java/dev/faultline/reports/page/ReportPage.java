@@ -12,16 +12,11 @@ import java.util.stream.Collectors;
 
 /** Writes {@code report.html}, a self-contained file that needs no network. */
 public final class ReportPage {
-  /** The name of the file. */
   public static final String FILE = "report.html";
 
   private ReportPage() {}
 
-  /**
-   * Writes the page.
-   *
-   * @param runs one run, or several that the reader can switch between
-   */
+  /** Writes the page for one run, or for several that the reader can switch between. */
   public static void write(Path file, String title, List<PackedRun> runs) throws IOException {
     String about = JsonValues.text(new PageData(PageData.FORMAT, runs.getFirst().program(), title));
     String data =

@@ -1,7 +1,8 @@
 package dev.faultline.reports.page;
 
+import static dev.faultline.reports.page.PageData.micros;
+
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
@@ -32,7 +33,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Converts a run to the page's data model. */
 final class RunData {
   private final PageRun run;
   private final Account account;
@@ -55,11 +55,6 @@ final class RunData {
     this.recorded = outlastsRecording() ? recording.timeOf(recording.events()) : result.end();
   }
 
-  /**
-   * Converts one run.
-   *
-   * @param share the number of runs that share the page's size budget
-   */
   static PageData.Run of(PageRun run, int share) {
     return new RunData(run).data(share);
   }
@@ -94,20 +89,13 @@ final class RunData {
         figures(),
         nodes.nodes(),
         faults(),
-        leaders().stream()
-            .map(span ->
-                new PageData.Leader(
-                    nodes.of(span.node()),
-                    span.term(),
-                    MicrosecondConverter.of(span.from()),
-                    MicrosecondConverter.of(span.to())))
-            .toList(),
+        leaders().stream().map(this::leader).toList(),
         result.levels().stream().map(RunData::level).toList(),
         WindowedMetricsData.of(result, run.limits()),
         result.checks().stream().map(this::check).toList(),
         coverage(),
-        MicrosecondConverter.of(result.measured()),
-        MicrosecondConverter.of(result.end()),
+        micros(result.measured()),
+        micros(result.end()),
         result.events(),
         names.names(),
         steps,
@@ -120,6 +108,11 @@ final class RunData {
     return recording.skippedFacts() == 0
         ? LeadershipIntervalFinder.of(recording, recorded)
         : result.leaders();
+  }
+
+  private PageData.Leader leader(LeaderSpan span) {
+    return new PageData.Leader(
+        nodes.of(span.node()), span.term(), micros(span.from()), micros(span.to()));
   }
 
   private List<String> notes(PageEventSelector selection) {
@@ -148,17 +141,15 @@ final class RunData {
         availability.succeeded(),
         availability.outages().size(),
         availability.outages().stream()
-            .mapToLong(outage -> MicrosecondConverter.of(outage.to() - outage.from()))
+            .mapToLong(outage -> micros(outage.to() - outage.from()))
             .max()
             .orElse(0),
-        latency.map(known -> MicrosecondConverter.of(known.p50())).orElse(0L),
-        latency.map(known -> MicrosecondConverter.of(known.p99())).orElse(0L),
-        latency.map(known -> MicrosecondConverter.of(known.max())).orElse(0L),
+        latency.map(known -> micros(known.p50())).orElse(0L),
+        latency.map(known -> micros(known.p99())).orElse(0L),
+        latency.map(known -> micros(known.max())).orElse(0L),
         result.messages(),
-        result.readings().isAboutLoad()
-            ? MicrosecondConverter.of(result.traffic().latencies().mean())
-            : 0,
-        MicrosecondConverter.of(result.readings().period().from()),
+        result.readings().isAboutLoad() ? micros(result.traffic().latencies().mean()) : 0,
+        micros(result.readings().period().from()),
         symptoms.executedTwice().map(Symptoms.Counts::total).orElse(0L),
         symptoms.writesLost().map(Symptoms.Counts::total).orElse(0L),
         result.traffic().measured().counts().of(OperationClass.REFUSED));
@@ -169,11 +160,7 @@ final class RunData {
     return new PageData.StoryData(
         story.steps().stream()
             .map(step ->
-                new PageData.Step(
-                    step.text(),
-                    step.events(),
-                    MicrosecondConverter.of(step.time()),
-                    step.culprit()))
+                new PageData.Step(step.text(), step.events(), micros(step.time()), step.culprit()))
             .toList(),
         List.copyOf(picture.events()),
         nodes.of(picture.nodes()),
@@ -183,11 +170,7 @@ final class RunData {
         picture.contradiction(),
         picture.operations().stream().map(this::bar).toList(),
         picture.gaps().stream()
-            .map(gap ->
-                new PageData.Gap(
-                    MicrosecondConverter.of(gap.from()),
-                    MicrosecondConverter.of(gap.to()),
-                    gap.text()))
+            .map(gap -> new PageData.Gap(micros(gap.from()), micros(gap.to()), gap.text()))
             .toList());
   }
 
@@ -204,8 +187,8 @@ final class RunData {
   private PageData.Bar bar(Story.Bar bar) {
     return new PageData.Bar(
         nodes.of(bar.operation().client()),
-        MicrosecondConverter.of(bar.operation().invoked()),
-        MicrosecondConverter.of(bar.operation().completed()),
+        micros(bar.operation().invoked()),
+        micros(bar.operation().completed()),
         account.briefWords(bar.operation()),
         DetailTables.result(bar.operation()),
         switch (bar.operation().outcome()) {
@@ -228,7 +211,7 @@ final class RunData {
     return new PageData.Impact(
         impact.served(),
         impact.lost(),
-        MicrosecondConverter.of(impact.outageNanos()),
+        micros(impact.outageNanos()),
         time(impact.detect()),
         time(impact.recover()),
         impact.executedTwice().orElse(0L),
@@ -237,7 +220,7 @@ final class RunData {
   }
 
   private static PageData.Time time(TimeTo time) {
-    return new PageData.Time(time.kind().word(), MicrosecondConverter.of(time.nanos()));
+    return new PageData.Time(time.kind().word(), micros(time.nanos()));
   }
 
   private PageData.Fault fault(FaultSpan fault, List<PageData.Impact> impact) {
@@ -246,8 +229,8 @@ final class RunData {
         run.names().in(fault.label()),
         nodes.of(fault.nodes()),
         Sides.of(account, fault).stream().map(nodes::of).toList(),
-        MicrosecondConverter.of(fault.from()),
-        MicrosecondConverter.of(end(fault)),
+        micros(fault.from()),
+        micros(end(fault)),
         exits(fault),
         FaultEvents.of(recording, fault),
         story.picture().faults().contains(fault),
@@ -266,14 +249,11 @@ final class RunData {
     long unknown = fault.to() > recorded ? fault.to() : fault.from();
     return fault.nodes().stream()
         .map(node -> stops.stream().filter(stop -> stop.node().equals(node)).findFirst())
-        .map(stop -> MicrosecondConverter.of(stop.map(Recording.Stop::time).orElse(unknown)))
+        .map(stop -> micros(stop.map(Recording.Stop::time).orElse(unknown)))
         .toList();
   }
 
-  /**
-   * Returns the time at which the page shows a fault as over. For a fault that stops servers, this
-   * is when they have restarted, which may be after the fault's own end.
-   */
+  /** Returns when the page shows a fault as over: for stopped servers, when they restarted. */
   private long end(FaultSpan fault) {
     return Restarts.areNeededAfter(fault) && fault.to() <= recorded
         ? Restarts.after(recording, fault).orElse(Math.max(fault.to(), result.end()))
@@ -300,7 +280,7 @@ final class RunData {
     return new PageData.Level(
         curve.name(),
         curve.changes().stream()
-            .map(change -> List.of(MicrosecondConverter.of(change.time()), change.value()))
+            .map(change -> List.of(micros(change.time()), change.value()))
             .toList());
   }
 
@@ -310,7 +290,7 @@ final class RunData {
         word(check.verdict()),
         check.evaluations(),
         run.names().in(why(check)),
-        account.rule(check.name()).map(Invariant::reason).orElse(""));
+        account.reason(check.name()));
   }
 
   /** Returns the message of the check's first violation, or else the check's own explanation. */

@@ -1,5 +1,9 @@
 package dev.faultline.reports.page;
 
+import static dev.faultline.reports.page.ColumnWriter.Kind.DELTA;
+import static dev.faultline.reports.page.ColumnWriter.Kind.PLAIN;
+import static dev.faultline.reports.page.PageData.micros;
+
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
@@ -7,7 +11,6 @@ import dev.faultline.recording.Happening;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.page.ColumnWriter.Kind;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry.Lost;
 import java.util.HashMap;
@@ -17,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Builds the page's large numeric tables: events, lost messages and operations. */
-final class StepTables {
+record StepTables(Recording recording, NodeIndex nodes, StringTable names) {
   /** The event kinds, in the same order as {@code KINDS} in the page's {@code data.ts}. */
   private static final List<EventKind> KINDS =
       List.of(
@@ -30,25 +33,13 @@ final class StepTables {
           EventKind.FAULT,
           EventKind.FAULT_END);
 
-  private final Recording recording;
-  private final NodeIndex nodes;
-  private final StringTable names;
-
-  StepTables(Recording recording, NodeIndex nodes, StringTable names) {
-    this.recording = recording;
-    this.nodes = nodes;
-    this.names = names;
-  }
-
   Packed steps(PageEventSelector selection) {
-    ColumnWriter columns =
-        new ColumnWriter(
-            Kind.DELTA, Kind.DELTA, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN);
+    ColumnWriter columns = new ColumnWriter(DELTA, DELTA, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN);
     for (Step step : recording.steps()) {
       if (selection.keeps(step)) {
         columns.row(
             step.event(),
-            MicrosecondConverter.of(step.time()),
+            micros(step.time()),
             nodes.of(step.node()),
             KINDS.indexOf(step.kind()),
             names.indexOf(step.type()),
@@ -60,14 +51,12 @@ final class StepTables {
   }
 
   Packed lost() {
-    ColumnWriter columns =
-        new ColumnWriter(
-            Kind.PLAIN, Kind.DELTA, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN);
+    ColumnWriter columns = new ColumnWriter(PLAIN, DELTA, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN);
     Map<Long, Long> senders = senders();
     for (Lost message : recording.lost()) {
       columns.row(
           senders.getOrDefault(message.message(), message.event()),
-          MicrosecondConverter.of(message.time()),
+          micros(message.time()),
           nodes.of(message.from()),
           nodes.of(message.to()),
           names.indexOf(message.type()),
@@ -90,26 +79,16 @@ final class StepTables {
   }
 
   Packed operations(List<Operation> history, LedgerContext ledger) {
-    ColumnWriter columns =
-        new ColumnWriter(
-            Kind.PLAIN,
-            Kind.DELTA,
-            Kind.PLAIN,
-            Kind.PLAIN,
-            Kind.PLAIN,
-            Kind.PLAIN,
-            Kind.PLAIN,
-            Kind.PLAIN);
+    ColumnWriter columns = new ColumnWriter(PLAIN, DELTA, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN);
     long invoked = 0;
     for (Operation operation : history) {
       // Operations still queued at the end come last, but a delta column must not decrease.
-      invoked = Math.max(invoked, MicrosecondConverter.of(operation.invoked()));
+      invoked = Math.max(invoked, micros(operation.invoked()));
       columns.row(
           nodes.of(operation.client()),
           invoked,
-          MicrosecondConverter.of(operation.completed())
-              - MicrosecondConverter.of(operation.invoked()),
-          invoked - MicrosecondConverter.of(operation.intended()),
+          micros(operation.completed()) - micros(operation.invoked()),
+          invoked - micros(operation.intended()),
           state(ledger.entryOf(operation).type()),
           names.indexOf(operation.operation().getClass().getSimpleName()),
           recording.beginning(operation.id()),

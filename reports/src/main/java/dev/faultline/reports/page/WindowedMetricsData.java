@@ -1,5 +1,7 @@
 package dev.faultline.reports.page;
 
+import static dev.faultline.reports.page.PageData.micros;
+
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Traffic;
@@ -106,15 +108,9 @@ record WindowedMetricsData(
   }
 
   private static Window window(long due, Optional<Latency> latency) {
-    return latency
-        .map(known ->
-            new Window(
-                due,
-                known.count(),
-                MicrosecondConverter.of(known.p50()),
-                MicrosecondConverter.of(known.p99()),
-                MicrosecondConverter.of(known.max())))
-        .orElse(new Window(due, 0, 0, 0, 0));
+    Latency known = latency.orElse(new Latency(0, 0, 0, 0, 0, 0));
+    return new Window(
+        due, known.count(), micros(known.p50()), micros(known.p99()), micros(known.max()));
   }
 
   private static Curve curve(LoadCurve curve) {

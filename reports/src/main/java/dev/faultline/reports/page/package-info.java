@@ -1,7 +1,4 @@
-/**
- * Writes {@code report.html}, one file that holds a run and its viewer. The viewer's source is in
- * {@code reports/page}.
- */
+/** Writes {@code report.html}: a run and its viewer, whose source is in {@code reports/page}. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.reports.page;

@@ -51,7 +51,7 @@ public record Account(
     this(result, recording, system, rules, service, false);
   }
 
-  /** Returns the first violation, which the story explains. */
+  /** Returns the run's first violation, which is the one to explain. */
   public Optional<Violation> violation() {
     return result.violations().stream().findFirst();
   }
@@ -97,10 +97,12 @@ public record Account(
     return rules.stream().filter(rule -> rule.name().equals(check)).findFirst();
   }
 
-  /**
-   * Describes an operation and its result, as a phrase that follows the client's name: {@code "got
-   * k4 = v17"}.
-   */
+  /** Returns why a check matters, if it is an invariant that says so; otherwise "". */
+  public String reason(String check) {
+    return rule(check).map(Invariant::reason).orElse("");
+  }
+
+  /** Describes an operation and its result, to follow the client's name: {@code "got k4 = v17"}. */
   public String words(Operation operation) {
     return model()
         .map(model -> model.describe(operation.operation(), result(operation)))

@@ -8,10 +8,7 @@ import java.util.TreeSet;
 
 /** Follows causal chains backwards through a run. */
 public final class Causes {
-  /**
-   * The maximum length of a causal chain that is followed. Most chains have fewer than 30 events,
-   * and causes further back do not help to explain a run.
-   */
+  /** Most causal chains have under 30 events, and causes further back explain little. */
   private static final int MAX_LENGTH = 60;
 
   private Causes() {}

@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the values that clients wrote or read, in operations and in messages of any protocol. */
 final class ClientValueFinder {
-  /**
-   * The maximum length of a string that counts as a client's value. Longer ones would dominate a
-   * sentence and are ignored.
-   */
+  /** Longer strings are not taken as a client's value, because they would dominate a sentence. */
   private static final int MAX_LENGTH = 40;
 
   /** The recursion limit, which ends the search in a message that contains itself. */

@@ -9,28 +9,16 @@ import dev.faultline.trace.TraceEntry.Reported;
 import java.util.List;
 import java.util.SortedSet;
 
-/**
- * Explains a run in which a handler threw, hung or broke determinism, by showing the handler's
- * event and the events that caused it.
- */
-final class ExceptionStory {
+/** Explains a handler that threw, hung or broke determinism, by the events that led to it. */
+record ExceptionStory(Account account, Violation violation) {
   private static final String REASON =
       "A program that throws, or never returns, is of no use to whoever relies on it.";
 
   private static final String REASON_FOR_DETERMINISM =
       "A run that depends on real clocks, unseeded randomness or threads cannot be replayed.";
 
-  private final Account account;
-  private final Recording recording;
-  private final Violation violation;
-
-  ExceptionStory(Account account, Violation violation) {
-    this.account = account;
-    this.recording = account.recording();
-    this.violation = violation;
-  }
-
   Story story() {
+    Recording recording = account.recording();
     SortedSet<Long> events = Causes.of(recording, violation.event());
     StoryBuilder builder = new StoryBuilder();
     for (long event : events) {
@@ -55,7 +43,7 @@ final class ExceptionStory {
         isDeterminismViolation() ? REASON_FOR_DETERMINISM : REASON,
         violation.stack().orElse(""),
         builder.steps(),
-        Picture.of(events, participants.lanes(relevant.faults()), relevant.faults()));
+        Picture.of(account, events, relevant.faults()));
   }
 
   private boolean isDeterminismViolation() {

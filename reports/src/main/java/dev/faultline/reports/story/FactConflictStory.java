@@ -1,6 +1,5 @@
 package dev.faultline.reports.story;
 
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
@@ -58,20 +57,14 @@ final class FactConflictStory {
     return new Story(
         Story.Opening.FACTS,
         ViolationHeadline.of(violation.message()),
-        account.rule(violation.check()).map(Invariant::reason).orElse(""),
+        account.reason(violation.check()),
         "",
         steps,
-        Picture.of(
-                events,
-                new StoryNodeOrder(account, events).lanes(relevant.faults()),
-                relevant.faults())
+        Picture.of(account, events, relevant.faults())
             .with(subject.name(), FactLabels.of(subject, about)));
   }
 
-  /**
-   * Returns the recorded facts, preceded by any facts from the violation's evidence that are older
-   * than the recording.
-   */
+  /** Returns the recorded facts, preceded by evidence that is older than the recording. */
   private List<Reported> knownFacts() {
     if (recording.skippedFacts() == 0) {
       return recording.facts();
@@ -113,8 +106,7 @@ final class FactConflictStory {
     Set<FaultSpan> causes = new HashSet<>();
     unsynced.ifPresent(reply -> {
       causes.add(reply.crash());
-      builder.add(
-          reply.arrival().time(), reply.arrival().event(), List.of(), reply.text(), Priority.CAUSE);
+      builder.add(reply.arrival().time(), reply.arrival().event(), reply.text(), Priority.CAUSE);
     });
     relevant.faults().stream()
         .filter(this::pausesChain)
@@ -127,8 +119,8 @@ final class FactConflictStory {
         builder, fault -> causes.contains(fault) ? Priority.CAUSE : priority(fault, about));
     if (relevant.faults().stream().noneMatch(fault -> fault.kind().equals("duplicate"))) {
       MessageFaultDescriber.duplicateDeliveries(recording, step -> chain.contains(step.event()))
-          .forEach(again ->
-              builder.add(again.time(), again.event(), List.of(), again.text(), Priority.SUBJECT));
+          .forEach(
+              again -> builder.add(again.time(), again.event(), again.text(), Priority.SUBJECT));
     }
     return builder.steps();
   }
@@ -144,10 +136,7 @@ final class FactConflictStory {
     builder.add(first.time(), first.event(), who, first.fact().inWords(), Priority.CAUSE);
   }
 
-  /**
-   * Returns whether the fault paused a node between two of that node's events in the causal chain
-   * of the violation.
-   */
+  /** Returns whether the fault paused a node in the middle of the violation's causal chain. */
   private boolean pausesChain(FaultSpan fault) {
     List<Long> times =
         chain.stream()
@@ -194,10 +183,7 @@ final class FactConflictStory {
         .anyMatch(fact -> subject.isEvidence(fact) || !isRestart(fact));
   }
 
-  /**
-   * Returns the facts about new leaders that lie in the causal chain and are not yet included in
-   * the explanation.
-   */
+  /** Returns the leader elections in the causal chain that are not among {@code included}. */
   private List<Reported> leaders(List<Reported> included) {
     return recording.facts().stream()
         .filter(fact ->

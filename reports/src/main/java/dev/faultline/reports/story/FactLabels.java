@@ -6,10 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The labels that a diagram puts on the facts about a violation's subject, such as a log entry. It
- * also describes how these facts contradict each other.
- */
+/** The labels in a diagram for the facts about what was violated, such as one log entry. */
 record FactLabels(List<Mark> all) {
   FactLabels {
     all = List.copyOf(all);
@@ -28,10 +25,7 @@ record FactLabels(List<Mark> all) {
             .toList());
   }
 
-  /**
-   * Returns the distinct values that the facts give for the violation's subject, the conflicting
-   * ones first.
-   */
+  /** Returns the distinct values in the labels, such as terms, with the conflicting ones first. */
   List<String> values() {
     Set<String> values = new LinkedHashSet<>();
     all.stream().filter(Mark::culprit).map(Mark::value).forEach(values::add);

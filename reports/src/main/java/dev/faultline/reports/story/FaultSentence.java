@@ -2,32 +2,12 @@ package dev.faultline.reports.story;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.recording.Recording;
 import dev.faultline.recording.Recording.Stop;
 import dev.faultline.values.Durations;
 import java.util.OptionalLong;
 
-/** Describes a fault in a sentence that needs no knowledge of the scenario language. */
-final class FaultSentence {
-  private final Recording recording;
-  private final FaultSpan fault;
-  private final long until;
-
-  /** The grace period of a {@code stop} in nanoseconds; 0 for other faults. */
-  private final long grace;
-
-  /**
-   * Creates the description of one fault.
-   *
-   * @param until the end of the explained period, in virtual nanoseconds; anything later is omitted
-   */
-  FaultSentence(Account account, FaultSpan fault, long until) {
-    this.recording = account.recording();
-    this.grace =
-        account.effect(fault).orElse(null) instanceof Effect.Stop stop ? stop.grace().toNanos() : 0;
-    this.fault = fault;
-    this.until = until;
-  }
+/** Describes a fault in a plain sentence, omitting what follows {@code until} (nanoseconds). */
+record FaultSentence(Account account, FaultSpan fault, long until) {
 
   String text() {
     String names = NodeListText.joined(fault.nodes());
@@ -41,8 +21,7 @@ final class FaultSentence {
           names + verb(" crashes and loses its disk", " crash and lose their disks") + restart();
       case "pause" -> names + verb(" pauses", " pause") + length;
       case "upgrade" -> names + verb(" is upgraded", " are upgraded");
-      case "add", "remove", "replace", "transfer" -> "Admin command: " + fault.label();
-      default -> "A fault: " + fault.label();
+      default -> (fault.isOrder() ? "Admin command: " : "A fault: ") + fault.label();
     };
   }
 
@@ -64,17 +43,22 @@ final class FaultSentence {
   }
 
   private String lostWrites() {
-    long lost = Restarts.before(recording, fault).stream().mapToLong(Stop::writes).sum();
+    long lost = Restarts.before(account.recording(), fault).stream().mapToLong(Stop::writes).sum();
     return lost == 0 ? "" : ", losing " + Losses.writes(lost);
   }
 
   /** Describes when the last node exited, unless it exited immediately. */
   private String exit() {
     long last =
-        Restarts.before(recording, fault).stream().mapToLong(Stop::time).max().orElse(fault.from());
+        Restarts.before(account.recording(), fault).stream()
+            .mapToLong(Stop::time)
+            .max()
+            .orElse(fault.from());
     if (last == fault.from() || last > until) {
       return "";
     }
+    long grace =
+        account.effect(fault).orElse(null) instanceof Effect.Stop stop ? stop.grace().toNanos() : 0;
     // A node is killed when its grace period ends; an exit at that instant looks the same.
     boolean killed = last == fault.to() || last - fault.from() == grace;
     return (restart().isEmpty() ? ", and " : ", ")
@@ -85,7 +69,7 @@ final class FaultSentence {
   }
 
   private String restart() {
-    OptionalLong start = Restarts.after(recording, fault);
+    OptionalLong start = Restarts.after(account.recording(), fault);
     if (start.isEmpty() || start.getAsLong() >= until) {
       return "";
     }

@@ -16,25 +16,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Describes how faults affected individual messages between the nodes that appear in a run's
- * explanation.
- */
-final class MessageFaultDescriber {
-  private final Recording recording;
-  private final Set<NodeId> nodes;
-  private final long from;
-  private final long to;
+/** Describes the messages that faults affected between some nodes in a time range. */
+record MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, long to) {
 
   /** A message that was lost, corrupted, duplicated or delayed. */
   record AffectedMessage(long time, long event, String text) {}
-
-  MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, long to) {
-    this.recording = recording;
-    this.nodes = nodes;
-    this.from = from;
-    this.to = to;
-  }
 
   /** Returns the messages that a fault of this kind affected, in time order. */
   List<AffectedMessage> of(FaultSpan fault) {
@@ -42,7 +28,7 @@ final class MessageFaultDescriber {
       case "drop" -> orRetransmitted(lost("dropped", " is lost"), fault);
       case "corrupt" ->
           orRetransmitted(lost("corrupt", " arrives damaged and is thrown away"), fault);
-      case "duplicate" -> repeated();
+      case "duplicate" -> duplicateDeliveries(recording, this::isInScope);
       case "delay" -> late(wait -> wait.why().equals(Tape.DELAYED), " late, after ");
       default -> List.of();
     };
@@ -62,15 +48,7 @@ final class MessageFaultDescriber {
     return affected;
   }
 
-  private List<AffectedMessage> repeated() {
-    return duplicateDeliveries(recording, step -> isWithin(step.time()) && isBetween(step));
-  }
-
-  /**
-   * Returns the duplicate deliveries.
-   *
-   * @param wanted selects the relevant ones
-   */
+  /** Returns the second and later deliveries of messages, among the {@code wanted} events. */
   static List<AffectedMessage> duplicateDeliveries(Recording recording, Predicate<Step> wanted) {
     List<Step> arrivals =
         recording.steps().stream().filter(step -> step.kind() == EventKind.MESSAGE).toList();
@@ -84,10 +62,7 @@ final class MessageFaultDescriber {
         .toList();
   }
 
-  /**
-   * Returns the given lost messages or, if there are none, the messages that TCP retransmitted
-   * during the fault. Over TCP, message loss shows only as a delay.
-   */
+  /** Returns the lost messages or else the retransmitted ones: over TCP, loss is a delay. */
   private List<AffectedMessage> orRetransmitted(List<AffectedMessage> lost, FaultSpan fault) {
     return lost.isEmpty()
         ? late(
@@ -104,8 +79,7 @@ final class MessageFaultDescriber {
     for (Wait wait : recording.waits()) {
       recording
           .step(wait.event())
-          .filter(step -> wanted.test(wait))
-          .filter(step -> isWithin(step.time()) && isBetween(step))
+          .filter(step -> wanted.test(wait) && isInScope(step))
           .ifPresent(step ->
               affected.add(describe(step, how + Durations.format(wait.to() - wait.from()))));
     }
@@ -117,8 +91,11 @@ final class MessageFaultDescriber {
     return new AffectedMessage(step.time(), step.event(), text);
   }
 
-  private boolean isBetween(Step step) {
-    return nodes.contains(step.node()) && step.peer() != null && nodes.contains(step.peer());
+  private boolean isInScope(Step step) {
+    return isWithin(step.time())
+        && nodes.contains(step.node())
+        && step.peer() != null
+        && nodes.contains(step.peer());
   }
 
   private boolean isWithin(long time) {

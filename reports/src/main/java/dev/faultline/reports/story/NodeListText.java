@@ -6,15 +6,11 @@ import java.util.List;
 
 /** Formats a list of node names for a sentence. */
 final class NodeListText {
-  /** The maximum number of node names in a list; longer lists are abbreviated. */
   private static final int MAX_NAMES = 8;
 
   private NodeListText() {}
 
-  /**
-   * Returns {@code "n1, n2 and n3"}: distinct names in the given order. A long list is abbreviated:
-   * {@code "n1, n2, n3, n4, n5, n6, n7 and 993 others"}.
-   */
+  /** Returns {@code "n1, n2 and n3"}, without duplicates; a long list ends "and 993 others". */
   static String joined(Collection<NodeId> nodes) {
     List<String> names = nodes.stream().distinct().map(NodeId::name).toList();
     if (names.size() < 2) {

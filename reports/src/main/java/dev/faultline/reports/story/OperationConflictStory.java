@@ -31,10 +31,7 @@ final class OperationConflictStory {
       "Clients rely on the system to behave as one copy that does one thing at a time."
           + " No order of these operations explains what they saw.";
 
-  /**
-   * The maximum number of other operations on the same key that are shown beside the conflicting
-   * ones.
-   */
+  /** The most operations on the same key that are drawn beside the conflicting ones. */
   private static final int MAX_OTHERS = 8;
 
   private final Account account;
@@ -45,7 +42,7 @@ final class OperationConflictStory {
   /** The conflicting operations and the writes that they read, in invocation order. */
   private final List<Operation> included;
 
-  /** The time range of the story, in virtual nanoseconds. */
+  /** The time range that is explained, in virtual nanoseconds. */
   private final long from;
 
   private final long to;
@@ -156,26 +153,26 @@ final class OperationConflictStory {
     Optional<Object> result = Account.result(reader);
     Optional<Object> found = result.flatMap(seen -> model.needs(reader.operation(), seen));
     if (found.isEmpty()) {
-      return !Collections.disjoint(
-          ClientValueFinder.in(result), ClientValueFinder.in(writer.operation()));
+      return sawValueOf(writer, result);
     }
     return switch (model.effect(writer.operation(), Account.result(writer))) {
       case Model.Effect.Nothing<Object> nothing -> false;
       case Model.Effect.Leaves<Object> leaves -> leaves.state().equals(found.get());
       case Model.Effect.MayLeave<Object> may -> may.state().equals(found.get());
+      // The last append is the source of a value only if all conflicting operations are reads.
       case Model.Effect.Varies<Object> varies ->
           culprits.stream().allMatch(this::isRead)
               && ((varies.mayLeave().test(found.get())
                       && varies.from().apply(found.get()).isPresent())
-                  || !Collections.disjoint(
-                      ClientValueFinder.in(result), ClientValueFinder.in(writer.operation())));
+                  || sawValueOf(writer, result));
     };
   }
 
-  /**
-   * Returns whether an operation only reads. The last update of an accumulated value is included in
-   * the explanation only if all conflicting operations are reads.
-   */
+  private static boolean sawValueOf(Operation writer, Optional<Object> result) {
+    return !Collections.disjoint(
+        ClientValueFinder.in(result), ClientValueFinder.in(writer.operation()));
+  }
+
   private boolean isRead(Operation operation) {
     return account.model().orElseThrow().effect(operation.operation(), Account.result(operation))
         instanceof Model.Effect.Nothing;
@@ -189,7 +186,7 @@ final class OperationConflictStory {
         .isPresent();
   }
 
-  /** Returns the leader at the start of the story, and those elected during it. */
+  /** Returns the leader at the start of the explained time range, and those elected during it. */
   private List<Reported> leaders() {
     List<Reported> leaders = new ArrayList<>();
     for (Reported fact : recording.facts()) {

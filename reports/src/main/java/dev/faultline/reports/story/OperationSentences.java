@@ -38,17 +38,10 @@ final class OperationSentences {
   private final List<OperationTrace> traces;
   private final Set<String> values;
 
-  /**
-   * The message types that carried a relevant value at least once. Only messages of these types are
-   * described as "without" a value.
-   */
+  /** Message types seen with one of the values; only these are described as "without" it. */
   private final Set<String> carriers = new HashSet<>();
 
-  /**
-   * Creates the describer for the operations of one explanation.
-   *
-   * @param values the written or read values that the explanation is about
-   */
+  /** Creates the describer; {@code values} are those written or read by the traced operations. */
   OperationSentences(
       Account account, SentMessages sentMessages, List<OperationTrace> traces, Set<String> values) {
     this.account = account;
@@ -61,11 +54,7 @@ final class OperationSentences {
         .forEach(step -> carriers.add(step.type()));
   }
 
-  /**
-   * Returns a builder that holds the sentences about the operations, at the given level of detail.
-   *
-   * @param culprits the operations that contradict each other
-   */
+  /** Returns the sentences at a level of detail, given the conflicting operations. */
   StoryBuilder describe(Detail detail, List<Operation> culprits) {
     StoryBuilder builder = new StoryBuilder();
     Set<Long> included = new HashSet<>();
@@ -102,7 +91,6 @@ final class OperationSentences {
       builder.add(
           operation.invoked(),
           account.recording().beginning(operation.id()),
-          List.of(),
           ended
               ? asks
               : asks
@@ -119,11 +107,7 @@ final class OperationSentences {
       List<Step> replies = trace.lastReplies();
       String after = replies.isEmpty() ? "" : ", after " + replies(replies);
       builder.add(
-          operation.completed(),
-          trace.ending(),
-          List.of(),
-          operation.client() + " " + what + after,
-          priority);
+          operation.completed(), trace.ending(), operation.client() + " " + what + after, priority);
     }
   }
 
@@ -144,10 +128,7 @@ final class OperationSentences {
         .collect(Collectors.joining(", and "));
   }
 
-  /**
-   * Adds a sentence for each timer among the steps whose handler sent a message that is also among
-   * the steps.
-   */
+  /** Adds a sentence for each of these events that is a timer and sent one of these messages. */
   private static void describeTimers(List<Step> steps, StoryBuilder builder) {
     for (Step timer : steps) {
       if (timer.kind() == EventKind.TIMER
@@ -158,15 +139,12 @@ final class OperationSentences {
             StepWords.signal(timer)
                 .map(words -> timer.node() + " " + words)
                 .orElse("The timer '" + timer.type() + "' of " + timer.node() + " fires");
-        builder.add(timer.time(), timer.event(), List.of(), text, Priority.CONTEXT);
+        builder.add(timer.time(), timer.event(), text, Priority.CONTEXT);
       }
     }
   }
 
-  /**
-   * Identifies messages that are described in one sentence: the replies to one request, or the
-   * messages that one event broadcast.
-   */
+  /** The key of messages that share a sentence: the replies to one request, or one broadcast. */
   private record Batch(boolean replies, long sent, String type, String payload) {}
 
   private void describeMessages(OperationTrace trace, List<Step> steps, StoryBuilder builder) {
@@ -184,7 +162,6 @@ final class OperationSentences {
         builder.add(
             last.time(),
             last.event(),
-            List.of(),
             last.node() + " gets " + replies(all) + retransmitted(all),
             Priority.CONTEXT);
       }
@@ -233,10 +210,7 @@ final class OperationSentences {
         .anyMatch(wait -> wait.event() == message.event() && wait.why().equals(Tape.RETRANSMITTED));
   }
 
-  /**
-   * Returns a phrase that names the nodes which missed or refused the broadcast that this message
-   * was part of; empty if there are none.
-   */
+  /** Names the nodes that missed or refused this message's broadcast; empty if there are none. */
   private String missed(Step message) {
     Map<Boolean, List<NodeId>> byRefusal =
         sentMessages.of(message.cause()).stream()
@@ -252,10 +226,7 @@ final class OperationSentences {
         + (refusing.isEmpty() ? "" : ", and is refused by " + NodeListText.joined(refusing));
   }
 
-  /**
-   * Returns a phrase that says whether a message carried a relevant value: {@code " with v5"},
-   * {@code " without v5"}, or an empty string.
-   */
+  /** Says whether a message carried a value: {@code " with v5"}, {@code " without v5"} or "". */
   private String payload(Step message) {
     SortedSet<String> carried = carried(message);
     if (!carried.isEmpty()) {

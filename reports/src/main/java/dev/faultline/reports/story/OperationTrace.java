@@ -25,10 +25,7 @@ import java.util.stream.Stream;
  * requests, and ends with the reply on which it acts. Later replies are omitted.
  */
 final class OperationTrace {
-  /**
-   * The round number that marks a reply as belonging to an earlier operation, not to the traced
-   * one.
-   */
+  /** The round of a reply that belongs to an earlier operation, not to the traced one. */
   private static final long EARLIER = -1;
 
   private final Recording recording;
@@ -38,20 +35,13 @@ final class OperationTrace {
   private final long last;
   private final boolean open;
 
-  /**
-   * The events in which the client began a round of requests: the start of the operation, and each
-   * reply that the client acted on.
-   */
+  /** The events that began a round of requests: the invocation, and each reply acted on. */
   private final NavigableSet<Long> rounds = new TreeSet<>();
 
   private final List<Step> replies = new ArrayList<>();
   private final SortedSet<Long> events = new TreeSet<>();
 
-  /**
-   * Collects the events of one operation.
-   *
-   * @param until the number of the last event that the explanation covers
-   */
+  /** Collects the events of one operation, up to event number {@code until}. */
   OperationTrace(Recording recording, SentMessages sentMessages, Operation operation, long until) {
     this.recording = recording;
     this.sentMessages = sentMessages;
@@ -65,10 +55,7 @@ final class OperationTrace {
     }
   }
 
-  /**
-   * Returns the last event before the operation's completion time, but at most {@code until}. It
-   * stands in for the final event of an operation that timed out, which has none.
-   */
+  /** Returns the last event before an open operation was given up, but at most {@code until}. */
   private long lastUpTo(long until) {
     return TimeBinarySearch.since(operation.completed(), recording.steps(), Step::time).stream()
         .findFirst()
@@ -112,10 +99,7 @@ final class OperationTrace {
     return !sentMessages.of(arrival.event()).isEmpty() || (!open && arrival.event() == last);
   }
 
-  /**
-   * Returns whether a reply belongs to a round of requests whose result the client acted on, or is
-   * still waiting for.
-   */
+  /** Returns whether the client acted on this reply's round of requests, or still waits for it. */
   private boolean isRelevant(Step arrival) {
     if (isActedOn(arrival)) {
       return true;
@@ -139,20 +123,14 @@ final class OperationTrace {
     return round == null ? EARLIER : round;
   }
 
-  /**
-   * Returns the event that sent the request for a reply: the nearest event in the reply's causal
-   * chain that ran on the node which receives the reply.
-   */
+  /** Returns the event that sent a reply's request: its nearest cause on the receiving node. */
   Optional<Step> request(Step reply) {
     return steps(Causes.of(recording, reply.cause()).reversed().stream())
         .filter(step -> step.node().equals(reply.node()))
         .findFirst();
   }
 
-  /**
-   * If a coordinating server completed a quorum in this event, adds the other replies of that
-   * quorum with their causal chains.
-   */
+  /** If a server completed a quorum in this event, adds the quorum's other replies and causes. */
   private void addQuorumOfServer(long event) {
     Step closing = recording.step(event).orElseThrow();
     if (closing.kind() != EventKind.MESSAGE || closing.node().equals(operation.client())) {
@@ -194,11 +172,7 @@ final class OperationTrace {
     return numbers.flatMap(event -> recording.step(event).stream());
   }
 
-  /**
-   * Adds the first delivery of a value to each server: it may be stored even without an ack.
-   *
-   * @param carries tests whether a message contains the value
-   */
+  /** Adds the first delivery of a written value to each server, even if it was not acked. */
   void addDeliveries(Predicate<Step> carries, long until) {
     if (events.isEmpty()) {
       return;
@@ -224,7 +198,7 @@ final class OperationTrace {
     return operation;
   }
 
-  /** Returns the final event; 0 if the operation timed out or is open when the story ends. */
+  /** Returns the final event; 0 if the operation timed out or is still open at the violation. */
   long ending() {
     return open ? 0 : last;
   }

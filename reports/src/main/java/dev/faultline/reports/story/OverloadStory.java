@@ -97,10 +97,7 @@ final class OverloadStory {
         Story.Picture.of(new TreeSet<>(), List.of(), account.faults()));
   }
 
-  /**
-   * Describes the system's performance before any fault. It uses the time window halfway to the
-   * first fault, so that the fault cannot affect it.
-   */
+  /** Describes the performance in the time window halfway to the first fault, as a baseline. */
   private void describeBaseline() {
     long first = account.faults().stream().mapToLong(FaultSpan::from).min().orElse(0);
     int window = availability.windows().indexOf(first / 2);
@@ -109,10 +106,7 @@ final class OverloadStory {
     }
   }
 
-  /**
-   * Describes a few of the run's faults. It prefers faults on the server with the longest queue,
-   * and then the longest faults.
-   */
+  /** Describes a few faults: first those on the server with the longest queue, then the longest. */
   private void describeFaults(Optional<NodeId> busiest) {
     account.faults().stream()
         .sorted(
@@ -126,7 +120,7 @@ final class OverloadStory {
   private void describe(FaultSpan fault) {
     Recording recording = account.recording();
     String text = new FaultSentence(account, fault, result.end()).text();
-    builder.add(fault.from(), FaultEvents.of(recording, fault), List.of(), text, Priority.FAULT);
+    builder.add(fault.from(), FaultEvents.of(recording, fault), text, Priority.FAULT);
   }
 
   private void describeQueue(ServerLoad server) {
@@ -148,8 +142,9 @@ final class OverloadStory {
             : "; at the other servers "
                 + Units.significant(elsewhere / (all.size() - 1))
                 + " wait on average";
-    addSentence(
+    builder.add(
         start(window),
+        0,
         "The queue of "
             + server.name()
             + " has grown to "
@@ -186,8 +181,9 @@ final class OverloadStory {
     String asked =
         withoutSpaces(Units.significant(counts(window).due() * 1e9 / length))
             + " operations a second";
-    addSentence(
+    builder.add(
         start(window),
+        0,
         when + ": of " + asked + " " + describeResults(share(window), latencies.get(window)),
         Priority.SUBJECT);
   }
@@ -198,9 +194,10 @@ final class OverloadStory {
    */
   private void describeRecovery() {
     long over = account.faults().stream().mapToLong(FaultSpan::to).max().orElse(result.duration());
-    addSentence(over, "All faults are over, and the load continues", Priority.SUBJECT);
-    addSentence(
+    builder.add(over, 0, "All faults are over, and the load continues", Priority.SUBJECT);
+    builder.add(
         violation.time(),
+        0,
         "The check fails: goodput had not recovered"
             + (violation.isOfOverload() ? ", and the system is overloaded" : " by the deadline"),
         Priority.CULPRIT);
@@ -211,8 +208,9 @@ final class OverloadStory {
         Units.count(availability.due(), "operation")
             + (result.readings().period().from() > 0 ? " after the warm-up " : " ");
     String mean = result.traffic().meanLatency().map(nanos -> ", mean " + time(nanos)).orElse("");
-    addSentence(
+    builder.add(
         result.measured(),
+        0,
         "Of " + asked + describeResults(availability.share(), result.latency()) + mean,
         Priority.CULPRIT);
   }
@@ -235,10 +233,6 @@ final class OverloadStory {
   /** Removes spaces, so that line wrapping cannot split a number. */
   private static String withoutSpaces(String number) {
     return number.replace(" ", "");
-  }
-
-  private void addSentence(long time, String words, Priority priority) {
-    builder.add(time, 0, List.of(), words, priority);
   }
 
   private double share(int window) {

@@ -55,7 +55,8 @@ final class RelevantFaults {
     List<FaultSpan> meanwhile =
         account.faults().stream()
             .filter(fault -> fault.from() <= to)
-            .filter(fault -> account.minimal() || fault.to() >= from || isWipe(fault))
+            // A wiped disk is relevant however long ago it happened.
+            .filter(fault -> account.minimal() || fault.to() >= from || fault.kind().equals("wipe"))
             .toList();
     this.faults =
         meanwhile.stream()
@@ -63,7 +64,6 @@ final class RelevantFaults {
             .toList();
   }
 
-  /** Returns the relevant faults, in time order. */
   List<FaultSpan> faults() {
     return faults;
   }
@@ -84,19 +84,14 @@ final class RelevantFaults {
   }
 
   /**
-   * Returns whether a fault is the first of its kind in the list. An affected message cannot be
-   * traced to one of several faults of the same kind, so it is attributed to the first.
+   * Returns whether a fault is the first of its kind in the list. The recording does not say which
+   * of several such faults affected a message, so the first is blamed.
    */
   private static boolean isFirstOfItsKind(FaultSpan fault, List<FaultSpan> meanwhile) {
     return meanwhile.stream()
         .filter(other -> other.kind().equals(fault.kind()))
         .findFirst()
         .equals(Optional.of(fault));
-  }
-
-  /** Returns whether the fault wiped a disk, which is relevant however long ago it happened. */
-  private static boolean isWipe(FaultSpan fault) {
-    return fault.kind().equals("wipe");
   }
 
   private boolean affectsStoryNode(FaultSpan fault) {
@@ -107,10 +102,7 @@ final class RelevantFaults {
     return some.stream().anyMatch(nodes::contains);
   }
 
-  /**
-   * Returns whether a fault still has an effect after it began. Clock drift and clock jumps do,
-   * while disk corruption happens at one instant.
-   */
+  /** Returns whether a fault acts after its start, as a clock jump does and bit rot does not. */
   private boolean hasLastingEffect(FaultSpan fault) {
     return account
         .effect(fault)
@@ -139,11 +131,7 @@ final class RelevantFaults {
         .anyMatch(message -> reasons.contains(message.why()) && isBetween(message));
   }
 
-  /**
-   * Returns whether the fault delayed messages of the explanation's nodes through TCP
-   * retransmissions, or broke their connection. Over TCP, a message is retransmitted instead of
-   * lost until its connection breaks.
-   */
+  /** Returns whether the fault caused TCP retransmissions or broke the nodes' connection. */
   private boolean hasStalled(FaultSpan fault) {
     Predicate<Wait> meanwhile =
         wait ->
@@ -173,7 +161,7 @@ final class RelevantFaults {
                 && wait.from() <= end(fault));
   }
 
-  /** Returns the start of the fault, clamped to the start of the story. */
+  /** Returns the start of the fault, clamped to the explained time range. */
   private long begin(FaultSpan fault) {
     return Math.max(from, fault.from());
   }
@@ -186,16 +174,11 @@ final class RelevantFaults {
     return new MessageFaultDescriber(recording, nodes, begin(fault), to).of(fault);
   }
 
-  /** Adds the faults to the story, all with the same priority. */
   void describe(StoryBuilder builder) {
     describe(builder, fault -> Priority.FAULT);
   }
 
-  /**
-   * Adds the faults to the story.
-   *
-   * @param priorityOf ranks each fault; in a shrunk scenario, all of them count as causes
-   */
+  /** Adds sentences for the faults, ranked by {@code priorityOf} unless the scenario is shrunk. */
   void describe(StoryBuilder builder, Function<FaultSpan, Priority> priorityOf) {
     Set<AffectedMessage> included = new HashSet<>();
     for (FaultSpan fault : faults) {
@@ -204,13 +187,12 @@ final class RelevantFaults {
         long event = FaultEvents.of(recording, fault);
         String text = new FaultSentence(account, fault, to).text();
         Priority priority = account.minimal() ? Priority.CAUSE : priorityOf.apply(fault);
-        builder.add(fault.from(), event, List.of(), text, priority);
+        builder.add(fault.from(), event, text, priority);
       } else {
         Priority priority = account.minimal() ? Priority.CAUSE : Priority.SUBJECT;
         affected.stream()
             .filter(included::add)
-            .forEach(
-                each -> builder.add(each.time(), each.event(), List.of(), each.text(), priority));
+            .forEach(each -> builder.add(each.time(), each.event(), each.text(), priority));
       }
     }
   }

@@ -11,21 +11,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
  * Finds what nodes did more often in an interval than before it, which shows where they are stuck.
  * Heartbeats and similar events keep their usual rate and are excluded.
  */
-final class RepeatedEvents {
-  private final Recording recording;
-  private final Gap gap;
-
-  RepeatedEvents(Recording recording, Gap gap) {
-    this.recording = recording;
-    this.gap = gap;
-  }
+record RepeatedEvents(Recording recording, Gap gap) {
 
   /**
    * A fact or message that recurred in the interval.
@@ -39,10 +31,7 @@ final class RepeatedEvents {
    */
   record Repetition(
       NodeId node, long since, long first, long last, String words, long times, double excess) {
-    /**
-     * Describes the repetition as a phrase that follows the node's name: {@code "had no entry 100
-     * for n1 (453 times in all)"}.
-     */
+    /** Returns what follows the node's name: {@code "had no entry 100 (453 times in all)"}. */
     String sentence() {
       return times == 1 ? words : words + " (" + times + " times in all)";
     }
@@ -76,11 +65,7 @@ final class RepeatedEvents {
     return repetitions(counts);
   }
 
-  /**
-   * Returns the repeated messages between servers, the most unusual first.
-   *
-   * @param clients the nodes whose messages are ignored
-   */
+  /** Returns the repeated messages between nodes other than clients, the most unusual first. */
   List<Repetition> messages(Set<NodeId> clients) {
     Map<Kind, Count> counts = new LinkedHashMap<>();
     for (Step step : recording.steps()) {
@@ -111,16 +96,16 @@ final class RepeatedEvents {
   }
 
   private List<Repetition> repetitions(Map<Kind, Count> counts) {
-    double longer = gap.from() == 0 ? 0 : (double) (gap.to() - gap.from()) / gap.from();
-    return counts.keySet().stream()
-        .map(kind -> repetition(kind, Objects.requireNonNull(counts.get(kind)), longer))
+    double lengthRatio = gap.from() == 0 ? 0 : (double) (gap.to() - gap.from()) / gap.from();
+    return counts.entrySet().stream()
+        .map(each -> repetition(each.getKey(), each.getValue(), lengthRatio))
         .filter(repetition -> repetition.excess() > 0)
         .sorted(Comparator.comparingDouble(Repetition::excess).reversed())
         .toList();
   }
 
-  private static Repetition repetition(Kind kind, Count count, double longer) {
-    double excess = count.within - count.before * longer;
+  private static Repetition repetition(Kind kind, Count count, double lengthRatio) {
+    double excess = count.within - count.before * lengthRatio;
     return new Repetition(
         kind.node(), count.since, count.first, count.last, count.words, count.within, excess);
   }

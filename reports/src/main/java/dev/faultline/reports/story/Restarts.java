@@ -17,10 +17,7 @@ public final class Restarts {
     return fault.takesNodesDown();
   }
 
-  /**
-   * Returns a record of each server that a fault took down, with the messages and writes that it
-   * lost.
-   */
+  /** Returns how each server that a fault took down stopped, with the messages and writes lost. */
   public static List<Stop> before(Recording recording, FaultSpan fault) {
     // A graceful stop may take until the end of the fault.
     long latest = fault.kind().equals("stop") ? fault.to() : fault.from();

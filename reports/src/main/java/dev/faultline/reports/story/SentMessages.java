@@ -18,10 +18,7 @@ final class SentMessages {
   /** The lost messages, keyed by message number; never iterated. */
   private final Map<Long, Lost> lost = new HashMap<>();
 
-  /**
-   * Indexes the messages that were sent between two times. Both bounds are inclusive, in virtual
-   * nanoseconds.
-   */
+  /** Indexes the messages sent in {@code [from, to]}, in virtual nanoseconds. */
   SentMessages(Recording recording, long from, long to) {
     for (Happening happening : recording.happenings()) {
       if (happening instanceof Sending sending && sending.time() >= from && sending.time() <= to) {

@@ -19,10 +19,7 @@ record Sentence(
   /** Matches a number that is not part of a name. */
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w.-])\\d+(?![\\w.-])");
 
-  /**
-   * The importance of a sentence, from lowest to highest. It decides which sentences are kept when
-   * there are too many.
-   */
+  /** The importance of a sentence, lowest first; the lowest are dropped if there are too many. */
   enum Priority {
     CONTEXT,
     LEADER,
@@ -56,10 +53,7 @@ record Sentence(
             .equals(NUMBER.matcher(earlier.words).replaceAll("#"));
   }
 
-  /**
-   * Returns the number of this sentence's first event, for sorting. Without events it returns the
-   * maximum value, so that the sentence sorts after others with the same time.
-   */
+  /** Returns the first event's number, for sorting; a sentence without events sorts last. */
   long firstEvent() {
     return events.isEmpty() ? Long.MAX_VALUE : events.getFirst();
   }

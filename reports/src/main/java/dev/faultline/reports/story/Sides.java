@@ -10,20 +10,13 @@ import java.util.List;
 public final class Sides {
   private Sides() {}
 
-  /**
-   * Returns the groups of nodes into which a partition split the network; empty for other faults,
-   * and for partitions that do not form separate groups.
-   */
+  /** Returns the groups of nodes that a partition separated; empty if it formed no groups. */
   public static List<List<NodeId>> of(Account account, FaultSpan fault) {
-    return account.effect(fault).map(effect -> sides(account, fault, effect)).orElse(List.of());
-  }
-
-  private static List<List<NodeId>> sides(Account account, FaultSpan fault, Effect effect) {
-    return switch (effect) {
+    return switch (account.effect(fault).orElse(null)) {
       case Effect.Partition(Cut.Groups(List<List<NodeId>> groups)) -> groups;
       case Effect.Partition(Cut.Isolate isolate) -> splitFromOthers(account, fault);
       case Effect.Partition(Cut.Split split) -> splitFromOthers(account, fault);
-      default -> List.of();
+      case null, default -> List.of();
     };
   }
 

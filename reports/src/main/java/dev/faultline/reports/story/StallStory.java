@@ -93,10 +93,7 @@ final class StallStory {
     return new Gap(slow.intended(), slow.completed(), text);
   }
 
-  /**
-   * Returns the interval without a successful operation that explains the violation: the longest
-   * outage for an availability check, and otherwise the last such interval.
-   */
+  /** Returns the period without a success: the longest for an availability check, else the last. */
   private Gap withoutSuccess() {
     long end = violation.time();
     Optional<Outage> longest =
@@ -153,7 +150,7 @@ final class StallStory {
         .limit(MAX_FACTS)
         .forEach(fact -> builder.fact(fact, Priority.LEADER));
     describeLosses(builder);
-    builder.add(gap.to(), 0, List.of(), ending(), Priority.CULPRIT);
+    builder.add(gap.to(), 0, ending(), Priority.CULPRIT);
     long from = gap.from() - (gap.to() - gap.from()) / 4;
     Set<NodeId> all = account.servers();
     all.addAll(account.clients());
@@ -166,10 +163,7 @@ final class StallStory {
         slowest.isPresent() ? LATENCY_REASON : STALL_REASON,
         "",
         builder.steps(),
-        Picture.of(
-                events,
-                new StoryNodeOrder(account, events).lanes(relevant.faults()),
-                relevant.faults())
+        Picture.of(account, events, relevant.faults())
             .with(
                 slowest.map(operation -> new Bar(operation, true)).stream().toList(),
                 List.of(gap)));
@@ -184,7 +178,7 @@ final class StallStory {
             .count();
     if (lost > handled) {
       String words = "Of " + (lost + handled) + " messages " + lost + " reach nobody";
-      builder.add(gap.from(), 0, List.of(), words, Priority.SUBJECT);
+      builder.add(gap.from(), 0, words, Priority.SUBJECT);
     }
   }
 

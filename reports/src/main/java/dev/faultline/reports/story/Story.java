@@ -24,15 +24,10 @@ public record Story(
     String stack,
     List<Step> steps,
     Picture picture) {
-  /**
-   * The usual maximum number of steps (sentences) in an explanation, which keeps it easy to follow.
-   */
+  /** The most sentences in an explanation, not counting those for essential faults and messages. */
   public static final int MOST_STEPS = 7;
 
-  /**
-   * The absolute maximum number of steps (sentences) in an explanation, including those for faults
-   * and messages.
-   */
+  /** The most sentences in an explanation, counting those for faults and messages. */
   static final int MAX_DETAILED_STEPS = 20;
 
   public Story {
@@ -70,7 +65,7 @@ public record Story(
   }
 
   /**
-   * One sentence of the story.
+   * One sentence of an explanation.
    *
    * @param time virtual nanoseconds
    * @param events the events that it describes, ascending
@@ -83,16 +78,14 @@ public record Story(
   }
 
   /**
-   * The content of a story's diagram.
+   * The space-time diagram that illustrates an explanation.
    *
-   * @param events the story's events and those that connect them
-   * @param nodes the lanes, from top to bottom
+   * @param events the explained events and those that connect them
+   * @param nodes the rows, from top to bottom
    * @param subject what the marked facts are about: {@code "entry 15"}; may be empty
-   * @param values the subject's values, the conflicting ones first
+   * @param values the values that they give for it, the conflicting ones first
    * @param contradiction {@code "term 1 ≠ term 3"}; may be empty
-   * @param operations the client operations that belong to the story
    * @param gaps the intervals without progress
-   * @param faults the relevant faults
    */
   public record Picture(
       SortedSet<Long> events,
@@ -118,10 +111,12 @@ public record Story(
       return new Picture(events, nodes, "", List.of(), List.of(), "", List.of(), List.of(), faults);
     }
 
-    /**
-     * Returns a copy of the diagram that labels the facts about the violation's subject, such as a
-     * log entry.
-     */
+    /** Returns a diagram with a row for each node of the events. */
+    static Picture of(Account account, SortedSet<Long> events, List<FaultSpan> faults) {
+      return of(events, new StoryNodeOrder(account, events).lanes(faults), faults);
+    }
+
+    /** Returns a copy that labels the facts about one thing, such as a log entry. */
     Picture with(String about, FactLabels marked) {
       return new Picture(
           events,

@@ -9,19 +9,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the candidate sentences of a story and keeps the most important ones. */
+/** Collects candidate sentences for a run's explanation, and keeps the most important ones. */
 final class StoryBuilder {
   private final List<Sentence> sentences = new ArrayList<>();
 
-  /** Adds a sentence for a reported fact. */
   void fact(Reported fact, Priority priority) {
     fact(fact, "", priority);
   }
 
-  /**
-   * Adds a sentence for a reported fact, with the value that the fact gives for the violation's
-   * subject.
-   */
+  /** Adds a sentence for a fact that gives this value, such as a term, for what was violated. */
   void fact(Reported fact, String value, Priority priority) {
     List<Long> events = fact.event() > 0 ? List.of(fact.event()) : List.of();
     Set<NodeId> who = new LinkedHashSet<>(List.of(fact.node()));
@@ -33,29 +29,26 @@ final class StoryBuilder {
     sentences.add(new Sentence(time, events, new LinkedHashSet<>(), text, "", priority));
   }
 
-  /** Returns the number of candidate sentences. */
-  int size() {
-    return sentences.size();
+  /** Adds a complete sentence about one event (0 for none). */
+  void add(long time, long event, String text, Priority priority) {
+    add(time, event, List.of(), text, priority);
   }
 
-  /**
-   * Adds a sentence about one event.
-   *
-   * @param event the event's number; 0 for none
-   * @param who the nodes whose names precede the words; may be empty
-   */
+  /** Adds a sentence about one event (0 for none) that begins with the names of {@code who}. */
   void add(long time, long event, List<NodeId> who, String words, Priority priority) {
     List<Long> events = event > 0 ? List.of(event) : List.of();
     sentences.add(new Sentence(time, events, new LinkedHashSet<>(who), words, "", priority));
   }
 
-  /** Returns the most important sentences, in time order. */
+  int size() {
+    return sentences.size();
+  }
+
   List<Story.Step> steps() {
     long causes = sentences.stream().filter(each -> each.priority() == Priority.CAUSE).count();
     return steps((int) Math.min(Story.MOST_STEPS + causes, Story.MAX_DETAILED_STEPS));
   }
 
-  /** Returns at most the given number of sentences, in time order. */
   List<Story.Step> steps(int most) {
     sentences.sort(
         Comparator.comparingLong(Sentence::time).thenComparingLong(Sentence::firstEvent));

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * The nodes in a run's explanation, in order of first appearance, which keeps the arrows of its
- * diagram short.
- */
+/** Orders the nodes of a diagram by first appearance, which keeps its arrows short. */
 final class StoryNodeOrder {
   private final Account account;
   private final Set<NodeId> nodes = new LinkedHashSet<>();
@@ -32,7 +29,7 @@ final class StoryNodeOrder {
     }
   }
 
-  /** Adds a node that has no event in the story, but missed or lost something relevant. */
+  /** Adds a node that has no event in the diagram, but missed or lost something relevant. */
   void add(NodeId node) {
     nodes.add(node);
   }
@@ -41,10 +38,7 @@ final class StoryNodeOrder {
     return List.copyOf(nodes);
   }
 
-  /**
-   * Returns the nodes in the order of the diagram's rows, arranged so that the servers on each side
-   * of the first partition are adjacent.
-   */
+  /** Returns the diagram's rows, with the servers on each side of the first partition adjacent. */
   List<NodeId> lanes(List<FaultSpan> faults) {
     faults.stream()
         .filter(fault -> fault.takesNodesDown() || fault.kind().equals("pause"))

@@ -1,7 +1,14 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.metrics.Availability;
+import dev.faultline.reports.Units;
+import dev.faultline.simulation.RunResult;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Builds the {@link Story} that explains a run. */
 public final class Storyteller {
@@ -14,7 +21,7 @@ public final class Storyteller {
   public static Story of(Account account) {
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
-      return new NoViolationStory(account).story();
+      return listingFaults(account, headlineWithoutViolation(account), "");
     }
     Violation broken = violation.get();
     if (broken.stack().isPresent()) {
@@ -29,8 +36,37 @@ public final class Storyteller {
     if (OverloadStory.appliesTo(account, broken)) {
       return new OverloadStory(account, broken).story();
     }
-    return StallStory.appliesTo(account, broken)
-        ? new StallStory(account, broken).story()
-        : new ErrorTextOnlyStory(account, broken).story();
+    if (StallStory.appliesTo(account, broken)) {
+      return new StallStory(account, broken).story();
+    }
+    // Without evidence, as from a user's own check, the cause is unknown.
+    return listingFaults(
+        account, ViolationHeadline.of(broken.message()), account.reason(broken.check()));
+  }
+
+  private static Story listingFaults(Account account, String headline, String reason) {
+    Story.Picture faults = Story.Picture.of(new TreeSet<>(), List.of(), account.faults());
+    return new Story(Story.Opening.FAULTS, headline, reason, "", List.of(), faults);
+  }
+
+  private static String headlineWithoutViolation(Account account) {
+    if (account.result().verdict() == Verdict.UNDECIDED) {
+      return "Undecided: " + whyUndecided(account.result());
+    }
+    Availability availability = account.result().availability();
+    if (availability.due() == 0 || (account.faults().isEmpty() && availability.share() == 1)) {
+      return "No rule was broken";
+    }
+    return "No rule was broken; availability was " + Units.percent(availability.share());
+  }
+
+  private static String whyUndecided(RunResult result) {
+    Stream<String> ofChecks =
+        result.checks().stream()
+            .filter(check -> check.verdict() == Verdict.UNDECIDED)
+            .map(check -> check.name() + check.why().map(why -> ", " + why).orElse(""));
+    return Stream.concat(result.undecided().stream(), ofChecks)
+        .findFirst()
+        .orElse("nothing was checked");
   }
 }

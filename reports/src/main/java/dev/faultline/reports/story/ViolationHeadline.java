@@ -18,10 +18,7 @@ final class ViolationHeadline {
     return PRECISE.matcher(SPAN.matcher(message).replaceAll("")).replaceAll("$1");
   }
 
-  /**
-   * Rounds the durations in a message to two decimals. They are rounded, not truncated, to match
-   * the same durations in the steps of the explanation.
-   */
+  /** Rounds the durations in a message to two decimals, as the explanation's sentences do. */
   static String rounded(String message) {
     return PRECISE
         .matcher(message)

@@ -21,46 +21,31 @@ final class ViolationSubject {
   private final Optional<Invariant> rule;
   private final Violation violation;
 
-  /**
-   * The names of the things that the violation is about. There is usually one; there are two if an
-   * invariant relates, say, a log entry and an election.
-   */
+  /** What the violation is about: usually one thing, or two, such as an entry and an election. */
   private final List<String> names;
 
-  /** The values that the facts cited by the violation give for its subject. */
+  /** The conflicting values in the violation's evidence, such as two terms for one log entry. */
   private final List<String> disputed;
 
   ViolationSubject(Account account, Violation violation) {
     this.rule = account.rule(violation.check());
     this.violation = violation;
-    this.names =
+    List<Claim> claims =
         violation.evidence().stream()
             .flatMap(seen -> claim(seen.fact(), seen.node()).stream())
-            .map(Claim::subject)
-            .distinct()
             .toList();
-    this.disputed =
-        violation.evidence().stream()
-            .flatMap(seen -> claim(seen.fact(), seen.node()).stream())
-            .map(Claim::value)
-            .distinct()
-            .toList();
+    this.names = claims.stream().map(Claim::subject).distinct().toList();
+    this.disputed = claims.stream().map(Claim::value).distinct().toList();
   }
 
-  /**
-   * Returns whether a fact gives a value that is not part of the conflict, such as a third holder
-   * of a lock.
-   */
+  /** Returns whether a fact gives a value outside the conflict, such as a third lock holder. */
   boolean hasUndisputedValue(Reported fact) {
     return names.size() == 1
         && disputed.size() > 1
         && value(fact).filter(disputed::contains).isEmpty();
   }
 
-  /**
-   * Returns the name of what the violation is about, such as {@code "entry 15"}; empty if the
-   * invariant names nothing, or several things.
-   */
+  /** Returns what was violated, such as {@code "entry 15"}; empty unless it is one thing. */
   String name() {
     return names.size() == 1 ? names.getFirst() : "";
   }
@@ -80,10 +65,7 @@ final class ViolationSubject {
     return rule.flatMap(known -> claim(known, fact, node));
   }
 
-  /**
-   * Returns the subject and value that an invariant reads from a fact. Returns empty if the
-   * invariant throws, so that a bug in a user's invariant does not suppress the explanation.
-   */
+  /** Returns an invariant's {@link Claim} for a fact; empty if the invariant (user code) throws. */
   static Optional<Claim> claim(Invariant rule, Fact fact, NodeId node) {
     try {
       return Objects.requireNonNull(rule.claim(fact, node));
