@@ -59,7 +59,6 @@
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <victools.version>5.0.0</victools.version>
 
     <!-- Tests. jqwik stays at 1.9.3: later versions print lines into test output that are no test results. -->
     <archunit.version>1.5.0</archunit.version>
@@ -234,11 +233,6 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.victools</groupId>
-        <artifactId>jsonschema-generator</artifactId>
-        <version>${victools.version}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

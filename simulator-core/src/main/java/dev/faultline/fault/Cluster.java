@@ -110,7 +110,7 @@ public final class Cluster {
   /** Returns the machine that executes admin commands; throws if the system supports none. */
   Machine<?> administrator() {
     if (administrator == null) {
-      throw new IllegalArgumentException("the system takes no orders");
+      throw new IllegalArgumentException("the system accepts no admin commands");
     }
     return administrator;
   }

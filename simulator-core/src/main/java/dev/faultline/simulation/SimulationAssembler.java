@@ -209,7 +209,8 @@ final class SimulationAssembler {
       cluster.addAdministrator(
           connect(world, Simulation.ADMINISTRATOR, system.administrator().get(), Optional.empty()));
     } else if (!settings.spares().isEmpty()) {
-      throw new IllegalArgumentException("spares are of no use: the system takes no orders");
+      throw new IllegalArgumentException(
+          "spares are of no use: the system accepts no admin commands");
     }
   }
 

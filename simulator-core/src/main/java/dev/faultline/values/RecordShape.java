@@ -7,6 +7,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,10 @@ import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Cached reflection over the components of a record class, with fast accessors. */
+/**
+ * Cached reflection over the components of a record class, with fast accessors. An {@link Inline}
+ * component is replaced by the components of its record.
+ */
 @API(status = API.Status.STABLE)
 public final class RecordShape {
   private static final ClassValue<RecordShape> SHAPES =
@@ -46,24 +50,54 @@ public final class RecordShape {
       throw new IllegalArgumentException(type.getName() + " is not a record");
     }
     this.type = type;
-    components = type.getRecordComponents();
     typeKey = Hash.of(type.getSimpleName());
-    keys = Arrays.stream(components).map(RecordShape::key).toArray(String[]::new);
-    types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-    integral = new boolean[components.length];
-    readers = new MethodHandle[components.length];
+    List<RecordComponent> flattened = new ArrayList<>();
+    List<MethodHandle> getters = new ArrayList<>();
     try {
-      MethodHandles.Lookup lookup = privateLookup(type);
-      for (int i = 0; i < components.length; i++) {
-        integral[i] = INTEGRAL.contains(types[i]);
-        MethodType reader =
-            MethodType.methodType(integral[i] ? long.class : Object.class, Object.class);
-        readers[i] = lookup.unreflect(components[i].getAccessor()).asType(reader);
-      }
-      constructor = lookup.findConstructor(type, MethodType.methodType(void.class, types));
+      constructor = flatten(flattened, getters);
     } catch (ReflectiveOperationException e) {
       throw failed(e);
     }
+    components = flattened.toArray(RecordComponent[]::new);
+    readers = getters.toArray(MethodHandle[]::new);
+    keys = flattened.stream().map(RecordShape::key).toArray(String[]::new);
+    types = constructor.type().parameterArray();
+    integral = new boolean[keys.length];
+    for (int i = 0; i < keys.length; i++) {
+      integral[i] = INTEGRAL.contains(types[i]);
+      if (Arrays.asList(keys).indexOf(keys[i]) < i) {
+        throw new IllegalArgumentException(type.getName() + " has the key " + keys[i] + " twice");
+      }
+    }
+  }
+
+  /** Collects the components and their getters, and returns a constructor that takes them all. */
+  private MethodHandle flatten(List<RecordComponent> flattened, List<MethodHandle> getters)
+      throws ReflectiveOperationException {
+    MethodHandles.Lookup lookup = privateLookup(type);
+    RecordComponent[] declared = type.getRecordComponents();
+    Class<?>[] parameters =
+        Arrays.stream(declared).map(RecordComponent::getType).toArray(Class<?>[]::new);
+    MethodHandle make = lookup.findConstructor(type, MethodType.methodType(void.class, parameters));
+    for (RecordComponent component : declared) {
+      Class<?> result = INTEGRAL.contains(component.getType()) ? long.class : Object.class;
+      MethodHandle getter =
+          lookup
+              .unreflect(component.getAccessor())
+              .asType(MethodType.methodType(result, Object.class));
+      if (component.isAnnotationPresent(Inline.class)) {
+        RecordShape inner = of(component.getType());
+        make = MethodHandles.collectArguments(make, flattened.size(), inner.constructor);
+        flattened.addAll(inner.components());
+        for (MethodHandle reader : inner.readers) {
+          getters.add(MethodHandles.filterReturnValue(getter, reader));
+        }
+      } else {
+        flattened.add(component);
+        getters.add(getter);
+      }
+    }
+    return make;
   }
 
   /**
@@ -129,6 +163,11 @@ public final class RecordShape {
       Record present, Record usual, int component, BiFunction<Record, Record, T> compare) {
     Optional<Record> defaults = section(usual, component).or(() -> sectionDefaults(component));
     return section(present, component).map(inner -> compare.apply(inner, defaults.orElseThrow()));
+  }
+
+  /** Returns the components, in the order of their indexes. */
+  public List<RecordComponent> components() {
+    return List.of(components);
   }
 
   /** Returns the number of components. */
@@ -201,6 +240,11 @@ public final class RecordShape {
     } catch (Throwable e) {
       throw failed(e);
     }
+  }
+
+  /** Reads a component as the wrapper of its declared type: an {@code int} as {@code Integer}. */
+  public @Nullable Object readAsDeclared(Object record, int component) {
+    return narrowed(read(record, component), types[component]);
   }
 
   /**

@@ -273,10 +273,10 @@ class AdminCommandsTest {
   void nobodyToAsk() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> stage.play(new Runs().fault(fault("o", 10, add("n3")))))
-        .withMessage("the system takes no orders");
+        .withMessage("the system accepts no admin commands");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> stage.play(new Runs().spares(1)))
-        .withMessage("spares are of no use: the system takes no orders");
+        .withMessage("spares are of no use: the system accepts no admin commands");
   }
 
   @Test

@@ -43,12 +43,12 @@ final class SettingChanges {
   private static void collect(
       Record section, String prefix, List<String> sections, List<Setting> to) {
     RecordShape shape = RecordShape.of(section.getClass());
-    RecordComponent[] components = section.getClass().getRecordComponents();
+    List<RecordComponent> components = shape.components();
     for (int i = 0; i < shape.size(); i++) {
       String path = prefix + shape.key(i);
       Object read = shape.read(section, i);
       Object value = read instanceof Optional<?> optional ? optional.orElse(null) : read;
-      Type type = components[i].getGenericType();
+      Type type = components.get(i).getGenericType();
       type =
           read instanceof Optional ? ((ParameterizedType) type).getActualTypeArguments()[0] : type;
       Optional<Record> defaults = shape.sectionDefaults(i);

@@ -13,6 +13,7 @@ import dev.faultline.values.Capacity;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
 import dev.faultline.values.Share;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -55,7 +56,7 @@ final class SettingDraws {
   }
 
   private void section(Class<?> section, String path, List<String> to) {
-    for (RecordComponent setting : section.getRecordComponents()) {
+    for (RecordComponent setting : RecordShape.of(section).components()) {
       // A deadline for the recovery is a demand of the user's, which a correct system may miss.
       if (random.nextBoolean() || setting.getName().equals("recoverWithin")) {
         continue;

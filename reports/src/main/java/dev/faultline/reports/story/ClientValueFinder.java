@@ -7,6 +7,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -51,9 +52,9 @@ final class ClientValueFinder {
       case Map<?, ?> map -> collect(map.values(), depth - 1, values);
       case Record record -> {
         RecordShape shape = RecordShape.of(record.getClass());
-        RecordComponent[] components = record.getClass().getRecordComponents();
+        List<RecordComponent> components = shape.components();
         for (int i = 0; i < shape.size(); i++) {
-          if (!components[i].isAnnotationPresent(Key.class)) {
+          if (!components.get(i).isAnnotationPresent(Key.class)) {
             collect(shape.read(record, i), depth - 1, values);
           }
         }

@@ -76,12 +76,12 @@ public final class Glossary {
   private static List<Setting> configuration(String prefix, Record defaults) {
     Tree.Mapping written = (Tree.Mapping) forms().record(defaults).write(defaults);
     RecordShape shape = RecordShape.of(defaults.getClass());
-    RecordComponent[] components = defaults.getClass().getRecordComponents();
+    List<RecordComponent> components = shape.components();
     List<Setting> settings = new ArrayList<>();
-    for (int i = 0; i < components.length; i++) {
+    for (int i = 0; i < shape.size(); i++) {
       String key = RenamedKeys.of(defaults.getClass()).current(shape.key(i));
       String name = prefix + key;
-      About about = components[i].getAnnotation(About.class);
+      About about = components.get(i).getAnnotation(About.class);
       Optional<Record> section = shape.section(defaults, i);
       Optional<String> usual =
           written

@@ -12,7 +12,6 @@ import dev.faultline.values.Shared;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -212,7 +211,7 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
   }
 
   private static Stream<RecordComponent> components(String protocol, Protocols protocols) {
-    return Arrays.stream(defaults(protocol, protocols).getClass().getRecordComponents());
+    return RecordShape.of(defaults(protocol, protocols).getClass()).components().stream();
   }
 
   private static Record defaults(String protocol, Protocols protocols) {

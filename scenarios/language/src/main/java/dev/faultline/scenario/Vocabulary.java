@@ -36,7 +36,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
       };
 
   /** The fact that the kit's {@code DurableServer} reports, which is in no protocol's hierarchy. */
-  private static final String FOUND_DAMAGE = "FoundDamage";
+  public static final String FOUND_DAMAGE = "FoundDamage";
 
   static final Vocabulary ANY = new Vocabulary(List.of(), List.of());
 

@@ -92,11 +92,11 @@ final class OptionalSettingGenerator {
   private Object components(
       Record record, Predicate<Object> isValid, boolean isElement, Luck luck) {
     RecordShape shape = RecordShape.of(record.getClass());
-    RecordComponent[] components = record.getClass().getRecordComponents();
+    List<RecordComponent> components = shape.components();
     Object drawn = record;
     for (int i = 0; i < shape.size(); i++) {
       if (Optional.empty().equals(shape.read(record, i))) {
-        Optional<?> value = omitted(components[i], isElement, luck.at(shape.name(i)));
+        Optional<?> value = omitted(components.get(i), isElement, luck.at(shape.name(i)));
         if (value.isPresent()) {
           drawn = shape.with(drawn, i, value).filter(isValid).orElse(drawn);
         }

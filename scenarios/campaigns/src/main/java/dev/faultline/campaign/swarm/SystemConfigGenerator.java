@@ -15,6 +15,7 @@ import dev.faultline.values.Varied;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -51,7 +52,7 @@ record SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
     }
     OptionalSettingGenerator omitted = new OptionalSettingGenerator(base.firstTier(), pace);
     RecordShape shape = RecordShape.of(base.config().getClass());
-    RecordComponent[] components = base.config().getClass().getRecordComponents();
+    List<RecordComponent> components = shape.components();
     SystemSection drawn = base;
     for (int i = 0; i < shape.size(); i++) {
       int setting = i;
@@ -61,7 +62,7 @@ record SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
         Object other =
             omitted.draw(
                 value,
-                components[i].getGenericType(),
+                components.get(i).getGenericType(),
                 tried -> with(before, setting, tried).isPresent(),
                 luck.at(shape.name(i)));
         drawn = other.equals(value) ? before : with(before, i, other).orElse(before);

@@ -44,12 +44,16 @@ record NodeAndFactNames(List<NodeId> servers, List<NodeId> others, List<String> 
 
   /** Resolves a fact name, which may be abbreviated. */
   String fact(String name) {
-    return facts.isEmpty() ? name : CommandArguments.known(name, "fact", facts);
+    return isUnchecked(name) ? name : CommandArguments.known(name, "fact", facts);
   }
 
   /** Resolves a fact name or {@link #VIOLATION}. */
   String factOrViolation(String name) {
     List<String> all = Stream.concat(facts.stream(), Stream.of(VIOLATION)).toList();
-    return facts.isEmpty() ? name : CommandArguments.known(name, "fact", all);
+    return isUnchecked(name) ? name : CommandArguments.known(name, "fact", all);
+  }
+
+  private boolean isUnchecked(String fact) {
+    return facts.isEmpty() || fact.equals(Vocabulary.FOUND_DAMAGE);
   }
 }

@@ -4,15 +4,13 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.values.RecordShape;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class RecordForm<R extends Record> implements Form<R> {
   private final Class<R> type;
+  private final RecordShape shape;
   private final Forms forms;
   private final RenamedKeys renamed;
   private final Map<String, Form<?>> customForms = new TreeMap<>();
@@ -40,6 +39,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   RecordForm(Class<R> type, Forms forms) {
     this.type = type;
+    this.shape = RecordShape.of(type);
     this.forms = forms;
     this.renamed = RenamedKeys.of(type);
   }
@@ -55,7 +55,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   /** Uses the components of this record as the defaults of omitted keys. */
   RecordForm<R> defaults(R record) {
-    for (RecordComponent component : type.getRecordComponents()) {
+    for (RecordComponent component : shape.components()) {
       Object value = get(component, record);
       if (!(value instanceof Optional<?> optional && optional.isEmpty())) {
         defaults.put(key(component), value);
@@ -95,7 +95,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
   public R read(Value value) {
     Keys keys = keys(value);
     List<Object> components = new ArrayList<>();
-    for (RecordComponent component : type.getRecordComponents()) {
+    for (RecordComponent component : shape.components()) {
       components.add(read(component, keys));
     }
     return keys.mapping().checked(() -> make(components.toArray()), renamed::inMessage);
@@ -117,7 +117,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
   @Override
   public Tree write(R record) {
     List<Entry> entries = new ArrayList<>();
-    for (RecordComponent component : type.getRecordComponents()) {
+    for (RecordComponent component : shape.components()) {
       Object value = get(component, record);
       Object given = isSection(component) ? value : unwrap(value);
       String key = key(component);
@@ -167,15 +167,15 @@ public final class RecordForm<R extends Record> implements Form<R> {
         .map(form(key)::write);
   }
 
-  private RecordComponent component(String key) {
-    return Arrays.stream(type.getRecordComponents())
+  RecordComponent component(String key) {
+    return shape.components().stream()
         .filter(component -> key(component).equals(key))
         .findFirst()
         .orElseThrow();
   }
 
   public List<String> names() {
-    return Arrays.stream(type.getRecordComponents()).map(this::key).toList();
+    return shape.components().stream().map(this::key).toList();
   }
 
   // The cast is safe, because a component's codec handles values of the component's type.
@@ -219,31 +219,18 @@ public final class RecordForm<R extends Record> implements Form<R> {
         : component.getGenericType();
   }
 
-  static Object get(RecordComponent component, Record record) {
-    try {
-      component.getAccessor().setAccessible(true);
-      return component.getAccessor().invoke(record);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot read " + component + " of " + record.getClass(), e);
-    }
+  Object get(RecordComponent component, Record record) {
+    int index = shape.components().indexOf(component);
+    return Objects.requireNonNull(shape.readAsDeclared(record, index), component.getName());
   }
 
-  /** Calls the canonical constructor with these components. */
+  /** Creates the record. Only an {@link IllegalArgumentException} means that a value is invalid. */
   R make(@Nullable Object... components) {
     try {
-      Class<?>[] types =
-          Arrays.stream(type.getRecordComponents())
-              .map(RecordComponent::getType)
-              .toArray(Class<?>[]::new);
-      Constructor<R> constructor = type.getDeclaredConstructor(types);
-      constructor.setAccessible(true);
-      return constructor.newInstance(components);
-    } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof IllegalArgumentException complaint) {
-        throw complaint;
-      }
-      throw new IllegalStateException("cannot make a " + type, e);
-    } catch (ReflectiveOperationException e) {
+      return type.cast(shape.make(components));
+    } catch (IllegalArgumentException invalid) {
+      throw invalid;
+    } catch (RuntimeException e) {
       throw new IllegalStateException("cannot make a " + type, e);
     }
   }

@@ -1,72 +1,41 @@
 package dev.faultline.scenario.form;
 
-import com.github.victools.jsonschema.generator.CustomDefinition.AttributeInclusion;
-import com.github.victools.jsonschema.generator.CustomPropertyDefinition;
-import com.github.victools.jsonschema.generator.FieldScope;
-import com.github.victools.jsonschema.generator.Option;
-import com.github.victools.jsonschema.generator.OptionPreset;
-import com.github.victools.jsonschema.generator.SchemaBuilder;
-import com.github.victools.jsonschema.generator.SchemaGenerator;
-import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
-import com.github.victools.jsonschema.generator.SchemaVersion;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.values.About;
 import java.math.BigDecimal;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Builds the parts of one JSON Schema, draft-07. Records become definitions: a generator reads
- * their components and descriptions, and the record's codec supplies the schema of each component.
- */
+/** Builds the parts of one JSON Schema, draft-07. Each record becomes a definition. */
 public final class Schemas {
-  private final JsonMapper json = JsonMapper.shared();
-  private final SchemaBuilder records;
-  private final Map<Class<?>, RecordForm<?>> forms = new HashMap<>();
   private final SortedMap<String, ObjectNode> named = new TreeMap<>();
 
   /** The record that owns each simple name; a later record of that name gets a qualified one. */
   private final Map<String, Class<?>> bySimpleName = new HashMap<>();
 
-  public Schemas() {
-    SchemaGeneratorConfigBuilder config =
-        new SchemaGeneratorConfigBuilder(json, SchemaVersion.DRAFT_7, OptionPreset.PLAIN_JSON)
-            .with(
-                Option.FORBIDDEN_ADDITIONAL_PROPERTIES_BY_DEFAULT,
-                Option.DEFINITIONS_FOR_ALL_OBJECTS)
-            .without(Option.FLATTENED_OPTIONALS);
-    config
-        .forTypesInGeneral()
-        .withPropertySorter((unusedOne, unusedOther) -> 0)
-        .withDefinitionNamingStrategy((key, context) -> name(key.getType().getErasedType()));
-    config
-        .forFields()
-        .withCustomDefinitionProvider((field, context) -> component(field))
-        .withPropertyNameOverrideResolver(this::key)
-        .withRequiredCheck(field -> form(field).isRequired(key(field)));
-    records = new SchemaGenerator(config.build()).buildMultipleSchemaDefinitions();
-  }
-
   /** Defines the schema of a record, and returns a reference to it. */
   ObjectNode record(RecordForm<?> form) {
-    if (forms.putIfAbsent(form.type(), form) == null) {
-      records.createSchemaReference(form.type());
-    }
-    return reference(name(form.type()));
+    return named(
+        name(form.type()),
+        () -> {
+          ObjectNode properties = object();
+          form.names().forEach(key -> properties.set(key, property(form, key)));
+          ObjectNode schema =
+              closedObject(properties, form.names().stream().filter(form::isRequired).toList());
+          form.renamed().addTo(schema);
+          return schema;
+        });
   }
 
   /** Defines a shared schema under a name, and returns a reference to it. */
@@ -89,15 +58,7 @@ public final class Schemas {
   }
 
   public ObjectNode definitions() {
-    ObjectNode definitions = object();
-    SortedMap<String, JsonNode> sorted = new TreeMap<>(named);
-    records
-        .collectDefinitions("definitions")
-        .properties()
-        .forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
-    sorted.forEach(definitions::set);
-    forms.forEach((type, form) -> form.renamed().addTo(definitions.withObjectProperty(name(type))));
-    return definitions;
+    return object().setAll(named);
   }
 
   public ObjectNode object() {
@@ -133,11 +94,11 @@ public final class Schemas {
   }
 
   public ObjectNode anyOf(List<ObjectNode> schemas) {
-    return object().set("anyOf", json.createArrayNode().addAll(schemas));
+    return object().set("anyOf", JsonNodeFactory.instance.arrayNode().addAll(schemas));
   }
 
   public ObjectNode allOf(List<ObjectNode> schemas) {
-    return object().set("allOf", json.createArrayNode().addAll(schemas));
+    return object().set("allOf", JsonNodeFactory.instance.arrayNode().addAll(schemas));
   }
 
   /** Returns the constraint that an object has exactly one of these keys. */
@@ -181,17 +142,15 @@ public final class Schemas {
     return array;
   }
 
-  private CustomPropertyDefinition component(FieldScope field) {
-    RecordForm<?> record = form(field);
-    String key = key(field);
+  private ObjectNode property(RecordForm<?> record, String key) {
     ObjectNode schema = record.form(key).schema(this);
-    About about = field.getAnnotation(About.class);
+    About about = record.component(key).getAnnotation(About.class);
     ObjectNode described = about == null ? schema : described(about.value(), schema);
     record
         .defaultOf(key)
         .flatMap(Schemas::scalar)
         .ifPresent(usual -> described.set("default", usual));
-    return new CustomPropertyDefinition(described, AttributeInclusion.NO);
+    return described;
   }
 
   private static Optional<JsonNode> scalar(Tree tree) {
@@ -206,17 +165,5 @@ public final class Schemas {
           case BOOLEAN -> json.booleanNode(Boolean.parseBoolean(scalar.text()));
           case NOTHING -> json.nullNode();
         });
-  }
-
-  private String key(FieldScope field) {
-    return Arrays.stream(field.getDeclaringType().getErasedType().getRecordComponents())
-        .filter(component -> component.getName().equals(field.getDeclaredName()))
-        .map(form(field)::key)
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private RecordForm<?> form(FieldScope field) {
-    return Objects.requireNonNull(forms.get(field.getDeclaringType().getErasedType()));
   }
 }

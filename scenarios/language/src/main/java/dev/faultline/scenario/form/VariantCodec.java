@@ -54,10 +54,10 @@ record VariantCodec<T>(String name, EnumForm<T> words, OneOfForm<T> mappings) im
 
   /** Returns the codec that writes a one-component record as just that component. */
   private static <R extends Record> Form<R> only(RecordForm<R> record) {
-    RecordComponent component = record.type().getRecordComponents()[0];
+    RecordComponent component = record.component(record.names().getFirst());
     return record
         .form(record.names().getFirst())
-        .as(value -> record.make(value), made -> RecordForm.get(component, made));
+        .as(value -> record.make(value), made -> record.get(component, made));
   }
 
   @Override

@@ -1,0 +1,103 @@
+package dev.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.kit.SharedSettings;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.values.Inline;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A configuration that includes the kit's {@link SharedSettings} between keys of its own. */
+class InlineSettingsTest {
+  private static final Protocols PROTOCOLS = Protocols.of(List.of(new Batching()));
+
+  record Config(int batch, @Inline SharedSettings shared, boolean eager) {}
+
+  private static Scenario parse(String config) {
+    String text = "duration: 1s\nsystem:\n  protocol: batching\n  config: " + config;
+    return new ScenarioLoader(PROTOCOLS).parse(text, "inline", List.of());
+  }
+
+  @Test
+  void keysAreReadAtTheOuterLevelAndDefaultOneByOne() {
+    assertThat(parse("{ compactEvery: 7, eager: true }").system().config())
+        .isEqualTo(new Config(4, new SharedSettings(Duration.ofMillis(100), Optional.of(7)), true));
+  }
+
+  @Test
+  void keysAreWrittenAtTheOuterLevel() {
+    Scenario scenario = parse("{ clientRetry: 30ms }");
+    String printed = new ScenarioWriter(PROTOCOLS).printBriefly(scenario);
+
+    assertThat(printed).contains("clientRetry: 30ms").doesNotContain("shared");
+    assertThat(new ScenarioLoader(PROTOCOLS).parse(printed, "inline", List.of()))
+        .isEqualTo(scenario);
+  }
+
+  @Test
+  void anInvalidValueIsReportedAtItsKey() {
+    assertThatThrownBy(() -> parse("{ batch: 2, clientRetry: 0ms }"))
+        .hasMessageContaining("inline:4:36")
+        .hasMessageContaining("at least 1ms");
+  }
+
+  @Test
+  void theKeysAreListedWithTheirHelpTexts() {
+    List<Glossary.Setting> settings = Glossary.configuration(new Batching());
+
+    assertThat(settings)
+        .extracting(Glossary.Setting::name)
+        .containsExactly("batch", "clientRetry", "compactEvery", "eager");
+    assertThat(settings.get(2).about()).isEqualTo(SharedSettings.COMPACT_EVERY);
+  }
+
+  /** Campaigns and the shrinker change settings this way. */
+  @Test
+  void oneKeyCanBeReplacedAndIsValidated() {
+    RecordShape shape = RecordShape.of(Config.class);
+    Config usual = new Batching().defaults();
+    SharedSettings slower = new SharedSettings(Duration.ofSeconds(1), Optional.empty());
+
+    assertThat(shape.with(usual, 1, Duration.ofSeconds(1))).contains(new Config(4, slower, false));
+    assertThat(shape.with(usual, 1, Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void aKeyThatOccursTwiceIsRejected() {
+    record Twice(Duration clientRetry, @Inline SharedSettings shared) {}
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RecordShape.of(Twice.class))
+        .withMessageEndingWith("has the key clientRetry twice");
+  }
+
+  private record Cluster(DeploymentSpec<String> spec) implements DeclaredDeployment<String> {}
+
+  private static final class Batching extends DeclaredProtocol<Config> {
+    Batching() {
+      super(ProtocolSpec.named("batching", "Does nothing."));
+    }
+
+    @Override
+    public Config defaults() {
+      return new Config(4, SharedSettings.DEFAULT, false);
+    }
+
+    @Override
+    public Deployment<?> deploy(Config config, List<NodeId> nodes, Optional<String> flaw) {
+      return new Cluster(
+          new DeploymentSpec<String>(name()).role("servers", nodes, 0, context -> null));
+    }
+  }
+}
