@@ -31,7 +31,7 @@ final class OperationShrinker {
     RecordShape shape = RecordShape.of(kind.type());
     Object[] own = new Object[shape.size()];
     for (int i = 0; i < own.length; i++) {
-      Object value = values.get(shape.name(i));
+      Object value = values.get(shape.key(i));
       if (value == null) {
         return Optional.empty();
       }
