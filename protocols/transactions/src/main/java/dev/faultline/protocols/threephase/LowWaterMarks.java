@@ -44,10 +44,14 @@ public record LowWaterMarks(List<Txid> marks) {
   }
 
   private LowWaterMarks combine(LowWaterMarks other, BinaryOperator<Txid> choose) {
-    return new LowWaterMarks(
-        IntStream.range(0, marks.size())
-            .mapToObj(i -> choose.apply(marks.get(i), other.marks.get(i)))
-            .toList());
+    if (equals(other)) {
+      return this;
+    }
+    List<Txid> chosen = new ArrayList<>(marks.size());
+    for (int i = 0; i < marks.size(); i++) {
+      chosen.add(choose.apply(marks.get(i), other.marks.get(i)));
+    }
+    return new LowWaterMarks(chosen);
   }
 
   /** Relies on {@link ThreePhaseNode}, which interleaves the incarnation numbers of all servers. */
