@@ -2,6 +2,7 @@ package dev.faultline.protocols.threephase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.protocols.threephase.ThreePhaseMessage.Answer;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Decision;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Prepare;
 import dev.faultline.protocols.transactions.TxnOperation.Update;
@@ -45,9 +46,11 @@ class OutcomeCollectorTest {
 
   @Test
   void aLatePrepareDoesNotReopenAForgottenTransaction() {
-    ThreePhaseStory story = story().delay(1_000, Prepare.class, "n1", "n3").runFor(1_100);
+    // The client hears nothing, so no retry has finished by then for the reply cache to match.
+    ThreePhaseStory story =
+        story().delay(470, Prepare.class, "n1", "n3").lose(Answer.class, "n1", "c1").runUntil(500);
     assertThat(story.ended("n2")).contains(false);
-    assertThat(story.facts("n3", VotedYes.class)).noneMatch(vote -> vote.id().number() == 1);
+    assertThat(story.facts("n3", VotedYes.class)).isEmpty();
     assertThat(story.violated()).isEmpty();
   }
 }
