@@ -23,7 +23,7 @@ import java.util.Optional;
  *
  * @param of only operations of the kind with this name count
  */
-@About("Least share of the operations that succeed.")
+@About("The minimum share of operations that must succeed.")
 public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Validation {
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());

@@ -25,7 +25,7 @@ public sealed interface ImpactThreshold extends Validation {
   }
 
   /** A gate on the time until a node notices a fault; it must hold for each fault. */
-  @About("The time until a node notices a fault, for each fault.")
+  @About("A limit on the time until a node detects a fault; applies to each fault.")
   record TimeToDetect(Threshold threshold) implements ImpactThreshold {
     public TimeToDetect {
       threshold.require(Threshold.Unit.DURATION);
@@ -61,7 +61,7 @@ public sealed interface ImpactThreshold extends Validation {
   }
 
   /** A gate on the time from the start of each fault until service is back. */
-  @About("The time from the beginning of a fault until service is back, for each fault.")
+  @About("A limit on the time from a fault's start until service recovers; applies to each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
 
     public TimeToRecover {
@@ -108,7 +108,7 @@ public sealed interface ImpactThreshold extends Validation {
   }
 
   /** A gate on the number of operations that did not succeed because of the worst fault. */
-  @About("The number of operations lost to the worst fault.")
+  @About("A limit on the number of operations lost to the worst fault.")
   record RequestsLost(Threshold threshold) implements ImpactThreshold {
     public RequestsLost {
       threshold.require(Threshold.Unit.NUMBER);
@@ -162,7 +162,7 @@ public sealed interface ImpactThreshold extends Validation {
   }
 
   /** A gate on the number of requests in the run that took effect more than once. */
-  @About("Requests of the run that took effect more than once.")
+  @About("A limit on the number of requests in the run that took effect more than once.")
   record ExecutedTwice(Threshold threshold) implements ImpactThreshold {
     public ExecutedTwice {
       threshold.require(Threshold.Unit.NUMBER);
@@ -194,7 +194,7 @@ public sealed interface ImpactThreshold extends Validation {
   }
 
   /** A gate on the number of writes in the run that were acknowledged and then lost. */
-  @About("Writes of the run that were acknowledged and then lost.")
+  @About("A limit on the number of acknowledged writes that were lost in the run.")
   record WritesLost(Threshold threshold) implements ImpactThreshold {
     public WritesLost {
       threshold.require(Threshold.Unit.NUMBER);

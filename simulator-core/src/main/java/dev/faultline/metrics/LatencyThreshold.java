@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param quantile the quantile to check
  * @param threshold the limit, a duration
  */
-@About("A quantile of the latency, or its mean.")
+@About("A limit on a latency quantile or on the mean latency.")
 public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Validation {
   /** The latency statistics that can be gated: quantiles and the mean. */
   public enum Quantile {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param measure the statistic to check
  * @param threshold the limit
  */
-@About("A gauge: a number that nodes report over time.")
+@About("A limit on a gauge, a number that nodes report over time.")
 public record LevelThreshold(String level, Measure measure, Threshold threshold)
     implements Validation {
   /** The statistics of a gauge that can be gated. */

@@ -10,7 +10,7 @@ import dev.faultline.values.About;
  *
  * @param threshold the limit, a number
  */
-@About("Messages for each operation that succeeds.")
+@About("A limit on the number of messages per successful operation.")
 public record MessagesPerOperation(Threshold threshold) implements Validation {
   public MessagesPerOperation {
     threshold.require(Threshold.Unit.NUMBER);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * A gate on the number or share of operations after the warm-up that end in a given way, such as
  * timed out or compensated. It is undecided if no operation was scheduled.
  */
-@About("How many operations, or what share of them, may end in each way.")
+@About("Limits on the number or share of operations with each outcome.")
 public record OutcomeThreshold(List<Bound> bounds) implements Validation {
   /**
    * A limit on the operations that end in one way.

@@ -20,7 +20,7 @@ public sealed interface KvOperation {
       implements KvOperation {}
 
   /** Adds text at the end of a key's value; an absent key counts as empty. */
-  @About("Adds text at the end of a key's value; an absent key counts as empty.")
+  @About("Appends text to a key's value; an absent key counts as empty.")
   record Append(
       @Key @About("the key, any text") String key, @About("the value, any text") String value)
       implements KvOperation {}
@@ -29,7 +29,7 @@ public sealed interface KvOperation {
   @About("Compare-and-set: replaces the value of a key if it is the expected one.")
   record CompareAndSet(
       @Key @About("the key, any text") String key,
-      @About("the value it must find") String expected,
+      @About("the expected current value") String expected,
       @About("the value, any text") String value)
       implements KvOperation {}
 }

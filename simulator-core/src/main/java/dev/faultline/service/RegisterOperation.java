@@ -17,6 +17,7 @@ public sealed interface RegisterOperation {
   /** Replaces the value if it is the expected one; an unwritten register matches nothing. */
   @About("Compare-and-set: replaces the value if it is the expected one.")
   record CompareAndSet(
-      @About("the value it must find") String expected, @About("the value, any text") String value)
+      @About("the expected current value") String expected,
+      @About("the value, any text") String value)
       implements RegisterOperation {}
 }

@@ -57,8 +57,8 @@ public sealed interface Arrivals {
 
   /** The rate of all clients together at one point of a {@link Curve}; it may be 0. */
   record Point(
-      @About("When.") Duration at,
-      @About("The rate of all clients together.") @Spelled("rate") double perSecond) {
+      @About("The time of this point, from the start of the run.") Duration at,
+      @About("The total rate across all clients at that time.") @Spelled("rate") double perSecond) {
     public Point {
       if (!(perSecond >= 0 && Double.isFinite(perSecond))) {
         throw new IllegalArgumentException("rate is at least 0/s, got " + perSecond);

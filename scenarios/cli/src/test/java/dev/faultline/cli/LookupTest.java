@@ -29,7 +29,7 @@ class LookupTest {
 
     assertThat(answer.out())
         .contains("config electionTimeout (150ms..300ms): How long")
-        .contains("config entriesPerAppend (64): The most log entries")
+        .contains("config entriesPerAppend (64): The maximum number of log entries")
         .contains("config reads (index): How a leader");
   }
 

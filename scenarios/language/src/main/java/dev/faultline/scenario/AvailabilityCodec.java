@@ -43,9 +43,13 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
-    schemas.addProperty(properties, AT_LEAST, "Such as 95%.", Forms.SHARE);
     schemas.addProperty(
-        properties, OF, "Only operations of this kind count, such as critical.", Forms.TEXT);
+        properties, AT_LEAST, "The minimum success rate, such as 95%.", Forms.SHARE);
+    schemas.addProperty(
+        properties,
+        OF,
+        "Restricts the check to one kind of operation, such as critical.",
+        Forms.TEXT);
     return schemas.closedObject(SloGateScopeKeys.describe(properties, schemas), List.of(AT_LEAST));
   }
 }

@@ -7,8 +7,8 @@ import java.time.Duration;
 
 /** The YAML keys of the clock settings. Each node draws its own drift and offset. */
 record ClocksSection(
-    @About("The greatest drift of a clock, either way.") Drift drift,
-    @About("The greatest error of a wall clock at the start, either way.") Duration offset) {
+    @About("The maximum clock drift, in either direction.") Drift drift,
+    @About("The maximum initial offset of a wall clock, in either direction.") Duration offset) {
   static ClocksSection of(ClockSettings settings) {
     return new ClocksSection(settings.drift(), settings.offset());
   }

@@ -7,11 +7,12 @@ import dev.faultline.values.Share;
 
 /** The YAML keys of the disk settings, which apply to all servers. */
 record DiskSection(
-    @About("How long a sync takes.") Distribution sync,
-    @About("Share of unsynced writes that a crash damages rather than keeps or loses.")
+    @About("The latency of a disk sync (fsync).") Distribution sync,
+    @About("Share of unsynced writes that a crash corrupts, rather than keeps or loses.")
         Share damage,
-    @About("May a crash keep a later unsynced record and lose an earlier one?") boolean holes,
-    @About("Is damage noticed when it is read? Without, it reads as another value.")
+    @About("Whether a crash may keep a later unsynced record but lose an earlier one.")
+        boolean holes,
+    @About("Whether reads detect corruption; if false, they return a wrong value.")
         boolean checksums) {
   static DiskSection of(DiskSettings settings) {
     return new DiskSection(

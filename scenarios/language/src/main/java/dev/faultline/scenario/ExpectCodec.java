@@ -26,7 +26,11 @@ final class ExpectCodec {
         "pass, undecided, violation or { violation: the name of a check }",
         new EnumForm<>(words),
         OneOfForm.<Expectation>of("{ violation: the name of a check }")
-            .or("violation", "The check that is violated.", Expectation.Broken.class, named),
+            .or(
+                "violation",
+                "The check that is expected to be violated.",
+                Expectation.Broken.class,
+                named),
         value -> !(value.tree() instanceof Mapping),
         words::containsValue);
   }

@@ -229,29 +229,30 @@ final class FaultCodec implements Form<Fault> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
-    schemas.addProperty(properties, "id", "Unique in the scenario.", FaultIds.FORM);
-    schemas.addProperty(properties, "at", "When it begins.", time);
-    schemas.addProperty(properties, "on", "The trigger that injects it.", on);
+    schemas.addProperty(
+        properties, "id", "The name of the fault; unique in the scenario.", FaultIds.FORM);
+    schemas.addProperty(properties, "at", "The time at which the fault is injected.", time);
+    schemas.addProperty(properties, "on", "The event that triggers the fault, once.", on);
     schemas.addProperty(
         properties,
         "each",
-        "Injects it with some probability whenever this happens; one at a time.",
+        "Injects the fault with some probability each time this event occurs; injections never overlap.",
         each);
     schemas.addProperty(
-        properties, "every", "Injects it periodically, at this interval.", Forms.DURATION);
+        properties, "every", "Injects the fault periodically, at this interval.", Forms.DURATION);
     schemas.addProperty(
-        properties, "random", "Injects it at random times, at this rate.", Forms.RATE);
+        properties, "random", "Injects the fault at random times, at this mean rate.", Forms.RATE);
     schemas.addProperty(properties, "from", "The earliest time of injection.", time);
     schemas.addProperty(properties, "until", "The latest time of injection.", Forms.DURATION);
     schemas.addProperty(
         properties,
         "stability",
-        "Least time between the end of one and the beginning of the next.",
+        "The minimum gap between the end of one injection and the start of the next.",
         Forms.DURATION);
     schemas.addProperty(
         properties,
         "for",
-        "How long it lasts; without, until the end of the faults. A range is drawn each time.",
+        "The duration of the fault; until the fault phase ends if omitted. A range is sampled for each injection.",
         Forms.RANGE);
     properties.setAll(effects.properties(schemas));
     ObjectNode schema = schemas.closedObject(properties, List.of());

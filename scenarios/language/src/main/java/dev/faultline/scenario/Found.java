@@ -14,11 +14,10 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record Found(
-    @About("The check that was broken.") String check,
-    @About("The program in which it was broken.") String version,
+    @About("The check that was violated.") String check,
+    @About("The Faultline version in which the violation was found.") String version,
     @About(
-            "The facts that lead to the contradiction, in order and in words; a run that misses any"
-                + " but the last is undecided.")
+            "The facts that lead to the violation, in order and as text; a run that misses any but the last is undecided.")
         List<String> witness) {
   /** The name of the check that verifies that a run still reports the witness facts. */
   public static final String WITNESS = "witness";

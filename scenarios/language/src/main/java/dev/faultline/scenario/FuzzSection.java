@@ -16,40 +16,40 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record FuzzSection(
-    @About("How many servers there are.") Optional<Possible<Integer>> nodes,
-    @About("Length of the fault phase, virtual time.") Optional<Possible<Duration>> duration,
+    @About("The number of servers.") Optional<Possible<Integer>> nodes,
+    @About("The length of the fault phase, in virtual time.") Optional<Possible<Duration>> duration,
     @About("Settings of the protocol, each with its possible values.")
         Optional<SortedMap<String, Possible<?>>> config,
-    @About("How long a server takes to serve one message.")
+    @About("The time that a server needs to process one message.")
         Optional<Possible<Duration>> serviceTime,
-    @About("Median of a message's one-way travel time; the shape around it is drawn too.")
+    @About("The median one-way message latency; the shape of the distribution is randomized too.")
         Optional<Possible<Duration>> latency,
     @About("Share of messages lost.") Optional<Possible<Share>> loss,
     @About("Share of messages delivered twice.") Optional<Possible<Share>> duplicate,
-    @About("Share of messages altered on the way; that is noticed, and they are dropped.")
+    @About("Share of messages corrupted in transit; they are detected and dropped.")
         Optional<Possible<Share>> corrupt,
-    @About("Is there loss in bursts too?") Optional<Possible<Boolean>> burst,
-    @About("Are links connections, which keep the order and break with a crash?")
+    @About("Whether there is also burst loss.") Optional<Possible<Boolean>> burst,
+    @About("Whether links preserve order and drop in-flight messages when either end crashes.")
         Optional<Possible<Boolean>> fifo,
-    @About("How many links differ from the others.") Optional<Possible<Integer>> links,
-    @About("Median length of a sync; the shape around it is drawn too.")
+    @About("The number of links with their own settings.") Optional<Possible<Integer>> links,
+    @About("The median disk sync latency; the shape of the distribution is randomized too.")
         Optional<Possible<Duration>> sync,
-    @About("Share of unsynced writes that a crash damages.") Optional<Possible<Share>> damage,
-    @About("May a crash keep a later unsynced record and lose an earlier one?")
+    @About("Share of unsynced writes that a crash corrupts.") Optional<Possible<Share>> damage,
+    @About("Whether a crash may keep a later unsynced record but lose an earlier one.")
         Optional<Possible<Boolean>> holes,
-    @About("The greatest drift of clocks, either way.") Optional<Possible<Drift>> drift,
-    @About("The greatest error of a wall clock at the start, either way.")
+    @About("The maximum clock drift, in either direction.") Optional<Possible<Drift>> drift,
+    @About("The maximum initial offset of a wall clock, in either direction.")
         Optional<Possible<Duration>> offset,
-    @About("How many clients there are.") Optional<Possible<Integer>> clients,
-    @About("Operations per second of all clients together.") Optional<Possible<Rate>> rate,
-    @About("How many keys the operations use.") Optional<Possible<Integer>> keys,
-    @About("The share of each kind of operation; together 100%.")
+    @About("The number of clients.") Optional<Possible<Integer>> clients,
+    @About("The total rate of operations across all clients.") Optional<Possible<Rate>> rate,
+    @About("The number of keys that operations use.") Optional<Possible<Integer>> keys,
+    @About("The share of each kind of operation; the shares sum to 100%.")
         Optional<Possible<SortedMap<String, Share>>> mix,
-    @About("When an open operation is given up and counts as unknown.")
+    @About("The time after which a client abandons an operation, whose outcome is then unknown.")
         Optional<Possible<Duration>> timeout,
-    @About("What may go wrong: any kind of fault, or a list of kinds.")
+    @About("The kinds of fault that may be injected: any, or a list of kinds.")
         Optional<List<String>> faults,
-    @About("Sections of the scenario that stay as they are.") List<Kept> keep) {
+    @About("The sections of the scenario that are not randomized.") List<Kept> keep) {
   public FuzzSection {
     faults = faults.map(List::copyOf);
     keep = List.copyOf(keep);

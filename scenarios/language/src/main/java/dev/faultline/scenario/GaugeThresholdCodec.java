@@ -38,14 +38,14 @@ final class GaugeThresholdCodec implements Form<LevelThreshold> {
             "a limit such as { most: \"< 100\" } or { lasts: \"< 1s\" }")
         .or(
             Measure.LASTS.key(),
-            "The longest time above zero without a break, such as \"< 1s\".",
+            "The limit on the longest continuous time above zero, such as \"< 1s\".",
             limit -> limit.measure() == Measure.LASTS,
             ThresholdCodecs.DURATION.as(
                 limit -> new LevelThreshold(gauge, Measure.LASTS, limit),
                 LevelThreshold::threshold))
         .or(
             Measure.MOST.key(),
-            "The greatest value, such as \"< 100\".",
+            "The limit on the maximum value, such as \"< 100\".",
             limit -> limit.measure() == Measure.MOST,
             ThresholdCodecs.NUMBER.as(
                 limit -> new LevelThreshold(gauge, Measure.MOST, limit),

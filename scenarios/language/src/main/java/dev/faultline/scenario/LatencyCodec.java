@@ -55,7 +55,8 @@ final class LatencyCodec implements Form<Validation> {
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
     for (String key : QUANTILES) {
-      schemas.addProperty(properties, key, "Such as \"< 800ms\".", ThresholdCodecs.DURATION);
+      schemas.addProperty(
+          properties, key, "The latency limit, such as \"< 800ms\".", ThresholdCodecs.DURATION);
     }
     ObjectNode schema =
         schemas.closedObject(SloGateScopeKeys.describe(properties, schemas), List.of());

@@ -27,29 +27,31 @@ import org.apiguardian.api.API;
 /** The {@code network} section: the links between all nodes, including clients. */
 @API(status = API.Status.STABLE)
 public record NetworkSection(
-    @About("One-way travel time of a message.") Distribution latency,
+    @About("The one-way message latency.") Distribution latency,
     @About("Share of messages lost.") Share loss,
     @About("Share of messages delivered twice.") Share duplicate,
-    @About("Share of messages altered on the way.") Share corrupt,
-    @About("Loss in bursts, on top of the share of messages lost.") Optional<BurstLoss> burst,
-    @About("Do links keep the order, and drop what is on its way at a crash?") boolean fifo,
-    @About("Are altered messages noticed and dropped? Without, they are delivered.")
+    @About("Share of messages corrupted in transit.") Share corrupt,
+    @About("Burst loss, in addition to loss.") Optional<BurstLoss> burst,
+    @About("Whether links preserve order and drop in-flight messages when either end crashes.")
+        boolean fifo,
+    @About("Whether corrupted messages are detected and dropped; if false, they are delivered.")
         boolean checksums,
-    @About("Links that differ; the first that covers a link decides.") List<Link> links,
-    @About("What each link carries, one way, of messages that have a size.")
+    @About("Per-link overrides; the first matching entry applies.") List<Link> links,
+    @About("The bandwidth of each link in each direction; applies to messages that have a size.")
         Optional<Bandwidth> bandwidth,
     @About("Regions, each with its nodes or zones; other nodes are spread evenly.")
         List<Domain> regions,
     @About("Zones, each with its nodes or racks; other nodes are spread evenly.")
         List<Domain> zones,
     @About("Racks, each with its nodes; other servers are spread evenly.") List<Domain> racks,
-    @About("Round trips between regions, on top of the latency: a CSV file, azure, or a mapping.")
+    @About("Round-trip times between regions, added to latency: a CSV file, azure, or a mapping.")
         List<Geography.RoundTrip> matrix,
-    @About("Round trip between two zones of a region, on top of the latency.")
+    @About("The round-trip time between two zones of a region, added to latency.")
         Optional<Duration> zoneRoundTrip,
-    @About("What all links from one region to another carry together.")
+    @About("The bandwidth shared by all links from one region to another.")
         Optional<Bandwidth> regionBandwidth,
-    @About("Makes links TCP connections: ordered and lossless until they break; loss is delay.")
+    @About(
+            "Models links as TCP connections: ordered and lossless until they break; packet loss appears as delay.")
         Optional<TcpSettings> tcp) {
   /** The default network: a latency of one millisecond, and no loss, duplication or corruption. */
   public static final NetworkSection CALM =
@@ -234,16 +236,17 @@ public record NetworkSection(
 
   /** Overrides the settings of some links, in one direction; omitted values are inherited. */
   public record Link(
-      @About("The senders, one or a list; all when left out.") List<NodeId> from,
-      @About("The receivers, one or a list; all when left out.") List<NodeId> to,
-      @About("One-way travel time of a message.") Optional<Distribution> latency,
+      @About("The senders, a node or a list; all if omitted.") List<NodeId> from,
+      @About("The receivers, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The one-way message latency.") Optional<Distribution> latency,
       @About("Share of messages lost.") Optional<Share> loss,
       @About("Share of messages delivered twice.") Optional<Share> duplicate,
-      @About("Share of messages altered on the way.") Optional<Share> corrupt,
-      @About("Loss in bursts, on top of the share of messages lost.") Optional<BurstLoss> burst,
-      @About("Are the links connections, which keep the order and break with a crash?")
+      @About("Share of messages corrupted in transit.") Optional<Share> corrupt,
+      @About("Burst loss, in addition to loss.") Optional<BurstLoss> burst,
+      @About(
+              "Whether the links preserve order and drop in-flight messages when either end crashes.")
           Optional<Boolean> fifo,
-      @About("What each link carries, one way, of messages that have a size.")
+      @About("The bandwidth of each link in each direction; applies to messages that have a size.")
           Optional<Bandwidth> bandwidth) {
     public Link {
       from = List.copyOf(from);

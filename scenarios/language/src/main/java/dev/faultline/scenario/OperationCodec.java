@@ -77,8 +77,12 @@ final class OperationCodec implements Form<PlannedOperation> {
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
     schemas.addProperty(
-        properties, "at", "Its scheduled time; it starts later if its client is busy.", when);
-    schemas.addProperty(properties, "client", "The client that performs it.", forms.client());
+        properties,
+        "at",
+        "The scheduled time of the operation; it starts later if its client is busy.",
+        when);
+    schemas.addProperty(
+        properties, "client", "The client that performs the operation.", forms.client());
     properties.setAll(kinds.properties(schemas));
     ObjectNode schema = schemas.closedObject(properties, List.of("at", "client"));
     return schema.setAll(schemas.exactlyOne(kinds.keys()));

@@ -48,7 +48,10 @@ final class OutcomesCodec implements Form<OutcomeThreshold> {
     ObjectNode properties = schemas.object();
     for (String key : OutcomeThreshold.keys()) {
       schemas.addProperty(
-          properties, key, "Such as \"<= 0\" or \"< 1%\".", ThresholdCodecs.NUMBER_OR_SHARE);
+          properties,
+          key,
+          "The limit on the count or share, such as \"<= 0\" or \"< 1%\".",
+          ThresholdCodecs.NUMBER_OR_SHARE);
     }
     return schemas.closedObject(properties, List.of()).put("minProperties", 1);
   }

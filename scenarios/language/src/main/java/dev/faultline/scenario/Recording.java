@@ -10,11 +10,10 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record Recording(
-    @About("The program that ran it.") String version,
+    @About("The Faultline version that recorded the run.") String version,
     @About("The fingerprint of the run, 16 hexadecimal digits.") long fingerprint,
     @About(
-            "True: its operations are not listed, and the workload draws the same ones again."
-                + " False: the scenario listed them itself.")
+            "True if the operations are not listed and a replay regenerates them from the workload; false if the original scenario listed them.")
         Optional<Boolean> generated) {
   /** Creates the metadata of a recording that lists its operations. */
   public Recording(String version, long fingerprint) {

@@ -30,38 +30,40 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record Scenario(
-    @About("The name in reports and of the results folder; the file name when left out.")
-        String name,
+    @About("The name in reports and of the results folder; the file name if omitted.") String name,
     @About("What the scenario shows, in one sentence.") String about,
-    @About("The faults and operations are those of a run; nothing is drawn in their place.")
+    @About(
+            "Marks a recorded run, whose faults and operations are replayed instead of drawn at random.")
         Optional<Recording> recorded,
     @About(
-            "The version of simulated behaviour; when left out, 1 in a recording or a found failure, otherwise the latest.")
+            "The version of simulated behaviour; if omitted, 1 in a recording or a stored failure, otherwise the latest.")
         Semantics semantics,
     @About("The seed of every random decision.") long seed,
     @About("Salts and priorities that change random draws without changing the seed.")
         Optional<Chance> chance,
-    @About("Length of the fault phase, virtual time.") Duration duration,
-    @About("What is tested.") SystemSection system,
+    @About("The length of the fault phase, in virtual time.") Duration duration,
+    @About("The system under test.") SystemSection system,
     @About("The links between all nodes, clients included.") NetworkSection network,
     @About("The disks of all servers.") DiskSettings disk,
     @About("The clocks of all nodes.") ClockSettings clocks,
-    @About("What clients do; without, there are none unless operations name them.")
+    @About("The client workload; if omitted, the only clients are those named in operations.")
         Optional<WorkloadSettings> workload,
-    @About("When latency, availability and the load of servers are measured.")
+    @About("The measurement period for latency, availability and server load.")
         Optional<MeasureSection> measure,
-    @About("Is each operation kept, or only counted unless a check reads them?")
+    @About(
+            "Whether every operation is stored (full), or only counted unless a check needs them (summary).")
         Optional<Retention> history,
     @About("Explicit operations instead of generated ones.") List<PlannedOperation> operations,
     @About("The faults to inject.") List<Fault> faults,
-    @About("The checks to evaluate; all applicable ones when left out.") List<Check> checks,
-    @About("How the run should end.") Expectation expect,
+    @About("The checks to evaluate; all applicable ones if omitted.") List<Check> checks,
+    @About("The expected verdict of the run.") Expectation expect,
     @About(
             "Whether a fault-free recovery phase follows, in which the system must make progress."
                 + " With core, only a quorum is healed.")
         Healing recovery,
     @About("Event limits at which a run is aborted as undecided.") Bounds bounds,
-    @About("What may be drawn for each seed of a campaign; a single run takes no notice of it.")
+    @About(
+            "The settings that a campaign may randomize for each seed; a single run ignores this section.")
         Optional<FuzzSection> fuzz,
     @About("The bug that the scenario reproduces.") Optional<Found> found) {
   public Scenario {

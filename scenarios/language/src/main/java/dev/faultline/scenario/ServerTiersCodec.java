@@ -68,7 +68,10 @@ record ServerTiersCodec(List<Tier> tiers) implements Form<List<NodeId>> {
     ObjectNode each = schemas.object();
     for (Tier tier : tiers) {
       schemas.addProperty(
-          each, tier.name(), "How many, " + tier.letter() + "1 onwards.", count(tier));
+          each,
+          tier.name(),
+          "The number of servers, named " + tier.letter() + "1 onwards.",
+          count(tier));
     }
     return schemas.anyOf(List.of(first, schemas.closedObject(each, List.of())));
   }

@@ -60,9 +60,12 @@ final class SloGateScopeKeys {
   /** Adds the keys to the schema of a gate's properties. */
   static ObjectNode describe(ObjectNode properties, Schemas schemas) {
     schemas.addProperty(
-        properties, WINDOW, "The limit holds in every window of this length.", Forms.DURATION);
+        properties, WINDOW, "Applies the limit to every window of this length.", Forms.DURATION);
     schemas.addProperty(
-        properties, DURING, "The limit holds during each fault, until service is back.", PARTS);
+        properties,
+        DURING,
+        "Applies the limit during each fault, until service has recovered.",
+        PARTS);
     return properties;
   }
 }

@@ -157,12 +157,12 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     properties.set(
         "nodes",
         schemas.described(
-            "How many servers are members from the start; of each tier, where there are several.",
+            "The number of initial members, or a count per tier if there are several tiers.",
             schemas.object()));
     schemas.addProperty(
         properties,
         "spares",
-        "How many standby servers an admin command can add as members.",
+        "The number of standby servers that an admin command can add as members.",
         Forms.count(0, MAX_SPARES));
     properties.set(
         "config",
@@ -170,17 +170,17 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     properties.set(
         "upgrade",
         schemas.described(
-            "The settings of upgraded servers; the rest stays as in config.",
+            "The settings of upgraded servers; omitted settings stay as in config.",
             schemas.object().put("type", "object")));
     properties.set(
         "flaw",
         schemas.described(
-            "A published bug that is switched on, to see it caught.",
+            "A known bug to enable in the protocol, to test that it is detected.",
             schemas.object().put("type", "string")));
     schemas.addProperty(
         properties,
         "serviceTime",
-        "How long a server takes to serve one message; no time when left out.",
+        "The time that a server needs to process one message; zero if omitted.",
         forms.distribution());
     ObjectNode schema = schemas.closedObject(properties, List.of("protocol"));
     return schema.setAll(

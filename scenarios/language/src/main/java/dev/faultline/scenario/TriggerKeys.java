@@ -19,9 +19,9 @@ final class TriggerKeys {
   /** A trigger that fires once, when a fact is reported. */
   record OnFact(
       @About("The name of the fact, such as BecameLeader.") String fact,
-      @About("Only when this server or client reports it.") Optional<NodeId> node,
-      @About("The first, second, … time; from 1.") int nth,
-      @About("The delay after the fact.") Duration after) {
+      @About("Matches only facts that this server or client reports.") Optional<NodeId> node,
+      @About("The occurrence that triggers the fault, counted from 1.") int nth,
+      @About("The delay between the fact and the fault.") Duration after) {
     static OnFact of(Anchor.OnFact anchor) {
       return new OnFact(anchor.fact(), anchor.node(), anchor.nth(), anchor.offset());
     }
@@ -33,10 +33,11 @@ final class TriggerKeys {
 
   /** A trigger that fires once, before or after a disk sync. */
   record OnDisk(
-      @About("Before a sync completes, or after it completed and before the server knows.")
+      @About(
+              "The trigger point: before a sync completes, or after it completes but before the server is notified.")
           DiskPoint disk,
-      @About("Only on this server.") Optional<NodeId> node,
-      @About("The first, second, … time; from 1.") int nth) {
+      @About("Matches only syncs on this server.") Optional<NodeId> node,
+      @About("The occurrence that triggers the fault, counted from 1.") int nth) {
     static OnDisk of(Anchor.OnDisk anchor) {
       return new OnDisk(anchor.point(), anchor.node(), anchor.nth());
     }
@@ -49,9 +50,10 @@ final class TriggerKeys {
   /** A trigger that fires each time a fact is reported. */
   record EachFact(
       @About("The name of the fact, such as BecameLeader.") String fact,
-      @About("Only when this server or client reports it.") Optional<NodeId> node,
-      @About("The probability that it injects the fault.") Share chance,
-      @About("The delay after the fact; a range is drawn each time.") DurationRange after) {
+      @About("Matches only facts that this server or client reports.") Optional<NodeId> node,
+      @About("The probability that each occurrence triggers the fault.") Share chance,
+      @About("The delay between the fact and the fault; a range is sampled each time.")
+          DurationRange after) {
     static EachFact of(FactReported trigger, Share chance) {
       return new EachFact(trigger.fact(), trigger.node(), chance, trigger.after());
     }
@@ -63,10 +65,11 @@ final class TriggerKeys {
 
   /** A trigger that fires before or after each disk sync. */
   record EachDisk(
-      @About("Before a sync completes, or after it completed and before the server knows.")
+      @About(
+              "The trigger point: before a sync completes, or after it completes but before the server is notified.")
           DiskPoint disk,
-      @About("Only on this server.") Optional<NodeId> node,
-      @About("The probability that it injects the fault.") Share chance) {
+      @About("Matches only syncs on this server.") Optional<NodeId> node,
+      @About("The probability that each occurrence triggers the fault.") Share chance) {
     static EachDisk of(DiskReached trigger, Share chance) {
       return new EachDisk(trigger.point(), trigger.node(), chance);
     }

@@ -22,7 +22,7 @@ record ValueRangeCodec<T>(Form<T> item, boolean numeric, OneOfForm<Possible<T>> 
     return OneOfForm.<Possible<T>>of(item.what())
         .or(
             "oneOf",
-            "Any of these; what is listed twice comes up twice as often.",
+            "Picks one of these values; a value listed twice is twice as likely.",
             Possible.OneOf.class::isInstance,
             Forms.list(item, "a list of at least one value")
                 .as(Possible.OneOf::new, possible -> ((Possible.OneOf<T>) possible).values()));
@@ -31,7 +31,7 @@ record ValueRangeCodec<T>(Form<T> item, boolean numeric, OneOfForm<Possible<T>> 
   private static <T> OneOfForm<Possible<T>> between(Form<T> item, OneOfForm<Possible<T>> several) {
     return several.or(
         "between",
-        "Anything from the first to the second; small values come up more often.",
+        "Picks a value from the range [min, max], favouring small values.",
         Possible.Between.class::isInstance,
         Forms.list(item, "the least and the most")
             .as(ValueRangeCodec::range, possible -> ends((Possible.Between<T>) possible)));

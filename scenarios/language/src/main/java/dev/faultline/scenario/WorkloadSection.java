@@ -18,23 +18,27 @@ import java.util.TreeMap;
 /** The YAML keys of the {@code workload} section. */
 record WorkloadSection(
     @About("The service that clients use, one that the protocol offers.") String service,
-    @About("How many clients there are, c1 onwards.") int clients,
-    @About("The most operations that a client has in flight; further ones are queued.")
+    @About("The number of clients, named c1 onwards.") int clients,
+    @About("The maximum number of operations in flight per client; further ones are queued.")
         Optional<Capacity> open,
     @About(
-            "Operations per second of all clients together; without it, each client starts the next operation when the last has ended.")
+            "The total rate of operations across all clients; if omitted, each client starts an operation when its previous one ends (closed loop).")
         Optional<Rate> rate,
-    @About("When operations are scheduled; at random when left out.") Optional<Arrivals> arrivals,
-    @About("How long a client of a closed loop waits before each operation.")
+    @About("The arrival process that schedules operations; poisson if omitted.")
+        Optional<Arrivals> arrivals,
+    @About("The think time of a closed-loop client before each operation.")
         Optional<Distribution> think,
-    @About("How long a worker takes for an operation, where the service has work.")
+    @About(
+            "The processing time of a request, or how long a client holds a lock or leadership; only for services with such operations.")
         Optional<Distribution> work,
     @About("The keys that operations use.") Keys keys,
-    @About("The share of each kind of operation; together 100%.") SortedMap<String, Share> mix,
-    @About("When an open operation is given up and counts as unknown.") Duration timeout) {
+    @About("The share of each kind of operation; the shares sum to 100%.")
+        SortedMap<String, Share> mix,
+    @About("The time after which a client abandons an operation, whose outcome is then unknown.")
+        Duration timeout) {
   record Keys(
-      @About("How many, k1 onwards.") int count,
-      @About("How often each is used: equally often, or the k-th in proportion to 1/k.")
+      @About("The number of keys, named k1 onwards.") int count,
+      @About("The key popularity: uniform, or zipf, which uses the k-th key in proportion to 1/k.")
           Popularity distribution) {}
 
   /**

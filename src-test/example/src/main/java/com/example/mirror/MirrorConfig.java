@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** How a mirrored register is set up. */
 public record MirrorConfig(
-    @About("How long anyone waits for an answer before asking again; above 0.") Duration retry) {
+    @About("How long a node waits for a response before it retries; above 0.") Duration retry) {
   public MirrorConfig {
     if (retry.isNegative() || retry.isZero()) {
       throw new IllegalArgumentException("retry is above 0, got " + retry);

@@ -34,11 +34,10 @@ public record BalancerConfig(
         SortedMap<NodeId, Integer> weights,
     @About("How many servers p2c samples and compares, 1 to 10000.") int choices,
     @About(
-            "If weights differ, least-requests uses the effective weight weight / (active "
-                + "requests + 1)^bias; 0 to 10.")
+            "With unequal weights, least-requests uses weight / (active requests + 1)^bias as the effective weight; 0 to 10.")
         double activeRequestBias,
     @About(
-            "The decay time of peak-ewma, after which a latency sample counts 37%; above 0, at most 24h.")
+            "The decay time of peak-ewma, after which a latency sample has 37% of its weight; above 0, at most 24h.")
         Duration decay,
     @About("The minimum latency that peak-ewma records for a failure; at most 24h.")
         Duration failurePenalty,
@@ -55,7 +54,8 @@ public record BalancerConfig(
         Capacity reportChoices,
     @About("How many requests a server processes concurrently, 1 to 1000000.") int workers,
     @About("How many requests may wait in a server's queue.") Capacity queue,
-    @About("Which request a free worker takes, and which one a full queue sheds.")
+    @About(
+            "The queue discipline: the order in which requests are served, and which one a full queue drops.")
         QueuePolicy queuePolicy,
     @About("The relative speed of each server, 0.001 to 1000; 1 if omitted.")
         SortedMap<NodeId, Double> speeds,
@@ -74,9 +74,9 @@ public record BalancerConfig(
     @About("Priority levels, locality-aware routing and subsetting; disabled if omitted.")
         Optional<RoutingSettings> routing,
     @About(
-            "Retries, hedging, their limits, and deadlines for the calls of clients. If omitted, each request is sent once.")
+            "The retry, hedging and deadline settings for calls from clients. If omitted, each request is sent once.")
         Optional<CallSettings> clients,
-    @About("Retries, hedging, their limits, and deadlines for calls from balancers to servers.")
+    @About("The retry, hedging and deadline settings for calls from balancers to servers.")
         Optional<CallSettings> balancers,
     @About("Load shedding: servers reject low-priority requests before their queue is full.")
         Optional<Shedding> shedding,

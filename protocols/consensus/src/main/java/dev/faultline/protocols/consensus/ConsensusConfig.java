@@ -11,7 +11,8 @@ import java.time.Duration;
 
 /** The settings of the protocol {@code consensus}: Paxos with hierarchical quorums. */
 public record ConsensusConfig(
-    @About("The quorum system: groups, or any other kind, which makes one group of all servers.")
+    @About(
+            "The quorum system: groups defines the groups; any other kind treats all servers as one group.")
         Quorum quorum,
     @About(
             "How long a proposer waits for a group's leader before it tries the next"

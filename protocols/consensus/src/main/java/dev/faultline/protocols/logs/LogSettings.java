@@ -19,7 +19,7 @@ public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Dura
    * The help text of the setting that selects Raft or Multi-Paxos. All systems with an embedded log
    * share the help texts of this class.
    */
-  public static final String LOG = "Which protocol keeps the replicated log.";
+  public static final String LOG = "The protocol that replicates the log.";
 
   public static final String ELECTION_TIMEOUT =
       "How long a server waits without hearing from a leader before it starts an election; at least 1ms. The heartbeat interval is a third of the minimum.";

@@ -44,21 +44,21 @@ public record MultiPaxosConfig(
                 + " election; randomized each time.")
         DurationRange electionTimeout,
     @About(SettingHelp.HEARTBEAT) Duration heartbeat,
-    @About("The most slots in one message; at least 1.") int entriesPerAppend,
+    @About("The maximum number of slots in one message; at least 1.") int entriesPerAppend,
     @About(SettingHelp.CLIENT_RETRY) Duration clientRetry,
-    @About("Whether a server asks if a quorum would promise before it starts an election.")
+    @About(
+            "Whether a server runs a pre-vote round, to check that a quorum would promise, before it starts an election.")
         boolean preVote,
     @About("Whether a leader steps down after an election timeout without a quorum.")
         boolean checkQuorum,
-    @About("The most batches in flight to one server; at least 1.") int pipeline,
+    @About("The maximum number of batches in flight to one server; at least 1.") int pipeline,
     @About(
             "The number of slots that a server executes between snapshots, each of which"
                 + " compacts the log; 0 for no snapshots.")
         int snapshotEvery,
     @About(SettingHelp.SNAPSHOT_CHUNK) int snapshotChunk,
     @About(
-            "The most slots that are proposed but not yet chosen, and the delay in slots"
-                + " before a new configuration takes effect; at least 1.")
+            "The maximum number of slots that are proposed but not yet chosen, and the delay in slots before a new configuration takes effect; at least 1.")
         int window,
     @About("The quorum system.") Quorum quorum,
     @About(SettingHelp.SESSIONS) int sessions,

@@ -11,16 +11,14 @@ import java.util.List;
 
 /** The settings of single-decree Paxos. */
 public record PaxosConfig(
-    @About("The servers that take values from clients; all, when the list is empty.")
+    @About("The servers that propose client values; all if the list is empty.")
         List<NodeId> proposers,
-    @About("The servers that promise and accept; all, when the list is empty.")
-        List<NodeId> acceptors,
-    @About("The servers that are notified of decisions; all, when the list is empty.")
+    @About("The servers that act as acceptors; all if the list is empty.") List<NodeId> acceptors,
+    @About("The servers that are notified of decisions; all if the list is empty.")
         List<NodeId> learners,
     @About("The quorum system over the acceptors.") Quorum quorum,
     @About(
-            "How learners learn the chosen value: from-proposer takes fewer messages,"
-                + " from-acceptors one step less.")
+            "How learners learn the chosen value: from-proposer needs fewer messages, from-acceptors saves one message delay.")
         Learning learning,
     @About("Whether proposers contact one quorum, and the others only after a timeout.")
         boolean thrifty,

@@ -45,12 +45,15 @@ public record RaftConfig(
                 + " starts an election; randomized each time.")
         DurationRange electionTimeout,
     @About(SettingHelp.HEARTBEAT) Duration heartbeat,
-    @About("The most log entries in one message; at least 1.") int entriesPerAppend,
+    @About("The maximum number of log entries in one message; at least 1.") int entriesPerAppend,
     @About(SettingHelp.CLIENT_RETRY) Duration clientRetry,
-    @About("Whether a server asks if it could win before it starts an election.") boolean preVote,
+    @About(
+            "Whether a server runs a pre-vote round, to check that it could win, before it starts an election.")
+        boolean preVote,
     @About("Whether a leader steps down after an election timeout without a majority.")
         boolean checkQuorum,
-    @About("The most messages with new entries in flight to a follower; at least 1.") int pipeline,
+    @About("The maximum number of messages with new entries in flight to one follower; at least 1.")
+        int pipeline,
     @About(
             "The number of entries that a server applies between snapshots, each of which"
                 + " compacts the log; 0 for no snapshots.")

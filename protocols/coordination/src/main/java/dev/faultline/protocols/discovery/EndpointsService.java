@@ -20,10 +20,10 @@ public final class EndpointsService implements Service {
 
   public sealed interface Operation {}
 
-  @About("Finds the instances and calls one of them at random, once.")
+  @About("Resolves the service's instances and calls a random one, without retries.")
   public record Call() implements Operation {}
 
-  @About("Finds the instances.")
+  @About("Resolves the service's instances.")
   public record Resolve() implements Operation {}
 
   /** The result of an operation: the instance that answered a call, or all that were found. */

@@ -23,7 +23,7 @@ public final class LocksService implements Service {
               "hold", Hold.class, new Share(1), choose -> new Hold(choose.key(), choose.work())));
 
   @About(
-      "Acquires a lock, reads the number that it guards, works, writes the number plus one, and releases the lock.")
+      "Acquires a lock, reads the counter that it guards, works, writes the incremented value, and releases the lock.")
   public record Hold(
       @Key @About("its name, any text") String lock,
       @About("the time between reading and writing") Duration work) {

@@ -9,14 +9,15 @@ import java.time.Duration;
 /** The settings of a {@link PhiAccrual} detector. */
 public record PhiSettings(
     @About(
-            "The phi at which a peer is suspected, 1 to 16: at 8, one heartbeat in 10^8 is expected to be so late.")
+            "The phi at which a peer is suspected, 1 to 16; 8 means an estimated false-positive probability of 10^-8.")
         double threshold,
-    @About("How many of the latest intervals between heartbeats count, 1 to 10000.") int window,
+    @About("The number of recent heartbeat intervals in the sliding window, 1 to 10000.")
+        int window,
     @About(
-            "The least standard deviation that is assumed, however regular heartbeats are; above 0, at most 24h.")
+            "The lower bound on the standard deviation of heartbeat intervals; above 0, at most 24h.")
         Duration minDeviation,
     @About(
-            "A pause that is added to the mean interval, as Akka's acceptable-heartbeat-pause is; 0s to 24h.")
+            "A margin added to the mean heartbeat interval, like Akka's acceptable-heartbeat-pause; 0s to 24h.")
         Duration acceptablePause) {
   @Defaults
   public static final PhiSettings DEFAULT = new PhiSettings(8, 100, Duration.ofMillis(20));

@@ -25,7 +25,7 @@ public record SharedSettings(
 
   /** The help text of {@code compactEvery}, for configurations that declare it themselves. */
   public static final String COMPACT_EVERY =
-      "How many records a server appends to its own write-ahead log from one snapshot to the next; 0 or absent for no compaction.";
+      "The number of records that a server appends to its own write-ahead log between snapshots; 0 or omitted for no compaction.";
 
   /** Validates both settings. */
   public SharedSettings {

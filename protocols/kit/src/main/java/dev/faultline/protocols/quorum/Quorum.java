@@ -40,7 +40,7 @@ public sealed interface Quorum extends Varied {
   }
 
   /** Majority quorums: any set of more than half of the members. */
-  @About("More than half of the servers.")
+  @About("A quorum is more than half of the servers.")
   record Majority() implements Quorum {
     @Override
     public QuorumSystem over(List<NodeId> members) {
@@ -50,7 +50,7 @@ public sealed interface Quorum extends Varied {
   }
 
   /** Unanimous quorums: every member must vote, so nothing is decided while one is down. */
-  @About("All servers: nothing is decided while one is down.")
+  @About("A quorum is all servers, so nothing is decided while one is down.")
   record Unanimous() implements Quorum {
     @Override
     public QuorumSystem over(List<NodeId> members) {
@@ -63,7 +63,7 @@ public sealed interface Quorum extends Varied {
    *
    * @param weights the weight of each member, at least 0; their sum is above 0
    */
-  @About("Servers with more than half of the weight; each server has its weight, at least 0.")
+  @About("A quorum has more than half of the total weight; each server's weight is at least 0.")
   record Weighted(SortedMap<NodeId, Integer> weights) implements Quorum {
     public Weighted {
       weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
@@ -94,10 +94,11 @@ public sealed interface Quorum extends Varied {
    * @param rows at least 1
    * @param columns at least 1
    */
-  @About("Servers stand in a grid, row by row: a full row prepares, a full column accepts.")
+  @About(
+      "Servers fill a grid row by row; a full row is a prepare quorum, and a full column an accept quorum.")
   record Grid(
-      @About("How many rows; at least 1.") int rows,
-      @About("How many columns; at least 1.") int columns)
+      @About("The number of rows; at least 1.") int rows,
+      @About("The number of columns; at least 1.") int columns)
       implements Quorum {
     public Grid {
       Require.atLeast(1, "rows", rows);
@@ -126,7 +127,8 @@ public sealed interface Quorum extends Varied {
    *
    * @param groups each member is in exactly one
    */
-  @About("In more than half of the groups, more than half of the servers; each server is in one.")
+  @About(
+      "A quorum is a majority of the servers in a majority of the groups; each server is in exactly one group.")
   record Groups(List<List<NodeId>> groups) implements Quorum {
     public Groups {
       groups = groups.stream().map(List::copyOf).toList();
@@ -150,10 +152,11 @@ public sealed interface Quorum extends Varied {
    * @param prepare at least 1
    * @param accept at least 1
    */
-  @About("So many servers prepare and so many accept; together more than there are servers.")
+  @About(
+      "Separate sizes for prepare and accept quorums; their sum must exceed the number of servers.")
   record Flexible(
-      @About("How many servers prepare; at least 1.") int prepare,
-      @About("How many servers accept; at least 1.") int accept)
+      @About("The size of a prepare quorum; at least 1.") int prepare,
+      @About("The size of an accept quorum; at least 1.") int accept)
       implements Quorum {
     public Flexible {
       Require.atLeast(1, "prepare", prepare);

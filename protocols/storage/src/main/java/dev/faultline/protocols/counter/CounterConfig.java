@@ -26,7 +26,7 @@ public record CounterConfig(
     @About(
             "The failure detector of gossiping servers: SWIM's probes, or phi accrual over gossiped heartbeats.")
         GossipSettings.Detector detector,
-    @About("The phi accrual detector.") PhiSettings phi,
+    @About("The settings of the phi accrual failure detector.") PhiSettings phi,
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final CounterConfig DEFAULT = fitting(Duration.ZERO);

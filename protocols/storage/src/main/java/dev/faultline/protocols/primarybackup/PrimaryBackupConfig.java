@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The configuration of primaries, backups and monitors. */
 public record PrimaryBackupConfig(
     @About(
-            "Which backups a primary waits for before it responds: all in-sync backups, as many as acknowledgements says, or none.")
+            "The replication mode: before it responds, a primary waits for all in-sync backups, for the number set by acknowledgements, or for none.")
         Mode mode,
     @About(
             "The number of groups over which the keys are sharded. Each has its own primary, and the servers are divided among them in order.")
@@ -35,7 +35,7 @@ public record PrimaryBackupConfig(
     @About(
             "How long a server may be unresponsive before it is suspected; at least two heartbeats. On a slow network the default is five round trips; if that is too short, five heartbeats.")
         Duration silence,
-    @About("The phi accrual detector.") PhiSettings phi,
+    @About("The settings of the phi accrual failure detector.") PhiSettings phi,
     @About(
             "How long an asynchronous primary may respond after sending a heartbeat that a majority of monitors acknowledged; at least two heartbeats. On a slow network the default is four round trips; if that is too short, 4/5 of the failureTimeout.")
         Duration lease,

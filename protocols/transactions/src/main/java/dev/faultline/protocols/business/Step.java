@@ -18,15 +18,12 @@ public record Step(
                 + " step before the pivot that takes a resource.")
         Optional<String> undo,
     @About("The service that executes it, one of services.") String at,
-    @About("The steps that must finish first; the previous step when left out, none when empty.")
+    @About("The steps that must finish first; the previous step if omitted, none if empty.")
         Optional<List<String>> after,
     @About(
-            "The resource that it takes: 1 item, 30 money. The order is refused if the balance"
-                + " is too low.")
+            "The amount and resource that it consumes, such as 1 item or 30 money. The order is refused if the balance is too low.")
         Optional<Amount> take,
-    @About(
-            "Whether each customer or each item has its own balance of that resource; item when"
-                + " left out.")
+    @About("Whether the resource's balance is kept per customer or per item; item if omitted.")
         Optional<Owner> of,
     @About("The share of orders that it refuses regardless of the balance.")
         Optional<Share> refuses,
@@ -38,8 +35,7 @@ public record Step(
                 + " undo.")
         Optional<Boolean> pivot,
     @About(
-            "Its timeout, after which the order is abandoned; the configuration's timeout when"
-                + " left out. It applies neither to the pivot nor to later steps.")
+            "Its timeout, after which the order is abandoned; the configuration's timeout if omitted. It applies neither to the pivot nor to later steps.")
         Optional<Duration> within,
     @About(
             "How long the service takes to execute it, for any number of orders in parallel: a"

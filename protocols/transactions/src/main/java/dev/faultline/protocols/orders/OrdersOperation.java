@@ -11,10 +11,10 @@ public sealed interface OrdersOperation {
   /** The price of one item. */
   long PRICE = 2;
 
-  @About("Orders a piece of an item for a customer.")
+  @About("Orders one unit of an item for a customer.")
   record Order(
-      @Key @About("the customer, who pays") String customer,
-      @Key @About("the item that is wanted") String item)
+      @Key @About("the paying customer") String customer,
+      @Key @About("the item to order") String item)
       implements OrdersOperation {}
 
   /** An operator has fixed the cause of failing compensations. */

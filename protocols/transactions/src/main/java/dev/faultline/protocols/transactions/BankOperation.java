@@ -9,11 +9,11 @@ import java.util.Optional;
 public sealed interface BankOperation {
   long OPENING = 100;
 
-  @About("Moves money from one account to another, if there is enough.")
+  @About("Transfers money between two accounts if the balance is sufficient.")
   record Transfer(
-      @Key @About("the account that pays") String from,
-      @Key @About("the account that gets it") String to,
-      @About("how much, at least 1") long amount)
+      @Key @About("the account to debit") String from,
+      @Key @About("the account to credit") String to,
+      @About("the amount, at least 1") long amount)
       implements BankOperation {
     public Transfer {
       if (amount < 1) {
@@ -22,7 +22,7 @@ public sealed interface BankOperation {
     }
   }
 
-  @About("Reads the balances of several accounts at one moment.")
+  @About("Reads the balances of several accounts atomically.")
   record Audit(@Key @About("the accounts, at least one") List<String> accounts)
       implements BankOperation {
     public Audit {

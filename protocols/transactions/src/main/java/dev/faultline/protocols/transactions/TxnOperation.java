@@ -6,16 +6,16 @@ import java.util.List;
 
 /** An atomic transaction over several keys. */
 public sealed interface TxnOperation {
-  @About("Reads several keys at one moment.")
+  @About("Reads several keys atomically.")
   record Read(@Key @About("the keys, at least one") List<String> keys) implements TxnOperation {
     public Read {
       keys = requireSome("read", keys);
     }
   }
 
-  @About("Reads some keys and writes a value to others, all at one moment.")
+  @About("Atomically reads some keys and writes a value to others.")
   record Update(
-      @Key @About("the keys to read; there may be none") List<String> read,
+      @Key @About("the keys to read; may be empty") List<String> read,
       @Key @About("the keys to write, at least one") List<String> write,
       @About("the value, any text") String value)
       implements TxnOperation {

@@ -13,9 +13,7 @@ import java.util.Optional;
 /** The configuration of two-phase commit. */
 public record TwoPhaseConfig(
     @About(
-            "How the coordinator is deployed: alone is n1, and nothing is decided while it is"
-                + " down; with raft or multi-paxos, several servers replicate the decisions and their"
-                + " leader coordinates.")
+            "How the coordinator is deployed: with alone, n1 coordinates and nothing is decided while it is down; with raft or multi-paxos, several servers replicate the decisions and their leader coordinates.")
         Coordination coordinator,
     @About("The number of coordinator replicas, with raft or multi-paxos; at least 1.")
         int replicas,

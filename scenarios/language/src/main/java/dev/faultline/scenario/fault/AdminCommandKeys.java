@@ -13,7 +13,7 @@ final class AdminCommandKeys {
 
   record Added(
       @About("The servers to add.") Target target,
-      @About("Do they stay learners, without a vote?") boolean learner) {
+      @About("Whether the added servers stay non-voting learners.") boolean learner) {
     static Added of(Effect.Order command) {
       return new Added(command.target(), ((Ask.Add) command.ask()).learner());
     }
@@ -25,7 +25,7 @@ final class AdminCommandKeys {
 
   record Replaced(
       @About("The member to replace.") Target target,
-      @About("Its replacement; a random spare when left out.") Optional<NodeId> by) {
+      @About("The replacement server; a random spare if omitted.") Optional<NodeId> by) {
     static Replaced of(Effect.Order command) {
       return new Replaced(command.target(), ((Ask.Replace) command.ask()).by());
     }

@@ -15,7 +15,7 @@ import java.time.Duration;
 record ClockFaultDescriptor() implements Traits<Effect> {
   @Override
   public String about() {
-    return "Changes the speed of clocks, or moves wall clocks.";
+    return "Changes the drift of clocks, or makes wall clocks jump.";
   }
 
   @Override

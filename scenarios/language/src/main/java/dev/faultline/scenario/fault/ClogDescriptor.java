@@ -9,7 +9,7 @@ import java.time.Duration;
 record ClogDescriptor() implements DelayingFaultDescriptor<Effect.Clog> {
   @Override
   public String about() {
-    return "Holds messages back and releases them in order at the end.";
+    return "Holds messages back and releases them in order when the fault ends.";
   }
 
   @Override

@@ -10,8 +10,8 @@ record CrashDescriptor(boolean wipe) implements Traits<Crash> {
   @Override
   public String about() {
     return wipe
-        ? "Stops servers, which lose their disks too; at the end they start again."
-        : "Cuts the power of servers or clients; at the end they start again.";
+        ? "Crashes servers and erases their disks; they restart when the fault ends."
+        : "Cuts the power of servers or clients; they restart when the fault ends.";
   }
 
   @Override

@@ -30,12 +30,13 @@ final class EffectKeys {
 
   record Stop(
       @About("The affected nodes.") Target target,
-      @About("A node that has not exited after so long is killed.") Duration grace) {}
+      @About("The grace period, after which a node that has not exited is killed.")
+          Duration grace) {}
 
   record Slow(
       @About("The affected nodes.") Target target,
-      @About("How many times as long serving and syncing take, such as 10x.") double factor,
-      @About("What each handler takes on top.") Duration by) {
+      @About("The slowdown factor for processing and disk syncs, such as 10x.") double factor,
+      @About("The extra time added to each handler.") Duration by) {
     Slow {
       if (factor == 1 && by.isZero()) {
         throw new IllegalArgumentException("expected a factor above 1x or a time by, got neither");
@@ -53,11 +54,11 @@ final class EffectKeys {
 
   /** The keys of {@code disk}: a target and exactly one failure mode. */
   record Disk(
-      @About("Whose disk it is.") Target target,
-      @About("How many times as long syncs take, such as 20x.") Optional<Double> sync,
-      @About("Every sync fails.") Optional<Boolean> fail,
-      @About("The disk takes no more bytes.") Optional<Boolean> full,
-      @About("Share of durable records that are damaged.") Optional<Share> corrupt) {
+      @About("The servers whose disks are affected.") Target target,
+      @About("The slowdown factor for syncs, such as 20x.") Optional<Double> sync,
+      @About("Makes every sync fail.") Optional<Boolean> fail,
+      @About("Makes the disk reject writes because it is full.") Optional<Boolean> full,
+      @About("Share of durable records that are corrupted.") Optional<Share> corrupt) {
     Disk {
       exactlyOne("sync, fail, full or corrupt", sync, fail, full, corrupt);
     }
@@ -87,7 +88,7 @@ final class EffectKeys {
 
   /** The keys of {@code clock}: a target and exactly one failure mode. */
   record Clock(
-      @About("Whose clock it is.") Target target,
+      @About("The nodes whose clocks are affected.") Target target,
       @About("The new drift, such as 500ppm or -10%.") Optional<Drift> drift,
       @About("How far the wall clock jumps, such as 2s or -2s.") Optional<Duration> jump) {
     Clock {
@@ -112,8 +113,8 @@ final class EffectKeys {
   }
 
   record ClogKeys(
-      @About("Whose messages are held back, one or a list.") List<NodeId> from,
-      @About("For whom they are held back, one or a list.") List<NodeId> to) {
+      @About("The senders whose messages are held back, a node or a list.") List<NodeId> from,
+      @About("The receivers whose messages are held back, a node or a list.") List<NodeId> to) {
     static ClogKeys of(Clog effect) {
       return new ClogKeys(effect.from(), effect.to());
     }
@@ -125,13 +126,13 @@ final class EffectKeys {
 
   /** The keys of {@code network}: the links, and at least one setting that overrides theirs. */
   record Links(
-      @About("The senders, one or a list; all when left out.") List<NodeId> from,
-      @About("The receivers, one or a list; all when left out.") List<NodeId> to,
-      @About("One-way travel time of a message.") Optional<Distribution> latency,
+      @About("The senders, a node or a list; all if omitted.") List<NodeId> from,
+      @About("The receivers, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The one-way message latency.") Optional<Distribution> latency,
       @About("Share of messages lost.") Optional<Share> loss,
       @About("Share of messages delivered twice.") Optional<Share> duplicate,
-      @About("Share of messages altered on the way.") Optional<Share> corrupt,
-      @About("Loss in bursts, on top of the share of messages lost.") Optional<BurstLoss> burst) {
+      @About("Share of messages corrupted in transit.") Optional<Share> corrupt,
+      @About("Burst loss, in addition to loss.") Optional<BurstLoss> burst) {
     Links {
       if (Stream.of(latency, loss, duplicate, corrupt, burst).allMatch(Optional::isEmpty)) {
         throw new IllegalArgumentException(

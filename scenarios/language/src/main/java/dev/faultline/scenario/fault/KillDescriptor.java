@@ -8,7 +8,7 @@ import dev.faultline.scenario.form.Form;
 record KillDescriptor() implements Traits<Kill> {
   @Override
   public String about() {
-    return "Kills processes, whose machines then refuse connections; at the end they start again.";
+    return "Kills processes, whose machines then refuse connections; they restart when the fault ends.";
   }
 
   @Override

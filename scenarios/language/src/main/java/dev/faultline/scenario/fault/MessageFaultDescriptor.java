@@ -19,7 +19,7 @@ record MessageFaultDescriptor(
     implements DelayingFaultDescriptor<MessageFault> {
   static final MessageFaultDescriptor DROP =
       new MessageFaultDescriptor(
-          "Loses single messages.",
+          "Drops individual messages.",
           forms ->
               forms
                   .messages(MessageKeys.Selected.class)
@@ -28,7 +28,7 @@ record MessageFaultDescriptor(
 
   static final MessageFaultDescriptor DELAY =
       new MessageFaultDescriptor(
-          "Delays single messages.",
+          "Delays individual messages.",
           forms ->
               forms
                   .messages(MessageKeys.Delayed.class)
@@ -37,7 +37,7 @@ record MessageFaultDescriptor(
 
   static final MessageFaultDescriptor DUPLICATE =
       new MessageFaultDescriptor(
-          "Delivers single messages twice.",
+          "Delivers individual messages twice.",
           forms ->
               forms
                   .messages(MessageKeys.Duplicated.class)
@@ -47,7 +47,7 @@ record MessageFaultDescriptor(
 
   static final MessageFaultDescriptor CORRUPT =
       new MessageFaultDescriptor(
-          "Alters single messages.",
+          "Corrupts individual messages.",
           forms ->
               forms
                   .messages(MessageKeys.Selected.class)

@@ -17,11 +17,11 @@ final class MessageKeys {
 
   /** The keys of {@code drop} and {@code corrupt}. */
   record Selected(
-      @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
-      @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,
-      @About("Only messages of this type, such as AppendEntries; all when left out.")
+      @About("The senders to match, a node or a list; all if omitted.") List<NodeId> from,
+      @About("The receivers to match, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
-      @About("How many messages are affected.") int count) {
+      @About("The number of messages affected.") int count) {
     static Selected of(MessageFault fault) {
       return new Selected(fault.from(), fault.to(), fault.message(), fault.count());
     }
@@ -36,12 +36,12 @@ final class MessageKeys {
   }
 
   record Delayed(
-      @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
-      @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,
-      @About("Only messages of this type, such as AppendEntries; all when left out.")
+      @About("The senders to match, a node or a list; all if omitted.") List<NodeId> from,
+      @About("The receivers to match, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
-      @About("How many messages are affected.") int count,
-      @About("How much longer they travel.") Duration by) {
+      @About("The number of messages affected.") int count,
+      @About("The extra delay of each message.") Duration by) {
     static Delayed of(MessageFault fault) {
       Duration by = fault.fate() instanceof Delay delay ? delay.by() : Duration.ZERO;
       return new Delayed(fault.from(), fault.to(), fault.message(), fault.count(), by);
@@ -53,12 +53,12 @@ final class MessageKeys {
   }
 
   record Duplicated(
-      @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
-      @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,
-      @About("Only messages of this type, such as AppendEntries; all when left out.")
+      @About("The senders to match, a node or a list; all if omitted.") List<NodeId> from,
+      @About("The receivers to match, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
-      @About("How many messages are affected.") int count,
-      @About("How much later than the first the copy arrives.") Duration after) {
+      @About("The number of messages affected.") int count,
+      @About("The delay between the original and the duplicate.") Duration after) {
     static Duplicated of(MessageFault fault) {
       Duration after =
           fault.fate() instanceof Duplicate duplicate ? duplicate.after() : Duration.ZERO;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
   @Override
   public String about() {
-    return "Makes links worse: what is given replaces the links' own settings.";
+    return "Degrades links: the given settings override the links' own.";
   }
 
   @Override

@@ -42,27 +42,31 @@ final class PartitionCodec implements Form<Cut> {
                     + " { isolate: … } or { split: … }")
             .or(
                 "oneWay",
-                "What the first send does not reach the others; the other way works.",
+                "An asymmetric partition: drops messages from the senders to the receivers, but not the reverse.",
                 OneWay.class,
                 forms
                     .record(OneWayKeys.class)
                     .with("from", forms.nodes())
                     .with("to", forms.nodes())
                     .as(OneWayKeys::cut, OneWayKeys::of))
-            .or("links", "Single links are cut, both ways.", Links.class, new LinksCodec(forms))
+            .or(
+                "links",
+                "Cuts individual links in both directions.",
+                Links.class,
+                new LinksCodec(forms))
             .or(
                 "bridge",
-                "One server reaches all; the others are split into two halves.",
+                "One server stays connected to all; the others are split into two disconnected halves.",
                 Bridge.class,
                 new PartitionBridgeCodec(TargetCodec.servers(forms)).as(Bridge::new, Bridge::over))
             .or(
                 "isolate",
-                "Each of these is cut off from all other servers.",
+                "Cuts each target off from all other servers.",
                 Isolate.class,
                 target.as(Isolate::new, Isolate::target))
             .or(
                 "split",
-                "These on one side, all other servers on the other.",
+                "Puts the targets on one side and all other servers on the other.",
                 Split.class,
                 target.as(Split::new, Split::target));
   }

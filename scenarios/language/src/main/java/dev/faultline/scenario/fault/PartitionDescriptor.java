@@ -12,7 +12,7 @@ import java.time.Duration;
 record PartitionDescriptor() implements Traits<Effect.Partition> {
   @Override
   public String about() {
-    return "Cuts links: what would be delivered over them is lost.";
+    return "Partitions the network: messages on the cut links are dropped.";
   }
 
   @Override

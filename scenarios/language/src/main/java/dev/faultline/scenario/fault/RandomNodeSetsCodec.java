@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record RandomNodeSetsCodec(Forms forms, List<Site> sites) implements Form<Target.RandomSets> {
   private record Drawn(
-      @About("How many of the sets in which somebody is up, drawn.") int random,
+      @About("The number of sets to pick at random, among those with a running node.") int random,
       @About("Sets of nodes that fail together.") List<List<NodeId>> of) {}
 
   /** Returns whether a random target is drawn by location rather than from a server group. */

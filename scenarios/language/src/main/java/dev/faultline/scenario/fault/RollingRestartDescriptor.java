@@ -17,12 +17,13 @@ record RollingRestartDescriptor() implements Traits<RollingRestart> {
   private static final List<String> STOP_MODES = List.of("stop", "kill", "crash");
 
   record RestartKeys(
-      @About("The servers that restart, in their order.") Target target,
-      @About("From when a server is told to stop until it starts again.") Duration down,
-      @About("From one turn to the next; at least down.") Duration every,
-      @About("How many servers restart in a turn.") int batch,
-      @About("How their processes end.") String by,
-      @About("With stop: a server that has not exited after so long is killed.")
+      @About("The servers to restart, in order.") Target target,
+      @About("The time from a server's stop signal until it restarts.") Duration down,
+      @About("The interval between batches; no shorter than down.") Duration every,
+      @About("The number of servers restarted in each batch.") int batch,
+      @About("How each server is shut down: stop, kill or crash.") String by,
+      @About(
+              "The grace period, after which a server that has not exited is killed; only with by: stop.")
           Optional<Duration> grace) {
     RestartKeys {
       if (grace.isPresent() && !by.equals("stop")) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record SlowNodeDescriptor() implements Traits<Slow> {
   @Override
   public String about() {
-    return "Makes servers slow.";
+    return "Slows down the processing and disk syncs of servers.";
   }
 
   @Override

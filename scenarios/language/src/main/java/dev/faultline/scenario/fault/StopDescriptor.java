@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 record StopDescriptor() implements Traits<Stop> {
   @Override
   public String about() {
-    return "Asks processes to exit, and kills them after a grace period; at the end they start again.";
+    return "Asks processes to exit, and kills them after a grace period; they restart when the fault ends.";
   }
 
   @Override

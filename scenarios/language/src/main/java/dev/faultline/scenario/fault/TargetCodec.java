@@ -57,9 +57,8 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
 
   /** The keys of a target that is drawn at random from the running nodes. */
   private record Drawn(
-      @About("How many that are up, drawn.") int random,
-      @About("The group that they are drawn from; all members when left out.")
-          Optional<String> of) {
+      @About("The number of running nodes to pick at random.") int random,
+      @About("The group to pick from; all members if omitted.") Optional<String> of) {
     static Drawn of(Target target) {
       return switch (target) {
         case RandomOf(int count, String group) -> new Drawn(count, Optional.of(group));

@@ -9,7 +9,7 @@ import dev.faultline.simulation.Deployment;
 record UpgradeDescriptor() implements Traits<Upgrade> {
   @Override
   public String about() {
-    return "Stops servers; at the end they start again with the settings of system.upgrade.";
+    return "Stops servers, and restarts them with the settings of system.upgrade when the fault ends.";
   }
 
   @Override

@@ -30,24 +30,24 @@ record ArrivalsCodec(Path folder, Form<Arrivals> variants) implements Form<Arriv
             OneOfForm.<Arrivals>of("a mapping of one key")
                 .or(
                     "bursts",
-                    "At random for a while, then none; the rate is the mean over both.",
+                    "Bursts of Poisson arrivals separated by pauses; rate is the mean over bursts and pauses.",
                     Arrivals.Bursts.class,
                     forms.record(Arrivals.Bursts.class))
                 .or(
                     "curve",
-                    "At random, at a rate that goes straight from point to point.",
+                    "Poisson arrivals at a rate that is interpolated linearly between points.",
                     Arrivals.Curve.class,
                     Forms.list(point, "a list of points such as { at: 10s, rate: 200/s }")
                         .as(Arrivals.Curve::new, Arrivals.Curve::points))
                 .or(
                     "times",
-                    "At these times after the start, in ascending order.",
+                    "Explicit arrival times from the start of the run, in ascending order.",
                     Arrivals.Times.class,
                     Forms.list(Forms.DURATION, "a list of times")
                         .as(Arrivals.Times::new, Arrivals.Times::times))
                 .or(
                     "file",
-                    "The same from a table or a log beside the scenario.",
+                    "Arrival times read from a table or log file, relative to the scenario.",
                     arrivals -> false,
                     new FileCodec(folder)));
     return new ArrivalsCodec(folder, variants);

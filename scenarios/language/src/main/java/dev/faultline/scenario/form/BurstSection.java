@@ -7,9 +7,9 @@ import java.time.Duration;
 
 /** The YAML keys of burst loss: each link alternates between a good and a bad state. */
 record BurstSection(
-    @About("Mean length of a good stretch.") Duration good,
-    @About("Mean length of a bad stretch.") Duration bad,
-    @About("Share of messages lost in a bad stretch.") Share loss) {
+    @About("The mean length of a period between loss bursts.") Duration good,
+    @About("The mean length of a loss burst.") Duration bad,
+    @About("Share of messages lost during a burst.") Share loss) {
   static BurstSection of(BurstLoss burst) {
     return new BurstSection(burst.good(), burst.bad(), burst.loss());
   }

@@ -25,12 +25,12 @@ record DistributionCodec(OneOfForm<Distribution> kinds) implements Form<Distribu
                 "a distribution such as 5ms, 1ms..10ms or { exponential: { mean: 5ms } }")
             .or(
                 "constant",
-                "Always the same.",
+                "A constant duration.",
                 Constant.class,
                 Forms.DURATION.as(Constant::new, Constant::value))
             .or(
                 "uniform",
-                "Every duration of a range is as likely as any other.",
+                "Uniform over a range.",
                 Uniform.class,
                 Forms.RANGE.as(Uniform::new, Uniform::range))
             .or(
@@ -46,12 +46,12 @@ record DistributionCodec(OneOfForm<Distribution> kinds) implements Form<Distribu
                 forms.record(Lognormal.class))
             .or(
                 "pareto",
-                "Pareto: a least duration and a heavy tail; the smaller the shape, the heavier.",
+                "Pareto: a minimum duration and a heavy tail; a smaller shape gives a heavier tail.",
                 Pareto.class,
                 forms.record(Pareto.class))
             .or(
                 "empirical",
-                "Measured durations, as a list or as { file: x.csv }, a table or a log.",
+                "Measured durations: a list, or a table or log file given as { file: x.csv }.",
                 Empirical.class,
                 new EmpiricalDistributionCodec(folder)));
   }

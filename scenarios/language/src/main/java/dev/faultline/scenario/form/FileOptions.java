@@ -110,15 +110,22 @@ record FileOptions(Path folder, Value value) {
     ObjectNode where = schemas.mapOf(VALUES.schema(schemas));
     ObjectNode properties = schemas.object();
     schemas.addProperty(
-        properties, "file", "A table or a log, relative to the scenario.", Forms.TEXT);
+        properties,
+        "file",
+        "The path of a table or log file, relative to the scenario.",
+        Forms.TEXT);
     schemas.addProperty(
-        properties, "column", "The heading of the column, or its number from 1.", Forms.TEXT);
-    schemas.addProperty(properties, "unit", "The unit of plain numbers.", UNIT);
+        properties, "column", "The column's header, or its position counted from 1.", Forms.TEXT);
+    schemas.addProperty(properties, "unit", "The time unit of values that have none.", UNIT);
     schemas.addProperty(
-        properties, "decimal", "The decimal mark; the other one separates thousands.", DECIMAL);
+        properties,
+        "decimal",
+        "The decimal separator; the other of point and comma separates thousands.",
+        DECIMAL);
     properties.set(
         "where",
-        schemas.described("Only rows with these values in these columns; * is any text.", where));
+        schemas.described(
+            "Selects only rows with these values in these columns; * matches any text.", where));
     return schemas.closedObject(properties.retain(keys), List.of("file"));
   }
 }

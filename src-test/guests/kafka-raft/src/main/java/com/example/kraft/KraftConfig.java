@@ -8,19 +8,21 @@ import org.apache.kafka.raft.QuorumConfig;
 
 /** The settings of Kafka's {@link QuorumConfig} that matter in a simulation, in milliseconds. */
 public record KraftConfig(
-    @About("How long a server stands for election: controller.quorum.election.timeout.ms.")
+    @About("How long a candidate waits for votes: controller.quorum.election.timeout.ms.")
         Duration electionTimeout,
-    @About("How long a follower waits to hear of its leader: controller.quorum.fetch.timeout.ms.")
+    @About(
+            "How long a follower waits for a successful fetch from the leader: controller.quorum.fetch.timeout.ms.")
         Duration fetchTimeout,
-    @About("The longest pause between elections: controller.quorum.election.backoff.max.ms.")
+    @About("The maximum backoff between elections: controller.quorum.election.backoff.max.ms.")
         Duration electionBackoff,
-    @About("How long a server waits for an answer: controller.quorum.request.timeout.ms.")
+    @About("How long a server waits for a response: controller.quorum.request.timeout.ms.")
         Duration requestTimeout,
     @About("How long a leader gathers records for a batch: controller.quorum.append.linger.ms.")
         Duration appendLinger,
-    @About("After how many records a server takes a snapshot and cleans its log.")
+    @About("The number of records between snapshots, each of which compacts the log.")
         int snapshotEvery,
-    @About("Do the voters stand in the log (kraft.version 1) rather than in the settings (0)?")
+    @About(
+            "Whether the voter set is stored in the log (kraft.version 1) rather than in the static configuration (0).")
         boolean votersInLog) {
 
   /** Kafka's own, and snapshots that a short run meets. */

@@ -6,12 +6,12 @@ import java.time.Duration;
 
 /** The settings of MicroRaft's {@link RaftConfig} that matter in a simulation. */
 public record MicroRaftConfig(
-    @About("How long an election may take, at least; in whole milliseconds.")
-        Duration electionTimeout,
-    @About("How often a leader is heard of, at least; in whole seconds.") Duration heartbeatPeriod,
-    @About("How long a follower waits to hear of its leader; in whole seconds.")
+    @About("The minimum election timeout; in whole milliseconds.") Duration electionTimeout,
+    @About("The maximum interval between a leader's heartbeats; in whole seconds.")
+        Duration heartbeatPeriod,
+    @About("How long a follower waits for a heartbeat from the leader; in whole seconds.")
         Duration heartbeatTimeout,
-    @About("After how many commits a server takes a snapshot.") int snapshotEvery) {
+    @About("The number of commits between snapshots.") int snapshotEvery) {
 
   /** Everything as quick as the library allows, and snapshots that a short run meets. */
   static final MicroRaftConfig DEFAULT =

@@ -17,7 +17,8 @@ public record CallSettings(
             "The timeout of one attempt; above 0, at most 24h. If omitted, an attempt waits until the request's deadline.")
         Optional<Duration> attemptTimeout,
     @About("The retry policy for failed attempts.") Optional<RetryPolicy> retries,
-    @About("Hedging: sends another attempt while one is still open. An alternative to retries.")
+    @About(
+            "Hedging: sends another attempt while one is still in flight. An alternative to retries.")
         Optional<HedgingPolicy> hedging,
     @About("A retry budget: limits retries and hedges to a share of the requests.")
         Optional<RetryBudget.Settings> budget,

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 public record RetryPolicy(
     @About("The maximum number of attempts, including the first; 1 to 100.") int attempts,
     @About(
-            "Which failures are retried. Rejected includes refused. After a timeout or a reset the request may be executed twice.")
+            "The failure types that are retried; rejected includes refused. After a timeout or a reset the request may be executed twice.")
         List<Failure> on,
     @About("The initial and the maximum backoff, which doubles with each retry. At most 24h.")
         DurationRange backoff,

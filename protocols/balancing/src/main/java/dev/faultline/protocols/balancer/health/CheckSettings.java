@@ -19,7 +19,7 @@ public record CheckSettings(
     @About("The number of consecutive successful probes that mark a host healthy again, 1 to 1000.")
         int healthyThreshold,
     @About(
-            "Counts the interval from the start of a probe instead; the timeout is then at most the interval.")
+            "Whether the interval is measured from the start of a probe instead of its end; the timeout is then at most the interval.")
         boolean fixedRate) {
   @Defaults
   public static final CheckSettings DEFAULT =

@@ -21,7 +21,7 @@ public record HealthSettings(
     @About("Slow start, which ramps up the traffic to a recovered host; disabled if omitted.")
         Optional<SlowStartSettings> slowStart,
     @About(
-            "Lets the admin commands remove and add drain a server and return it to service; requires check.")
+            "Connection draining: the admin command remove drains a server, and add returns it to service; requires check.")
         Optional<DrainSettings> drain,
     @About("Passive health checks as in nginx, an alternative to outliers; disabled if omitted.")
         Optional<PassiveSettings> passive)

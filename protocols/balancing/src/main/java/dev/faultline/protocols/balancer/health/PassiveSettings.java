@@ -13,7 +13,8 @@ public record PassiveSettings(
     @About(
             "How long a server is unavailable before one request tests it, as fail_timeout; 1ms to 24h.")
         Duration failTimeout,
-    @About("Which failures count. Rejected includes refused.") List<Failure> on) {
+    @About("The failure types that count toward maxFails; rejected includes refused.")
+        List<Failure> on) {
   @Defaults
   public static final PassiveSettings DEFAULT =
       new PassiveSettings(

@@ -12,14 +12,15 @@ import java.util.TreeMap;
 /** The settings that decide which of the healthy hosts a node prefers. */
 public record RoutingSettings(
     @About(
-            "The priority level of each server, 0 to 100; 0 if omitted. A level gets the traffic that lower-numbered levels lack the healthy hosts for.")
+            "The priority level of each server, 0 to 100; 0 if omitted. Traffic fails over to a higher-numbered level when lower ones have too few healthy hosts.")
         SortedMap<NodeId, Integer> priorities,
     @About(
             "Envoy's overprovisioning factor: a level's share of the requests is its share of healthy hosts times this; 1 to 100.")
         double overprovisioning,
-    @About("Makes each region a level of its own within a priority, the nearest first.")
+    @About("Whether each region is a separate failover level within a priority, nearest first.")
         boolean nearestRegion,
-    @About("Keeps requests in the sender's zone as far as that loads all hosts of a level equally.")
+    @About(
+            "Whether requests stay in the sender's zone, as long as the hosts of a level remain evenly loaded.")
         boolean zoneAware,
     @About(
             "If the sender has this many active requests at the picked server, the request spills over to another zone or level; at least 1.")

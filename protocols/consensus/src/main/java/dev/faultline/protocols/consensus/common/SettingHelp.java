@@ -9,10 +9,9 @@ public final class SettingHelp {
       "How long a client waits for a response before it tries another server; above 0. On a"
           + " slow network the default is three round trips.";
   public static final String SNAPSHOT_CHUNK =
-      "The most keys and sessions of a snapshot in one message; at least 1.";
+      "The maximum number of keys and sessions in one snapshot chunk; at least 1.";
   public static final String SESSIONS =
-      "The most client sessions that are kept; the least recently used one expires. 0 for no"
-          + " limit.";
+      "The maximum number of client sessions; the least recently used one is evicted. 0 for no limit.";
   public static final String READS =
       "How a leader confirms its leadership before it serves a read: index waits for a"
           + " quorum, lease relies on bounded clock drift.";

@@ -13,7 +13,7 @@ public sealed interface TreeOperation {
   @About("Creates an entry and any missing ancestors.")
   record Create(
       @About("the path, such as /config/database") EntryPath path,
-      @About("any text; empty when left out") Optional<String> data,
+      @About("any text; empty if omitted") Optional<String> data,
       @About("whether it is deleted when the client's session ends") Optional<Boolean> ephemeral,
       @About("whether an increasing sequence number is appended to its name")
           Optional<Boolean> sequential)

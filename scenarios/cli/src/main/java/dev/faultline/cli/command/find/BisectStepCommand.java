@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = BisectStepCommand.NAME,
     hidden = true,
-    description = "Tries one revision for 'bisect'.")
+    description = "Tests one revision for 'bisect'.")
 public final class BisectStepCommand implements Callable<Integer> {
   static final String NAME = "bisect-step";
 

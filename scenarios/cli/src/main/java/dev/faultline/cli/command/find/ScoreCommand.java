@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "Measures how quickly fuzzing finds the known bugs of a protocol.",
       "It first runs the default campaign, which is fuzz on an ordinary scenario. It then runs",
       "targeted campaigns: a bug whose library scenario has a fuzz section is searched for with",
-      "those settings. Half of the correct protocol's seeds use those of the targeted settings",
+      "those settings. Half of the bug-free protocol's seeds use the targeted settings",
       "that it tolerates. Exits 1 on a false alarm, or when a campaign misses a bug under the",
       "settings that the bug needs."
     },
@@ -96,7 +96,7 @@ public final class ScoreCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "N",
       description =
-          "the most seeds per campaign (default: 2000; --short: 200 in the default campaign)")
+          "the maximum number of seeds per campaign (default: 2000; --short: 200 in the default campaign)")
   private @Nullable Integer seeds;
 
   @Option(

@@ -15,13 +15,13 @@ final class ShrinkOptions {
   @Option(
       names = RUNS,
       paramLabel = "N",
-      description = "the most candidate scenarios to run per failure (default: 60000)")
+      description = "the maximum number of candidate scenarios to run per failure (default: 60000)")
   private long runs = Effort.USUAL.runs();
 
   @Option(
       names = TIME,
       paramLabel = "T",
-      description = "the processor time limit for shrinking all failures together (default: 2m)")
+      description = "the total CPU time limit for shrinking all failures (default: 2m)")
   private String time = "2m";
 
   @Spec(Spec.Target.MIXEE)

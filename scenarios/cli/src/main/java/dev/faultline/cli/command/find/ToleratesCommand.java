@@ -64,7 +64,7 @@ public final class ToleratesCommand implements Callable<Integer> {
   @Parameters(paramLabel = "PROTOCOL", description = "a protocol on the class path")
   private String protocol;
 
-  @Option(names = "--nodes", paramLabel = "N", description = "servers (default: 5)")
+  @Option(names = "--nodes", paramLabel = "N", description = "the number of servers (default: 5)")
   private int nodes = 5;
 
   @Option(
@@ -86,7 +86,7 @@ public final class ToleratesCommand implements Callable<Integer> {
       names = "--shrink-runs",
       paramLabel = "N",
       description =
-          "the most candidate scenarios to run when shrinking each violation (default: 20000)")
+          "the maximum number of candidate scenarios to run per violation when shrinking (default: 20000)")
   private long shrinkRuns = EFFORT.runs();
 
   @Option(

@@ -91,7 +91,7 @@ public final class SweepCommand implements Callable<Integer> {
       description = "writes to DIR/<name>/sweep-<settings>/ (default: faultline-out)")
   private Path out = Path.of("faultline-out");
 
-  @Option(names = "--no-files", description = "writes nothing, and reuses nothing")
+  @Option(names = "--no-files", description = "writes no files and reuses no earlier results")
   private boolean noFiles;
 
   @Option(names = "--json", description = "prints the result as one JSON object")

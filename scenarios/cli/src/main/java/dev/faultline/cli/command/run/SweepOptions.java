@@ -61,8 +61,7 @@ final class SweepOptions {
       names = "--at",
       paramLabel = "VALUE",
       description =
-          "the load, or other number, at which the series are ranked (default: the highest"
-              + " at which any series passes its checks)")
+          "the load, or other numeric value, at which the series are ranked (default: the highest at which any series passes its checks)")
   private @Nullable String at;
 
   @Option(
