@@ -60,7 +60,7 @@ final class HostPicker implements Pick {
     }
   }
 
-  /** Bypasses the policy, which may insist on a tried host, as least-requests on a failing one. */
+  /** Bypasses the policy, which may keep picking a tried host, such as one that fails fast. */
   private Upstream pickUntried(RequestAttempt earlier, Upstream otherwise) {
     int first = random().nextInt(offered.size());
     for (int i = 0; i < offered.size(); i++) {

@@ -28,6 +28,7 @@ public final class KnownServers {
   /** The server that the current operation tried first; null once that server has responded. */
   private @Nullable NodeId awaited;
 
+  /** {@code servers} must not be empty. */
   public KnownServers(List<NodeId> servers) {
     this.servers = new ArrayList<>(servers);
   }

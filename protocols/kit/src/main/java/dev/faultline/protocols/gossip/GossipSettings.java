@@ -44,6 +44,7 @@ public record GossipSettings(Duration round, int fanOut, Detector detector, PhiS
     return 30 + 3 * doublings(members);
   }
 
+  /** Returns log₂ of the number of members, rounded up. */
   static int doublings(int members) {
     return Integer.SIZE - Integer.numberOfLeadingZeros(members - 1);
   }

@@ -46,16 +46,26 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
       C config,
       List<NodeId> servers,
       BiFunction<List<Step>, List<String>, Plan> planner) {
-    super(role, servers, config.services(), config.clientRetry(), config.retry());
-    if (servers.size() < 2) {
-      String first = (role.matches("[aeiou].*") ? "an " : "a ") + role;
-      throw new IllegalArgumentException(
-          protocol + " takes " + first + " and a server for the services at least, got 1 server");
-    }
+    super(
+        role,
+        requireTwo(protocol, role, servers),
+        config.services(),
+        config.clientRetry(),
+        config.retry());
     config.business().requirePossible(role);
     this.protocol = protocol;
     this.config = config;
     this.plan = planner.apply(config.steps(), config.services());
+  }
+
+  private static List<NodeId> requireTwo(String protocol, String role, List<NodeId> servers) {
+    if (servers.size() < 2) {
+      String first = (role.matches("[aeiou].*") ? "an " : "a ") + role;
+      String got = servers.isEmpty() ? "none" : "1 server";
+      throw new IllegalArgumentException(
+          protocol + " takes " + first + " and a server for the services at least, got " + got);
+    }
+    return servers;
   }
 
   /** Returns the server that accepts orders and waits for their steps. */

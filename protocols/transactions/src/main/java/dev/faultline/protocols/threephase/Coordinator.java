@@ -206,7 +206,10 @@ final class Coordinator {
     context.send(attempt.client, new Answer(reply));
   }
 
-  /** Responds to a participant that has not received the decision. */
+  /**
+   * Responds to a participant that has not received the decision. If the outcome was lost in a
+   * crash or dropped by compaction, the participant must ask the others.
+   */
   private void sendOutcome(NodeId participant, Txid id) {
     Boolean commit = ended.get(id);
     context.send(participant, commit == null ? new Forgotten(id) : new Decision(id, commit));

@@ -28,11 +28,13 @@ final class OutcomeCollector {
   /** This server's marks, as of its last sync. */
   private LowWaterMarks durable;
 
-  OutcomeCollector(NodeId self, List<NodeId> participants, ServerLog log, Coordinator coordinator) {
+  /** Starts from the initial marks, also after a restart: heartbeats bring the current ones. */
+  OutcomeCollector(
+      NodeId self, int servers, List<NodeId> participants, ServerLog log, Coordinator coordinator) {
     this.self = self;
     this.log = log;
     this.coordinator = coordinator;
-    this.ended = log.forgotten();
+    this.ended = LowWaterMarks.initial(servers);
     this.durable = ended;
     participants.forEach(participant -> announced.put(participant, ended));
   }

@@ -106,6 +106,11 @@ final class Participant {
    */
   private void execute(Request request) {
     Prepare prepare = request.prepare();
+    // The low-water marks can pass a waiting request. Its decision is then ignored as a duplicate.
+    if (log.outcome(prepare.id()).isPresent()) {
+      lockQueue.release(prepare.id());
+      return;
+    }
     long latest = log.replies().lastNumber(prepare.session());
     if (latest == prepare.number()) {
       lockQueue.release(prepare.id());

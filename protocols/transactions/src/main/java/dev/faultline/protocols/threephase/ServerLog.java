@@ -149,7 +149,8 @@ final class ServerLog {
 
   /** Returns whether a transaction committed, if known. A forgotten one is presumed aborted. */
   Optional<Boolean> outcome(Txid id) {
-    // A prepare request that waited for locks can get its vote after the mark has passed it.
+    // A late prepare request can get its vote after this server announced a mark above it. That
+    // transaction cannot commit, but it must still be finished to release its locks.
     return forgotten.isAbove(id) && !votes.containsKey(id)
         ? Optional.of(false)
         : holdings.outcome(id);

@@ -92,7 +92,7 @@ final class TerminationProtocol {
     }
   }
 
-  /** Handles a coordinator that has lost the transaction in a crash. */
+  /** Handles a coordinator that no longer knows the transaction. */
   void orphan(NodeId coordinator, Txid id) {
     InDoubtTransaction doubt = doubts.get(id);
     if (doubt != null && !doubt.orphan && coordinator.equals(doubt.vote.coordinator())) {

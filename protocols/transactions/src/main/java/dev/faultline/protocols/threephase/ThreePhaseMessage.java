@@ -80,7 +80,7 @@ public sealed interface ThreePhaseMessage {
   /** Phase 3: the decision. */
   record Decision(Txid id, boolean commit) implements ToParticipant {}
 
-  /** The coordinator has lost the transaction in a crash. */
+  /** The coordinator has lost the transaction in a crash, or has dropped its outcome. */
   record Forgotten(Txid id) implements ToParticipant {}
 
   /** A new coordinator asks for a participant's state. */

@@ -22,6 +22,7 @@ import java.util.List;
 public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   private final Context<ThreePhaseMessage> context;
   private final List<NodeId> servers;
+  private final List<NodeId> peers;
   private final ServerLog log;
   private final FailureDetector detector;
   private final PreCommitPhase preCommitPhase;
@@ -29,6 +30,9 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   private final Participant participant;
   private final OutcomeCollector collector;
   private final boolean announcesMarks;
+
+  /** The heartbeat that all peers get in the current tick. */
+  private ThreePhaseMessage currentHeartbeat = new Heartbeat();
 
   /**
    * @param servers all servers, including this one
@@ -42,20 +46,19 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     int compactEvery = config.compactEvery().orElse(0);
     this.context = context;
     this.servers = servers;
+    this.peers = servers.stream().filter(server -> !server.equals(context.self())).toList();
     this.log = new ServerLog(context.disk(), compactEvery, servers.size());
     this.detector =
         new FailureDetector(
-            context,
-            servers.stream().filter(server -> !server.equals(context.self())).toList(),
-            config.heartbeats(),
-            this::sendHeartbeat,
-            this::onSuspected);
+            context, peers, config.heartbeats(), this::sendHeartbeat, this::onSuspected);
     this.preCommitPhase = new PreCommitPhase(context, config.patience(), rules);
     ThreePhaseServerContext server =
         new ThreePhaseServerContext(context, config, rules, log, detector, preCommitPhase);
     this.coordinator = new Coordinator(server, shards);
     this.participant = new Participant(server);
-    this.collector = new OutcomeCollector(context.self(), shards.participants(), log, coordinator);
+    this.collector =
+        new OutcomeCollector(
+            context.self(), servers.size(), shards.participants(), log, coordinator);
     this.announcesMarks = compactEvery > 0 && servers.contains(context.self()); // not a spare
   }
 
@@ -84,10 +87,12 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     return (log.life() - 1) * servers.size() + servers.indexOf(context.self()) + 1;
   }
 
+  /** Each tick calls this for all peers in order, so the marks are computed only for the first. */
   private void sendHeartbeat(NodeId to) {
-    Heartbeat heartbeat = new Heartbeat();
-    context.send(
-        to, announcesMarks ? new HeartbeatWithMarks(heartbeat, collector.announce()) : heartbeat);
+    if (announcesMarks && to.equals(peers.getFirst())) {
+      currentHeartbeat = new HeartbeatWithMarks(new Heartbeat(), collector.announce());
+    }
+    context.send(to, currentHeartbeat);
   }
 
   private void onSuspected(NodeId server) {
@@ -126,7 +131,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     }
   }
 
-  private record View(long coordinates, Participant.View participant) {}
+  record View(long coordinates, Participant.View participant) {}
 
   @Override
   public Record view() {

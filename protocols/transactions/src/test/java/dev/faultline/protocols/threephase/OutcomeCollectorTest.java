@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Answer;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Decision;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Prepare;
+import dev.faultline.protocols.threephase.ThreePhaseMessage.Yes;
 import dev.faultline.protocols.transactions.TxnOperation.Update;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
+import dev.faultline.protocols.transactions.commitment.LockPolicy;
 import dev.faultline.testkit.Settings;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +16,11 @@ import org.junit.jupiter.api.Test;
 
 /** With compaction on, outcomes are dropped, but never one that a participant still needs. */
 class OutcomeCollectorTest {
+  private static final ThreePhaseConfig COMPACTING =
+      Settings.with(ThreePhaseConfig.DEFAULT, "compactEvery", Optional.of(100));
+
   private static ThreePhaseStory story() {
-    return new ThreePhaseStory(
-            3, Settings.with(ThreePhaseConfig.DEFAULT, "compactEvery", Optional.of(100)))
+    return new ThreePhaseStory(3, COMPACTING)
         .strictDisk()
         .at(9, "c1", new Update(List.of(), List.of("k1", "k2"), "v"))
         .begin();
@@ -51,6 +55,42 @@ class OutcomeCollectorTest {
         story().delay(470, Prepare.class, "n1", "n3").lose(Answer.class, "n1", "c1").runUntil(500);
     assertThat(story.ended("n2")).contains(false);
     assertThat(story.facts("n3", VotedYes.class)).isEmpty();
+    assertThat(story.violated()).isEmpty();
+  }
+
+  @Test
+  void aTransactionThatIsForgottenWhileItWaitsForALockGetsNoVote() {
+    ThreePhaseStory story =
+        new ThreePhaseStory(3, Settings.with(COMPACTING, "locks", LockPolicy.TIME_LIMIT))
+            .at(9, "c1", new Update(List.of(), List.of("k2"), "waits"))
+            .at(189, "c2", new Update(List.of(), List.of("k2"), "holds"))
+            .begin();
+    // T1.2 overtakes T1.1, and holds the lock until n3 asks for the lost decision at 391 ms.
+    story.delay(185, Prepare.class, "n1", "n3").lose(Decision.class, "n1", "n3").runUntil(200);
+    // T1.1 times out at 210 ms, and the marks pass it before its decision arrives.
+    story.delay(150, Decision.class, "n1", "n3").lose(Answer.class, "n1", "c1").runUntil(380);
+    assertThat(story.participant("n3").waiting()).isOne();
+
+    story.runUntil(500);
+    assertThat(story.facts("n3", VotedYes.class))
+        .extracting(vote -> vote.id().toString())
+        .containsExactly("T1.2");
+    assertThat(story.participant("n3")).isEqualTo(new Participant.View(0, 0, 0));
+    assertThat(story.violated()).isEmpty();
+  }
+
+  @Test
+  void aVoteBelowTheAnnouncedMarkIsStillFinished() {
+    ThreePhaseStory story = story().delay(360, Prepare.class, "n1", "n3").runUntil(100);
+    // The transaction times out at 210 ms. The mark of n3 passes it before the prepare request
+    // arrives, but that of n2 waits for a slow sync, so n3 forgets only after it has voted.
+    story.cut(2_000, "n1 n2 n3", "c1").slowDisk(300, "n2", 400);
+    story.lose(Decision.class, "n1", "n3").lose(Yes.class, "n3", "n1").runUntil(550);
+    assertThat(story.participant("n3")).isEqualTo(new Participant.View(1, 1, 0));
+
+    story.runFor(500);
+    assertThat(story.ended("n3")).contains(false);
+    assertThat(story.participant("n3")).isEqualTo(new Participant.View(0, 0, 0));
     assertThat(story.violated()).isEmpty();
   }
 }

@@ -35,6 +35,10 @@ final class ThreePhaseStory extends Story<ThreePhaseStory> {
     return new ThreePhaseProtocol().deploy(config, servers(), Optional.empty());
   }
 
+  Participant.View participant(String server) {
+    return ((ThreePhaseNode.View) viewOf(server)).participant();
+  }
+
   /** How the first transaction ended at a server; empty as long as that is open. */
   Optional<Boolean> ended(String server) {
     return ended(server, "T1.1");

@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
  * host health. Source: Envoy, "Priority levels" and "Panic threshold".
  */
 record PriorityLoad(int percent, boolean panics) {
-  /** The hosts of a level. Draining and unavailable ones do not count towards panic mode. */
+  /**
+   * The hosts of a level. {@code draining} includes those that a passive check has taken out;
+   * unlike unhealthy and ejected hosts, they do not count towards panic mode.
+   */
   record HostCounts(int hosts, int healthy, int draining) {
     int serving() {
       return hosts - draining;

@@ -29,9 +29,10 @@ final class LatestStepReportIndex {
   private boolean currentIsNew;
   private @Nullable Sighting replaced;
 
-  /** Adds a report, and returns false if it only repeats one from before a restart. */
+  /** Adds a report, and returns false if it only repeats an earlier one, as after a restart. */
   boolean add(OfService report, Sighting seen) {
-    if (!seen.equals(current)) {
+    // By identity: the invariants share a report's sighting, and an event can repeat a report.
+    if (seen != current) {
       current = seen;
       currentIsNew = report.line() > lastEntries.getOrDefault(seen.node(), 0L);
       if (currentIsNew) {

@@ -68,6 +68,7 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     }
   }
 
+  /** {@code facts} must list every class of fact that {@code progress} reads. */
   public RequestIdempotencyInvariant(
       String protocol,
       List<Class<? extends Fact>> facts,

@@ -19,12 +19,21 @@ class LatestStepReportIndexTest {
     OfService done = Reports.did(1, Reports.BILL, "open");
     OfService undone = Reports.undid(2, Reports.BILL, "open");
     index.add(done, seen(done, 1));
+    Sighting first = seen(undone, 2);
+    Sighting again = seen(undone, 3);
     for (int invariant = 0; invariant < 2; invariant++) {
-      assertThat(index.add(undone, seen(undone, 2))).isTrue();
+      assertThat(index.add(undone, first)).isTrue();
       assertThat(index.replaced()).contains(seen(done, 1));
     }
     for (int invariant = 0; invariant < 2; invariant++) {
-      assertThat(index.add(undone, seen(undone, 3))).as("repeated after a restart").isFalse();
+      assertThat(index.add(undone, again)).as("repeated after a restart").isFalse();
     }
+  }
+
+  @Test
+  void anEqualReportInTheSameEventIsNotNew() {
+    OfService done = Reports.did(1, Reports.BILL, "open");
+    assertThat(index.add(done, seen(done, 1))).isTrue();
+    assertThat(index.add(done, seen(done, 1))).isFalse();
   }
 }
