@@ -22,6 +22,7 @@ import org.jfree.chart.plot.XYPlot;
  * faults. Each run has its own colour and line width, so overlapping lines stay visible.
  */
 final class ComparisonChart {
+  /** The size of the colour-blind-safe palette. */
   static final int MAX_RUNS = 6;
 
   private static final List<Color> COLORS =

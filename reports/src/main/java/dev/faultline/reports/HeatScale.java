@@ -24,7 +24,7 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
         switch (measure) {
           case QUEUE -> logarithmic(greatest);
           case UTILISATION -> linear(1);
-          // Up to twice the mean at least, so that both higher and lower rates stand out.
+          // The scale reaches at least twice the mean, so higher and lower rates both stand out.
           case REQUESTS -> linear(Math.max(0.1, Math.max(greatest, 2 * mean(grids))));
         });
   }

@@ -259,7 +259,7 @@ final class HistoryPartition<S, O, R> {
     return produced[i] <= VARIES;
   }
 
-  /** Returns whether the operation is a blind write of a value that no client ever read. */
+  /** Returns whether the operation blindly writes an {@linkplain #isIndistinct unseen} state. */
   boolean isInterchangeable(int i) {
     return produced[i] == indistinctId
         && produced[i] != NONE

@@ -25,7 +25,7 @@ final class StateProducerIndex<S> {
 
   private final Function<S, List<Integer>> authors;
 
-  /** Caches {@link #varyingProducers} by state. */
+  /** Caches {@link #varyingProducers} by state, because the lookup may be slow and is repeated. */
   private int[] varyingCache;
 
   /**

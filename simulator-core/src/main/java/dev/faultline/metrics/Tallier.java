@@ -57,6 +57,7 @@ public final class Tallier implements Counter {
     add(entry);
   }
 
+  /** Counts an operation that has ended; operations must be added in order of completion. */
   public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due >= period.until()) {

@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
  * is only called when the estimate is so close to an integer that its error could matter.
  */
 final class FastMath {
-  /** Estimates this close to an integer are distrusted; their relative error is 10 times lower. */
+  /**
+   * The relative margin within which an estimate is too close to an integer to be trusted. An
+   * estimate's relative error is less than a tenth of this.
+   */
   private static final double TOLERANCE = 1e-12;
 
   private static final int STEP_BITS = 7;

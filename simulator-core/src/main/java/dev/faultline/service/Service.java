@@ -10,7 +10,6 @@ import dev.faultline.values.RecordShape;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -235,7 +234,7 @@ public interface Service {
 
     /** Returns the fields of its operations, in order. */
     public List<Field> fields() {
-      return Arrays.stream(type.getRecordComponents()).map(Field::of).toList();
+      return RecordShape.of(type).components().stream().map(Field::of).toList();
     }
 
     /** The values of an operation's fields, in their order. */

@@ -35,7 +35,7 @@ final class GoodputRecoveryCheck {
   /** The goodput windows to measure before reporting a violation, unless the user set the limit. */
   private static final int MIN_WINDOWS = 10;
 
-  /** Multiplies the time to drain a backlog, which can take 14 times as long under heavy load. */
+  /** Multiplies a backlog's drain time; a nearly saturated server needs 14 times that or more. */
   private static final int BACKLOG_FACTOR = 25;
 
   private final Simulation simulation;

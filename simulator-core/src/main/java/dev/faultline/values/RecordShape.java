@@ -86,6 +86,10 @@ public final class RecordShape {
               .unreflect(component.getAccessor())
               .asType(MethodType.methodType(result, Object.class));
       if (component.isAnnotationPresent(Inline.class)) {
+        if (!component.getType().isRecord() || component.getType() == type) {
+          throw new IllegalArgumentException(
+              type.getName() + "." + component.getName() + ": @Inline needs another record");
+        }
         RecordShape inner = of(component.getType());
         make = MethodHandles.collectArguments(make, flattened.size(), inner.constructor);
         flattened.addAll(inner.components());

@@ -37,7 +37,10 @@ public final class SimulatedWorkers<J> implements Workers<J> {
 
   private record QueuedJob<J>(J job, long since, long timeout) {}
 
-  /** Creates one incarnation's pool; {@code requireAlive} throws if that incarnation has ended. */
+  /**
+   * Creates one incarnation's pool; {@code requireAlive} throws if that incarnation may not act.
+   * The meter belongs to the machine and outlives the pool.
+   */
   public SimulatedWorkers(
       WorkHost host,
       Engine engine,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.faultline.check.Model;
 import dev.faultline.fixtures.Accounts;
 import dev.faultline.fixtures.Accounts.Move;
 import dev.faultline.fixtures.Accounts.Sum;
@@ -15,9 +16,13 @@ import dev.faultline.service.KvOperation.Get;
 import dev.faultline.service.KvOperation.Put;
 import dev.faultline.service.Service.Field;
 import dev.faultline.service.Service.Kind;
+import dev.faultline.values.Inline;
+import dev.faultline.values.Share;
+import dev.faultline.values.Spelled;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +133,23 @@ class ServicesTest {
     assertThat(new Accounts().simpler(new Sum(List.of("a", "b"))))
         .containsExactly(new Sum(List.of("b")), new Sum(List.of("a")));
     assertThat(new Accounts().simpler(new Sum(List.of("a")))).isEmpty();
+  }
+
+  @Test
+  void anOperationShrinksToAKindWithInlinedAndRespelledFields() {
+    record Place(@Spelled("in") String shelf) {}
+    record Look(@Inline Place place) {}
+    record Stock(@Spelled("in") String shelf, String item) {}
+    record Shelves(String name, String about, List<Kind> kinds, Optional<Model<?, ?, ?>> model)
+        implements Service {}
+    Share half = Share.parse("50%");
+    Kind look = Kind.reading("look", Look.class, half, any -> new Look(new Place("top")));
+    Kind stock = new Kind("stock", Stock.class, false, half, any -> new Stock("top", "tea"));
+    Service service = new Shelves("shelves", "", List.of(look, stock), Optional.empty());
+
+    assertThat(look.fields()).extracting(Field::name).containsExactly("in");
+    assertThat(service.simpler(new Stock("top", "tea")))
+        .containsExactly(new Look(new Place("top")));
   }
 
   @ParameterizedTest(name = "{0} {1} {2}")

@@ -108,9 +108,10 @@ record WindowedMetricsData(
   }
 
   private static Window window(long due, Optional<Latency> latency) {
-    Latency known = latency.orElse(new Latency(0, 0, 0, 0, 0, 0));
-    return new Window(
-        due, known.count(), micros(known.p50()), micros(known.p99()), micros(known.max()));
+    return latency
+        .map(
+            of -> new Window(due, of.count(), micros(of.p50()), micros(of.p99()), micros(of.max())))
+        .orElse(new Window(due, 0, 0, 0, 0));
   }
 
   private static Curve curve(LoadCurve curve) {

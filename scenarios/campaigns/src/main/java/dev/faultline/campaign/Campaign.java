@@ -130,7 +130,7 @@ public final class Campaign {
   }
 
   private SeedRun run(Vigil vigil, Trial trial) {
-    SeedRun run = runner.watchedBy(vigil).run(trial.scenario(), trial.observer());
+    SeedRun run = runner.alsoWatchedBy(vigil).run(trial.scenario(), trial.observer());
     if (Reserve.isNeededAfter(run.result())) {
       crew.dismiss();
     }

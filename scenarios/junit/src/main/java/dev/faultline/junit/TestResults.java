@@ -107,6 +107,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     Seeds left = new Seeds(seeds.first() + done, seeds.count() - done);
     CampaignSettings settings =
         new CampaignSettings(left, Optional.empty(), 1, OptionalLong.empty(), timeout);
+    failedRun = null;
     CampaignResult result =
         LastWords.during(
             () -> Campaign.runUntil(settings, strategy, runner, this::count), this::exitMessage);
@@ -119,6 +120,8 @@ final class TestResults extends AbstractSpliterator<TestResult> {
           throw seeds.count() == 1
               ? WatchdogTaskRunner.unchecked(thrown)
               : new IllegalStateException("seed " + seed + " could not be run: " + thrown, thrown);
+      case CampaignEnd.Broke broke when failedRun == null && next <= seeds.last() ->
+          Optional.of(failure(next - 1, "out of memory, so the later seeds were not run"));
       case CampaignEnd.Interrupted interrupted ->
           throw new IllegalStateException("the test was interrupted");
       default -> Optional.ofNullable(failedRun).map(run -> failure(next - 1, text.of(run)));

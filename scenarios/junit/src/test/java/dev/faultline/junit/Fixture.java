@@ -61,7 +61,7 @@ final class Fixture {
     @SimulationTest(
         scenario = FORGOTTEN_VOTE,
         seeds = 3,
-        set = {"system.flaw=null", "duration=1s", "expect=violation"})
+        set = {"system.flaw=null", "duration=1s", "expect={violation: exception}"})
     void findsNone(SimulationReport report) {
       assertThat(report.counts().passed()).isEqualTo(3);
       assertThat(report.failed()).containsExactly(1L, 2L, 3L);
@@ -103,6 +103,26 @@ final class Fixture {
           .patience(Duration.ofMillis(200))
           .seeds(5)
           .tests();
+    }
+  }
+
+  static class ExpectedOutOfMemory {
+    @TestFactory
+    Stream<DynamicTest> endsAtTheFirstSeed() {
+      return Simulations.of(new ProbeProtocol())
+          .with(
+              "system.config.behaviour=hoarding", "fuzz.faults=[]", "expect={violation: exception}")
+          .seeds(5)
+          .tests();
+    }
+  }
+
+  static class Interrupted {
+    @TestFactory
+    Stream<DynamicTest> isInterrupted() {
+      Stream<DynamicTest> tests = Simulations.of(new RaftProtocol()).seeds(1000).tests();
+      Thread.currentThread().interrupt();
+      return tests;
     }
   }
 

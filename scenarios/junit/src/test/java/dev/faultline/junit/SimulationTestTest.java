@@ -55,6 +55,20 @@ class SimulationTestTest {
   }
 
   @Test
+  void seedsThatAreNotRunAfterAnExpectedOutOfMemoryErrorFailTheTest() {
+    assertThat(Invocations.of(Fixture.ExpectedOutOfMemory.class).getLast().failure())
+        .contains("out of memory, so the later seeds were not run");
+  }
+
+  @Test
+  void anInterruptedTestFails() {
+    List<Invocation> invocations = Invocations.of(Fixture.Interrupted.class);
+    Thread.interrupted();
+
+    assertThat(invocations.getLast().failure()).contains("the test was interrupted");
+  }
+
+  @Test
   void theCommandsOfAFailureReplayItAndMakeItSmall() throws IOException, InterruptedException {
     String message = Invocations.of(Fixture.Factory.class).getFirst().failure().orElseThrow();
 

@@ -43,7 +43,7 @@ final class OperationCodec implements Form<PlannedOperation> {
   private static <R extends Record> OneOfForm<Record> with(
       String name, String about, Class<R> type, OneOfForm<Record> kinds, Forms forms) {
     RecordForm<R> form = forms.record(type);
-    for (RecordComponent component : type.getRecordComponents()) {
+    for (RecordComponent component : RecordShape.of(type).components()) {
       if (component.getType() == List.class) {
         // A list may be omitted; the record's constructor rejects an empty one if necessary.
         form = form.orElse(RecordShape.key(component), List.of());

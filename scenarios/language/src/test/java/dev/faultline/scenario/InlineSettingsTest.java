@@ -82,6 +82,15 @@ class InlineSettingsTest {
         .withMessageEndingWith("has the key clientRetry twice");
   }
 
+  @Test
+  void onlyARecordCanBeInlined() {
+    record Wrong(@Inline Duration retry) {}
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RecordShape.of(Wrong.class))
+        .withMessageEndingWith("Wrong.retry: @Inline needs another record");
+  }
+
   private record Cluster(DeploymentSpec<String> spec) implements DeclaredDeployment<String> {}
 
   private static final class Batching extends DeclaredProtocol<Config> {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The settings of the protocol {@code balancer}. Those that have no effect cause a warning. */
+/** The settings of the load balancing protocol. Those that have no effect cause a warning. */
 public record BalancerConfig(
     @About(
             "The load balancing policy: random, round-robin, weighted-random, "

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A listener for a {@link FuzzCampaign}, which can also cancel it. The campaign writes no files; a
- * listener that stores results as they arrive loses nothing if the process is killed.
+ * A listener for a {@link FuzzCampaign}, which can also cancel it. The campaign stores no results;
+ * a listener that stores results as they arrive loses nothing if the process is killed.
  */
 public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
   /** Receives a warning about the plan, before the search starts. */

@@ -23,8 +23,13 @@ public final class SeedRunner {
     this.vigil = vigil;
   }
 
-  /** Returns a copy that also reports each run to this listener, such as a watchdog. */
+  /** Returns a copy that reports each run to this listener, such as a watchdog, and to no other. */
   public SeedRunner watchedBy(Vigil other) {
+    return new SeedRunner(protocols, other);
+  }
+
+  /** Returns a copy that reports each run to this listener too. */
+  public SeedRunner alsoWatchedBy(Vigil other) {
     return new SeedRunner(
         protocols,
         (scenario, simulation) -> {

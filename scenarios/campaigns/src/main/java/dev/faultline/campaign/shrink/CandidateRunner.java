@@ -45,6 +45,7 @@ final class CandidateRunner {
   /** The run limit of the current phase of shrinking. */
   private long limit;
 
+  /** The thread's CPU time, in nanoseconds, at which the current phase ends. */
   private long deadline;
 
   private long runs;

@@ -25,6 +25,7 @@ record DefaultFuzzRanges(double timeScaleNanos) {
   /** The time scale for a configuration without timeouts. */
   private static final Duration DEFAULT_TIME_SCALE = Duration.ofMillis(100);
 
+  // The bounds of the time scale for any other configuration.
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration LONGEST = Duration.ofSeconds(2);
 

@@ -27,7 +27,7 @@ import java.util.Optional;
  * pauses servers.
  */
 final class TimingAssumptionLimiter {
-  /** A disk sync gets this fraction of the tolerated pause, as it may wait for another sync. */
+  /** This many disk syncs fit into the tolerated pause, as one may have to wait for another. */
   private static final int SYNCS_PER_PAUSE = 8;
 
   /** The input for which {@code Distribution.sample} returns the median: 2^63, unsigned. */

@@ -16,6 +16,7 @@ final class MembershipPredictor {
   private final List<NodeId> initial;
   private final List<FaultWindow> commands;
 
+  /** The windows must be sorted by start time. */
   MembershipPredictor(List<NodeId> initial, List<FaultWindow> windows) {
     this.initial = initial;
     this.commands =

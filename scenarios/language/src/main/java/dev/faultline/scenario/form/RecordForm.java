@@ -10,7 +10,6 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,7 +56,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
   RecordForm<R> defaults(R record) {
     for (RecordComponent component : shape.components()) {
       Object value = get(component, record);
-      if (!(value instanceof Optional<?> optional && optional.isEmpty())) {
+      if (value != null && !value.equals(Optional.empty())) {
         defaults.put(key(component), value);
       }
     }
@@ -121,7 +120,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
       Object value = get(component, record);
       Object given = isSection(component) ? value : unwrap(value);
       String key = key(component);
-      if (given != null && !(List.of().equals(value) && value.equals(defaults.get(key)))) {
+      if (given != null && !(List.of().equals(value) && List.of().equals(defaults.get(key)))) {
         entries.add(Tree.entry(key, form(component).write(given)));
       }
     }
@@ -219,9 +218,8 @@ public final class RecordForm<R extends Record> implements Form<R> {
         : component.getGenericType();
   }
 
-  Object get(RecordComponent component, Record record) {
-    int index = shape.components().indexOf(component);
-    return Objects.requireNonNull(shape.readAsDeclared(record, index), component.getName());
+  @Nullable Object get(RecordComponent component, Record record) {
+    return shape.readAsDeclared(record, shape.components().indexOf(component));
   }
 
   /** Creates the record. Only an {@link IllegalArgumentException} means that a value is invalid. */

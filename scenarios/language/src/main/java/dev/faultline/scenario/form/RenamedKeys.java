@@ -26,7 +26,7 @@ public record RenamedKeys(SortedMap<String, String> currentByFormer) {
   private static final Map<String, String> ORDERS =
       Map.of("patience", "timeout", "opening", "initialBalance", "sticks", "undoFails");
 
-  /** Maps former to current key names, for each class or package below {@code dev.faultline}. */
+  /** Former to current keys, by class or package below {@code dev.faultline}; never a user's. */
   private static final Map<String, Map<String, String>> TABLE =
       Map.ofEntries(
           Map.entry("scenario.Scenario", Map.of("chance", "randomness")),

@@ -8,6 +8,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -57,7 +58,9 @@ record VariantCodec<T>(String name, EnumForm<T> words, OneOfForm<T> mappings) im
     RecordComponent component = record.component(record.names().getFirst());
     return record
         .form(record.names().getFirst())
-        .as(value -> record.make(value), made -> record.get(component, made));
+        .as(
+            value -> record.make(value),
+            made -> Objects.requireNonNull(record.get(component, made)));
   }
 
   @Override
