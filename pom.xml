@@ -409,7 +409,7 @@
             <excludedGroups>${faultline.skippedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <!-- No word about missing loggers: Faultline logs nothing. -->
+              <!-- Libraries under test need not warn of a missing logger. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
               <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
             </systemPropertyVariables>

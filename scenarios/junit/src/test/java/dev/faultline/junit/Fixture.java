@@ -110,8 +110,8 @@ final class Fixture {
     @TestFactory
     Stream<DynamicTest> endsAtTheFirstSeed() {
       return Simulations.of(new ProbeProtocol())
-          .with(
-              "system.config.behaviour=hoarding", "fuzz.faults=[]", "expect={violation: exception}")
+          .with("system.config.behaviour=hoarding", "expect={violation: exception}")
+          .swarm(false)
           .seeds(5)
           .tests();
     }

@@ -16,18 +16,17 @@ public record ConsensusConfig(
         Quorum quorum,
     @About(
             "How long a proposer waits for a group's leader before it tries the next"
-                + " member; at least 5ms and below timeout. Each of the first three consecutive"
+                + " member; at least 5ms and below timeout, and each of the first three consecutive"
                 + " timeouts doubles it. On a slow network the default is three round trips.")
         Duration groupPatience,
     @About(
             "How long a proposer waits for enough groups before its next ballot; at least"
-                + " 5ms. Each of the first three timeouts doubles it. On a slow network the"
+                + " 5ms, and each of the first three timeouts doubles it. On a slow network the"
                 + " default is four round trips.")
         Duration patience,
     @About(
             "How long a proposer waits after a refusal before its next ballot, randomized"
-                + " each time; each of the next three refusals doubles it. A range at least 5ms"
-                + " wide. On a slow network the default is four round trips wide.")
+                + " each time; each of the next three refusals doubles it; a range at least 5ms wide. On a slow network the default is four round trips wide.")
         DurationRange backOff,
     @About(
             "How long a client waits for a response before it tries another server; above"

@@ -26,7 +26,7 @@ public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Dura
   public static final String SNAPSHOTS =
       "The number of commands that a log server executes between snapshots; 0 for no snapshots.";
   public static final String CLIENT_RETRY =
-      "How long a client waits for a response before it retries; at least 1ms. With a log, each timeout doubles the wait, up to eight times this value. On a slow network the default is three round trips.";
+      "How long a client waits for a response before it retries; at least 1ms, and with a log each timeout doubles the wait, up to eight times this value. On a slow network the default is three round trips.";
 
   private static final int SNAPSHOT_CHUNK = 64;
 

@@ -23,14 +23,12 @@ public record PaxosConfig(
     @About("Whether proposers contact one quorum, and the others only after a timeout.")
         boolean thrifty,
     @About(
-            "How long a proposer waits for a quorum before its next ballot; at least 5ms."
-                + " Each of the first three timeouts doubles it. On a slow network the default is"
+            "How long a proposer waits for a quorum before its next ballot; at least 5ms, and each of the first three timeouts doubles it. On a slow network the default is"
                 + " two round trips.")
         Duration patience,
     @About(
             "How long a proposer waits after a refusal before its next ballot, randomized"
-                + " each time; each of the next three refusals doubles it. A range at least 5ms"
-                + " wide. On a slow network the default is two round trips wide.")
+                + " each time; each of the next three refusals doubles it; a range at least 5ms wide. On a slow network the default is two round trips wide.")
         DurationRange backOff,
     @About(
             "How long a client waits for a response before it tries another proposer;"

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The configuration of a lock that expires after a fixed lease. */
 public record TimedLockConfig(
     @About(
-            "How long a server keeps a lock that is not released; 10ms to 24h. Holders leave the last quarter unused as a safety margin. On a slow network the default is twenty round trips.")
+            "How long a server keeps a lock that is not released; 10ms to 24h, and holders leave the last quarter unused as a safety margin. On a slow network the default is twenty round trips.")
         Duration lease,
     @About(
             "How long a client waits before it retries a lock that it did not get; drawn at random for each retry.")

@@ -25,7 +25,7 @@ public record ChoreographyConfig(
         Duration patience,
     @About(
             "The backoff before services and the broker resend an event, first..longest; above"
-                + " 0. It doubles with each retry. On a slow network the default begins with three"
+                + " 0, and doubled with each retry. On a slow network the default begins with three"
                 + " round trips.")
         DurationRange retry,
     @About(WorkflowConfig.ABOUT_ATTEMPTS) int attempts,

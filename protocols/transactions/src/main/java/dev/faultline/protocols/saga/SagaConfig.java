@@ -25,8 +25,7 @@ public record SagaConfig(
                 + " On a slow network the default is eight round trips.")
         Duration patience,
     @About(
-            "The orchestrator's backoff before it retries a request, first..longest; above 0."
-                + " It doubles with each retry. On a slow network the default begins with three round"
+            "The orchestrator's backoff before it retries a request, first..longest; above 0, and doubled with each retry. On a slow network the default begins with three round"
                 + " trips.")
         DurationRange retry,
     @About(WorkflowConfig.ABOUT_ATTEMPTS) int attempts,

@@ -25,7 +25,7 @@ public record ThreePhaseConfig(
     @About(
             "How long a server may be silent before it is suspected; longer than heartbeat. The"
                 + " system is safe while message delays and pauses stay within a quarter of the"
-                + " difference. On a slow network the default is eight round trips; where it would be"
+                + " difference; on a slow network the default is eight round trips; where it would be"
                 + " too short, five heartbeats.")
         Duration silence,
     @About("How long a client backs off before it retries an aborted transaction.")
