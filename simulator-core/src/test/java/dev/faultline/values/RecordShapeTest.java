@@ -52,6 +52,19 @@ class RecordShapeTest {
   }
 
   @Test
+  @DisplayName("several inlined records are flattened in the order of their declaration")
+  void severalInlined() {
+    record Range(int from, int to) {}
+    record Outer(@Inline Range range, String name, @Inline Positive limit) {}
+    RecordShape shape = RecordShape.of(Outer.class);
+    Outer outer = new Outer(new Range(1, 2), "three", new Positive(4));
+
+    assertThat(shape.make(1L, 2L, "three", 4L)).isEqualTo(outer);
+    assertThat(shape.name(3)).isEqualTo("value");
+    assertThat(shape.read(outer, 3)).isEqualTo(4L);
+  }
+
+  @Test
   @DisplayName("what the constructor refuses gives no copy")
   void refused() {
     RecordShape shape = RecordShape.of(Positive.class);

@@ -77,6 +77,17 @@ class DeclarationsTest {
   }
 
   @Test
+  void mustSeeDeclaresARequiredGoalAndMaySeeAnOptionalOne() {
+    Cluster cluster =
+        new Cluster(
+            new DeploymentSpec<String>("example")
+                .mustSee("written", Version.class)
+                .maySee("rewritten", Version.class));
+
+    assertThat(cluster.sometimes()).map(Sometimes::required).containsExactly(true, false);
+  }
+
+  @Test
   void aFlawSelectsItsRules() {
     assertThat(deploy(Optional.of("X1")).node(new FakeContext<>("n1")))
         .isEqualTo(new Named("flawed"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.node.Context;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +14,7 @@ class DurableStateTest {
 
   /** Replaying a change twice, or not at all, gives a wrong sum. */
   private static final class Adder extends DurableServer<Long, Long> {
+    private final List<String> hooks = new ArrayList<>();
     private long sum;
 
     Adder(Context<Long> context, int compactEvery) {
@@ -27,6 +29,16 @@ class DurableStateTest {
     @Override
     protected List<Long> snapshot() {
       return List.of(sum);
+    }
+
+    @Override
+    protected void starting() {
+      hooks.add("starting with " + sum);
+    }
+
+    @Override
+    protected void recovered() {
+      hooks.add("recovered " + sum);
     }
 
     @Override
@@ -85,6 +97,15 @@ class DurableStateTest {
     context.fakeDisk().wal().damage(3);
 
     assertThat(restart(3).sum).isEqualTo(3);
+  }
+
+  @Test
+  void startingRunsBeforeRecoveryEvenIfRecoveryFails() {
+    add(restart(3), 3);
+    assertThat(restart(3).hooks).containsExactly("starting with 0", "recovered 3");
+
+    context.fakeDisk().wal().damage(3);
+    assertThat(restart(3).hooks).containsExactly("starting with 0");
   }
 
   @Test

@@ -59,6 +59,23 @@ class ReplyCacheTest {
   }
 
   @Test
+  void aSessionIsKeptUntilHalfTheCapacityHasCompletedAfterIt() {
+    for (int earlier = 0; earlier < 10; earlier++) {
+      ReplyCache<String> ten = new ReplyCache<>(10);
+      ten.complete(id("c1", 1), "first");
+      for (int i = 0; i < earlier; i++) {
+        ten.complete(id("earlier" + i, 1), "other");
+      }
+      ten.complete(id("c1", 2), "second");
+      for (int i = 0; i < 4; i++) {
+        ten.complete(id("later" + i, 1), "other");
+      }
+
+      assertThat(ten.reply(id("c1", 2))).as("%d earlier sessions", earlier).contains("second");
+    }
+  }
+
+  @Test
   void snapshotsKeepTheOrderOfFirstCompletionWhileThereIsRoom() {
     ReplyCache<String> large = new ReplyCache<>();
     large.complete(id("c1", 1), "a");

@@ -54,6 +54,15 @@ class RpcClientTest {
   }
 
   @Test
+  void staysWithAServerThatRepliesToTheFirstAttempt() {
+    client.invoke("a", outcomes::add);
+    client.receive(SERVERS.getFirst(), new Reply(id(1), "done"));
+    client.invoke("b", outcomes::add);
+
+    assertThat(receivers()).containsExactly("n1", "n1");
+  }
+
+  @Test
   void ignoresRepliesToEarlierRequestsAndIncarnations() {
     client.start();
     client.invoke("a", outcomes::add);

@@ -107,6 +107,11 @@ class FuzzCampaignTest {
         log);
   }
 
+  private static CampaignDeterminismChecker failingCanary() {
+    return new CampaignDeterminismChecker(
+        PROTOCOLS, List.of("no-such-command"), List.of(), run -> "");
+  }
+
   @Test
   void aCorrectProtocolPasses() {
     FuzzResult result = run(CORRECT, 20, List.of(), Optional.empty());
@@ -147,15 +152,26 @@ class FuzzCampaignTest {
 
   @Test
   void aCanaryThatCannotRunLeavesTheCampaignUndecided() {
-    CampaignDeterminismChecker canary =
-        new CampaignDeterminismChecker(PROTOCOLS, List.of("no-such-command"), List.of(), run -> "");
-
-    FuzzResult result = run(CORRECT, 2, List.of(), Optional.of(canary));
+    FuzzResult result = run(CORRECT, 2, List.of(), Optional.of(failingCanary()));
 
     assertThat(result.verdict().verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(result.verdict().doubts())
         .contains("the runs could not be compared with a second JVM");
     assertThat(log.calls).endsWith("0 ready", "comparing", "canary failed");
+  }
+
+  @Test
+  void aCanaryThatCannotRunDoesNotMeetAnExpectationOfUndecided() {
+    Scenario undecided =
+        LOADER.parse(
+            "duration: 2s\nsystem: { protocol: raft, nodes: 3 }\nworkload: {}\nexpect: undecided",
+            "undecided",
+            List.of());
+
+    FuzzResult result = run(undecided, 2, List.of(), Optional.of(failingCanary()));
+
+    assertThat(result.verdict().verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(result.asExpected()).isFalse();
   }
 
   @Test
