@@ -8,6 +8,7 @@ import dev.faultline.node.OwnThread;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -55,18 +56,21 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
    * Returns the protocol's default configuration. Unlike the other methods, this one has no
    * fallback value.
    *
-   * @throws IllegalArgumentException if the protocol throws or returns null
+   * @throws IllegalArgumentException if the protocol throws, or returns null or an unusable record
    */
   @Override
   public C defaults() {
     ContractViolations violations = new ContractViolations();
-    return violations
-        .call(
-            protocol,
-            "defaults",
-            () -> Optional.ofNullable(protocol.defaults()),
-            Optional.<C>empty())
-        .orElseThrow(() -> new IllegalArgumentException(why(violations)));
+    C defaults =
+        violations
+            .call(
+                protocol,
+                "defaults",
+                () -> Optional.ofNullable(protocol.defaults()),
+                Optional.<C>empty())
+            .orElseThrow(() -> new IllegalArgumentException(why(violations)));
+    RecordShape.of(defaults.getClass()); // Rejects a key that occurs twice.
+    return defaults;
   }
 
   private String why(ContractViolations violations) {

@@ -66,7 +66,8 @@ public final class RecordShape {
     for (int i = 0; i < keys.length; i++) {
       integral[i] = INTEGRAL.contains(types[i]);
       if (Arrays.asList(keys).indexOf(keys[i]) < i) {
-        throw new IllegalArgumentException(type.getName() + " has the key " + keys[i] + " twice");
+        throw new IllegalArgumentException(
+            type.getName() + " has the key " + keys[i] + " twice, counting its @Inline records");
       }
     }
   }

@@ -66,7 +66,7 @@ public final class Glossary {
 
   /** Returns the settings of a protocol under {@code system.config}. */
   public static <C extends Record> List<Setting> configuration(Protocol<C> protocol) {
-    return configuration("", protocol.defaults());
+    return configuration("", NetworkDefaults.defaults(protocol, Optional.empty()));
   }
 
   /**
@@ -105,7 +105,7 @@ public final class Glossary {
    */
   public static <C extends Record> List<String> rules(Protocol<C> protocol) {
     List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
-    C usual = protocol.defaults();
+    C usual = NetworkDefaults.defaults(protocol, Optional.empty());
     SequencedSet<String> rules = new LinkedHashSet<>(rules(protocol, usual, servers));
     RecordShape shape = RecordShape.of(usual.getClass());
     for (int i = 0; i < shape.size(); i++) {

@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
@@ -29,10 +30,17 @@ final class ScenarioAbbreviator {
 
   private final Scenario scenario;
   private final Protocols protocols;
+  private final Scenario defaults;
+
+  /** Whether the protocol rejects the default number of servers, so that it must be written. */
+  private final boolean needsNodes;
 
   ScenarioAbbreviator(Scenario scenario, Protocols protocols) {
     this.scenario = scenario;
     this.protocols = protocols;
+    Optional<Scenario> usual = withDefaultNodes();
+    this.needsNodes = usual.isEmpty();
+    this.defaults = usual.orElseGet(() -> read(List.of(ownNodes())));
   }
 
   /** Like {@link #defaults}, but with the protocol's defaults scaled to this scenario's network. */
@@ -45,17 +53,35 @@ final class ScenarioAbbreviator {
 
   /** Returns a scenario with the same protocol and service, and defaults for everything else. */
   Scenario defaults() {
-    List<Entry> entries = new ArrayList<>();
-    Tree protocol = Tree.text(scenario.system().protocol());
-    entries.add(Tree.entry("system", Tree.mapping("protocol", protocol)));
+    return defaults;
+  }
+
+  private Optional<Scenario> withDefaultNodes() {
+    try {
+      return Optional.of(read(List.of()));
+    } catch (InputException rejected) {
+      return Optional.empty();
+    }
+  }
+
+  private Entry ownNodes() {
+    SystemSection system = scenario.system();
+    ServerTiersCodec tiers = new ServerTiersCodec(protocols.guarded(system.protocol()).tiers());
+    return Tree.entry("nodes", tiers.write(system.nodes()));
+  }
+
+  /** Reads a scenario that has only the protocol, the service and these keys of {@code system}. */
+  private Scenario read(List<Entry> ofSystem) {
+    List<Entry> system = new ArrayList<>(ofSystem);
+    system.addFirst(Tree.entry("protocol", Tree.text(scenario.system().protocol())));
+    List<Entry> entries = new ArrayList<>(List.of(Tree.entry("system", Tree.mapping(system))));
     scenario
         .workload()
         .ifPresent(workload -> entries.add(Tree.entry("workload", serviceAndClients(workload))));
     // Defaults depend on the semantics version, which is omitted only when it is the current one.
     entries.add(Tree.entry("semantics", Tree.number(scenario.semantics().number())));
-    Value defaults = new Value(Tree.mapping(entries), "");
     return new ScenarioReader(protocols, Path.of(""))
-        .read(defaults, scenario.name())
+        .read(new Value(Tree.mapping(entries), ""), scenario.name())
         .edited(draft -> draft.semantics = Semantics.CURRENT);
   }
 
@@ -149,7 +175,10 @@ final class ScenarioAbbreviator {
   private Mapping section(String name, Mapping section, Mapping plain) {
     List<Entry> entries = new ArrayList<>();
     for (Entry entry : section.entries()) {
-      boolean kept = name.equals("workload") && isAlwaysWritten(entry.key());
+      boolean kept =
+          name.equals("workload")
+              ? isAlwaysWritten(entry.key())
+              : needsNodes && entry.key().equals("nodes");
       Optional<Tree> usual = kept ? Optional.empty() : plain.find(entry.key()).map(Entry::value);
       shortened(entry, usual).ifPresent(entries::add);
     }

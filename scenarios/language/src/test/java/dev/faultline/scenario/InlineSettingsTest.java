@@ -25,14 +25,15 @@ class InlineSettingsTest {
   record Config(int batch, @Inline SharedSettings shared, boolean eager) {}
 
   private static Scenario parse(String config) {
-    String text = "duration: 1s\nsystem:\n  protocol: batching\n  config: " + config;
+    String text =
+        "duration: 1s\nsystem:\n  protocol: batching\n  config: " + config + "\n  nodes: 2";
     return new ScenarioLoader(PROTOCOLS).parse(text, "inline", List.of());
   }
 
   @Test
   void keysAreReadAtTheOuterLevelAndDefaultOneByOne() {
     assertThat(parse("{ compactEvery: 7, eager: true }").system().config())
-        .isEqualTo(new Config(4, new SharedSettings(Duration.ofMillis(100), Optional.of(7)), true));
+        .isEqualTo(new Config(4, new SharedSettings(Duration.ofMillis(100), 7), true));
   }
 
   @Test
@@ -59,7 +60,7 @@ class InlineSettingsTest {
     assertThat(settings)
         .extracting(Glossary.Setting::name)
         .containsExactly("batch", "clientRetry", "compactEvery", "eager");
-    assertThat(settings.get(2).about()).isEqualTo(SharedSettings.COMPACT_EVERY);
+    assertThat(settings.get(2).about()).contains("between two snapshots");
   }
 
   /** Campaigns and the shrinker change settings this way. */
@@ -67,7 +68,8 @@ class InlineSettingsTest {
   void oneKeyCanBeReplacedAndIsValidated() {
     RecordShape shape = RecordShape.of(Config.class);
     Config usual = new Batching().defaults();
-    SharedSettings slower = new SharedSettings(Duration.ofSeconds(1), Optional.empty());
+    SharedSettings slower =
+        new SharedSettings(Duration.ofSeconds(1), SharedSettings.DEFAULT.compactEvery());
 
     assertThat(shape.with(usual, 1, Duration.ofSeconds(1))).contains(new Config(4, slower, false));
     assertThat(shape.with(usual, 1, Duration.ZERO)).isEmpty();
@@ -75,11 +77,23 @@ class InlineSettingsTest {
 
   @Test
   void aKeyThatOccursTwiceIsRejected() {
-    record Twice(Duration clientRetry, @Inline SharedSettings shared) {}
+    ScenarioLoader loader = new ScenarioLoader(Protocols.of(List.of(new Colliding())));
 
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> RecordShape.of(Twice.class))
-        .withMessageEndingWith("has the key clientRetry twice");
+    assertThatThrownBy(() -> loader.parse("system: { protocol: colliding }", "inline", List.of()))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining("colliding cannot be used")
+        .hasMessageEndingWith("has the key clientRetry twice, counting its @Inline records");
+    assertThatThrownBy(() ->
+            Glossary.configuration(Protocols.of(List.of(new Colliding())).guarded("colliding")))
+        .isInstanceOf(ScenarioException.class);
+  }
+
+  @Test
+  void theNumberOfServersIsWrittenIfTheProtocolRejectsTheDefault() {
+    Scenario scenario = parse("{}");
+    String printed = new ScenarioWriter(PROTOCOLS).printBriefly(scenario);
+
+    assertThat(printed).contains("nodes: 2");
   }
 
   @Test
@@ -93,6 +107,24 @@ class InlineSettingsTest {
 
   private record Cluster(DeploymentSpec<String> spec) implements DeclaredDeployment<String> {}
 
+  record Twice(Duration clientRetry, @Inline SharedSettings shared) {}
+
+  private static final class Colliding extends DeclaredProtocol<Twice> {
+    Colliding() {
+      super(ProtocolSpec.named("colliding", "Declares a key twice."));
+    }
+
+    @Override
+    public Twice defaults() {
+      return new Twice(Duration.ofSeconds(1), SharedSettings.DEFAULT);
+    }
+
+    @Override
+    public Deployment<?> deploy(Twice config, List<NodeId> nodes, Optional<String> flaw) {
+      throw new AssertionError("an unusable protocol is not deployed");
+    }
+  }
+
   private static final class Batching extends DeclaredProtocol<Config> {
     Batching() {
       super(ProtocolSpec.named("batching", "Does nothing."));
@@ -105,6 +137,9 @@ class InlineSettingsTest {
 
     @Override
     public Deployment<?> deploy(Config config, List<NodeId> nodes, Optional<String> flaw) {
+      if (nodes.size() != 2) {
+        throw new IllegalArgumentException("batching needs two servers");
+      }
       return new Cluster(
           new DeploymentSpec<String>(name()).role("servers", nodes, 0, context -> null));
     }

@@ -43,17 +43,23 @@ public final class Swarm {
     return new Swarm(protocols, true);
   }
 
-  /** Explains each fault kind that {@code fuzz} lists but this system cannot get, in a sentence. */
+  /** Explains each fault kind or value that {@code fuzz} lists but no seed gets, in a sentence. */
   public List<String> neverDrawn(Scenario base) {
     List<String> named = base.fuzz().flatMap(FuzzSection::faults).orElse(List.of());
     Deployment<?> system = protocols.deploy(base.system());
     boolean upgradable = base.system().upgrade().isPresent();
-    return Arrays.stream(FaultKind.values())
-        .filter(
-            kind -> named.contains(kind.word()) && !kind.traits().isPossible(system, upgradable))
-        .map(kind ->
-            "no " + kind.word() + " is drawn: " + kind.traits().whyNever(base.system().protocol()))
-        .toList();
+    Stream<String> faults =
+        Arrays.stream(FaultKind.values())
+            .filter(kind ->
+                named.contains(kind.word()) && !kind.traits().isPossible(system, upgradable))
+            .map(kind ->
+                "no "
+                    + kind.word()
+                    + " is drawn: "
+                    + kind.traits().whyNever(base.system().protocol()));
+    RejectedSettingFinder settings =
+        new RejectedSettingFinder(base, protocols, seed -> draw(base, seed));
+    return Stream.concat(faults, settings.find()).toList();
   }
 
   /** Returns the scenario of a seed: {@linkplain UnmodifiedSeedSelector as written}, or drawn. */

@@ -176,6 +176,19 @@ class SwarmTest {
   }
 
   @Test
+  void notesAListedValueThatFitsNoSeed() throws IOException {
+    String listed = FIVE + "fuzz: { config: { heartbeat: { oneOf: [10ms, 1h] } } }\n";
+    String fitsOtherSettings =
+        FIVE + "fuzz: { config: { heartbeat: 400ms, electionTimeout: { oneOf: [1s..2s] } } }\n";
+
+    assertThat(swarm.neverDrawn(SwarmProperties.load(listed)))
+        .singleElement()
+        .asString()
+        .startsWith("fuzz.config.heartbeat has a value that raft rejects");
+    assertThat(swarm.neverDrawn(SwarmProperties.load(fitsOtherSettings))).isEmpty();
+  }
+
+  @Test
   void tellsWhatIsListedAndNeverDrawn() throws IOException {
     assertThat(swarm.neverDrawn(SwarmProperties.load(FIVE))).isEmpty();
     assertThat(

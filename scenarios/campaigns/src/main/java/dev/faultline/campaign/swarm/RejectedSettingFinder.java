@@ -1,0 +1,69 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.values.RecordShape;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the values of {@code fuzz.config} that no seed would use. A seed skips a value that does
+ * not fit its other settings, so a value that never fits would be ignored silently.
+ *
+ * @param drawn returns the scenario of a seed
+ */
+record RejectedSettingFinder(Scenario base, Protocols protocols, LongFunction<Scenario> drawn) {
+  private static final int SEEDS = 50;
+
+  /** Returns a sentence for each setting with such a value. */
+  Stream<String> find() {
+    Class<?> type = base.system().config().getClass();
+    RecordShape shape = RecordShape.of(type);
+    return IntStream.range(0, shape.size())
+        .filter(setting -> values(shape.key(setting)).anyMatch(value -> neverFits(setting, value)))
+        .mapToObj(setting ->
+            "fuzz.config."
+                + RenamedKeys.of(type).current(shape.key(setting))
+                + " has a value that "
+                + base.system().protocol()
+                + " rejects, so no seed uses that value; 'run --set' says why");
+  }
+
+  /** Returns the listed values of a setting, or both ends of its range. */
+  private Stream<?> values(String key) {
+    return base.fuzz().flatMap(FuzzSection::config).map(all -> all.get(key)).stream()
+        .<List<?>>map(possible ->
+            switch (possible) {
+              case Possible.OneOf<?> listed -> listed.values();
+              case Possible.Between<?> range -> List.of(range.least(), range.most());
+            })
+        .flatMap(List::stream);
+  }
+
+  private boolean neverFits(int setting, Object value) {
+    return !fits(base.system(), setting, value)
+        && LongStream.rangeClosed(1, SEEDS)
+            .noneMatch(seed -> fits(drawn.apply(seed).system(), setting, value));
+  }
+
+  private boolean fits(SystemSection system, int setting, Object value) {
+    RecordShape shape = RecordShape.of(system.config().getClass());
+    boolean isBare = shape.type(setting) == Optional.class && !(value instanceof Optional);
+    Optional<Object> changed =
+        shape.with(system.config(), setting, isBare ? Optional.of(value) : value);
+    try {
+      changed.ifPresent(config -> protocols.check(system.withConfig((Record) config)));
+      return changed.isPresent();
+    } catch (IllegalArgumentException rejected) {
+      return false;
+    }
+  }
+}
