@@ -1,4 +1,4 @@
-# Every night another two hundred thousand seeds: the commit's hash and the date say where they begin.
+# Fuzzes every protocol each night on sixteen machines, with new seeds for each run of the workflow.
 name: fuzz
 on:
   schedule:
@@ -6,8 +6,8 @@ on:
   workflow_dispatch:
     inputs:
       seeds:
-        description: how many seeds of each scenario
-        default: "100000"
+        description: the number of seeds for each scenario
+        default: "50000"
 
 permissions:
   contents: read
@@ -15,10 +15,22 @@ permissions:
 concurrency:
   group: fuzz
 
+env:
+  SEEDS: ${{ inputs.seeds || '50000' }}
+  SCENARIOS: >-
+    balancer/calm consensus/groups-decide controller/calm coordination/calm counter/calm
+    discovery/calm file-lock/calm lock/calm multi-paxos/calm paxos/calm primary-backup/calm
+    raft/calm raft/register redlock/calm saga/calm saga-by-events/calm three-phase-commit/calm
+    try-confirm-cancel/calm two-phase-commit/calm
+
 jobs:
-  raft:
+  shard:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -26,15 +38,40 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      # What earlier nights found is run first. Kept also when this night finds something.
+      # All shards need the same base seed, so it must not depend on the clock.
+      - run: ./faultline fuzz $SCENARIOS --seeds "$SEEDS" --base-seed "$GITHUB_SHA-$GITHUB_RUN_ID" --time 30m --shard "$SHARD"
+        env:
+          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: part-${{ matrix.shard }}
+          path: faultline-out/parts/
+          overwrite: true
+
+  merge:
+    needs: shard
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: part-*
+          path: parts
+      # The cache holds the failures of earlier nights, which are the regression corpus.
       - uses: actions/cache/restore@v6
         with:
           path: faultline-out
           key: fuzz-${{ github.run_id }}
           restore-keys: fuzz-
-      - run: ./faultline fuzz raft/calm raft/register --seeds "$SEEDS" --base-seed "$GITHUB_SHA-$(date --utc +%F)" --time 90m --junit-xml faultline-out/fuzz.xml
-        env:
-          SEEDS: ${{ inputs.seeds || '100000' }}
+      - run: ./faultline merge parts --junit-xml faultline-out/fuzz.xml
       - uses: actions/cache/save@v6
         if: always()
         with:
@@ -46,3 +83,4 @@ jobs:
           name: fuzz
           path: faultline-out/
           if-no-files-found: ignore
+          overwrite: true

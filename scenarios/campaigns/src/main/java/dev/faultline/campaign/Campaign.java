@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Campaign {
   /** Seeds per batch: enough to keep all threads busy, few enough for a strategy to learn early. */
-  private static final int GENERATION = 128;
+  static final int GENERATION = 128;
 
   private final CampaignSettings settings;
   private final Strategy strategy;
@@ -36,7 +36,7 @@ public final class Campaign {
   private final long began = System.nanoTime();
 
   private final FailureGrouper groups = new FailureGrouper();
-  private final RunSampler sample = new RunSampler();
+  private final RunSampler<SampledRun> sample = new RunSampler<>();
   private final SeedOutcomeCounter tally;
   private long clientBusy;
   private long events;
@@ -47,7 +47,7 @@ public final class Campaign {
   /** A seed that was submitted to the worker pool, and whose result has not been counted yet. */
   private record Pending(long seed, Trial trial, Shift<SeedRun> shift) {}
 
-  private Campaign(
+  Campaign(
       CampaignSettings settings,
       Strategy strategy,
       Collection<String> facts,
@@ -93,7 +93,7 @@ public final class Campaign {
         .runToEnd();
   }
 
-  private CampaignResult runToEnd() {
+  CampaignResult runToEnd() {
     try (crew) {
       for (long from = 0; end == null && from < settings.seeds().count(); from += generationSize) {
         runGeneration(settings.seeds().slice(from, generationSize).toArray());
@@ -101,6 +101,11 @@ public final class Campaign {
     } catch (OutOfMemoryError full) {
       end = new CampaignEnd.Broke(settings.seeds().first() + tally.counts().total(), full);
     }
+    return result();
+  }
+
+  /** Returns the result of the seeds that have been counted so far. */
+  CampaignResult result() {
     return new CampaignResult(
         end == null ? new CampaignEnd.AllSeeds() : end,
         tally.counts(),
@@ -198,7 +203,7 @@ public final class Campaign {
 
   private void count(long seed, Trial trial, SeedRun run) {
     strategy.learn(trial, run);
-    sample.offer(seed, run);
+    sample.offer(seed, new SampledRun(run.scenario(), run.result().fingerprint()));
     tally.add(run);
     events += run.result().events();
     simulatedNanos += run.result().end();

@@ -8,7 +8,8 @@ import java.util.List;
  * times and for where a wall-clock limit ends the campaign.
  *
  * @param end why the campaign ended
- * @param counts the number of seeds with each outcome; the counted seeds are consecutive
+ * @param counts the number of seeds with each outcome; on one machine, the counted seeds are
+ *     consecutive
  * @param groups the failures, grouped by signature, the group with the shortest failing run first
  * @param coverage the facts, coverage goals and checks that the seeds reached
  * @param sample a few runs, to be repeated in another JVM

@@ -35,6 +35,15 @@ public record CampaignSettings(
     return time.map(limit -> within(limit.minusNanos(System.nanoTime() - began))).orElse(this);
   }
 
+  /** Returns a copy for other seeds. */
+  public CampaignSettings over(Seeds range) {
+    return new CampaignSettings(range, time, jobs, stopAfter, patience);
+  }
+
+  CampaignSettings withoutTimeLimit() {
+    return new CampaignSettings(seeds, Optional.empty(), jobs, stopAfter, patience);
+  }
+
   public CampaignSettings stoppingAfter(long failures) {
     return new CampaignSettings(seeds, time, jobs, OptionalLong.of(failures), patience);
   }

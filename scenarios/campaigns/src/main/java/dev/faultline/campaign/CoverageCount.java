@@ -24,10 +24,21 @@ public final class CoverageCount {
     run.result().checks().forEach(this::add);
   }
 
+  /** Adds the coverage of other seeds. */
+  void add(Coverage other) {
+    other.facts().forEach((kind, seeds) -> facts.merge(kind, seeds, Long::sum));
+    other.signs().forEach(this::add);
+    other.checks().forEach((check, seeds) -> checks.merge(check, seeds, Long::sum));
+  }
+
   private void add(Census.Sign sign) {
+    add(sign.name(), new Coverage.Sign(sign.required(), sign.happened() ? 1 : 0));
+  }
+
+  private void add(String name, Coverage.Sign sign) {
     signs.merge(
-        sign.name(),
-        new Coverage.Sign(sign.required(), sign.happened() ? 1 : 0),
+        name,
+        sign,
         (before, now) ->
             new Coverage.Sign(before.required() || now.required(), before.seeds() + now.seeds()));
   }

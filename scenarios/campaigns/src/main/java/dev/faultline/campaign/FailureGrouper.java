@@ -2,14 +2,18 @@ package dev.faultline.campaign;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Violation;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Groups the failing runs of a campaign by failure signature, in bounded memory. */
+/**
+ * Groups the failures of a campaign by signature, in bounded memory. Similarity is not transitive,
+ * so the groups depend on the order in which signatures first occur, and on nothing else.
+ */
 final class FailureGrouper {
   /** Messages vary endlessly, so new signatures beyond this many share one group per check. */
   private static final int MAX_GROUPS = 100;
@@ -19,44 +23,57 @@ final class FailureGrouper {
   private final Map<Shape, GroupBuilder> groups = new LinkedHashMap<>();
 
   private static final class GroupBuilder {
+    private final Shape shape;
     private final String fileName;
-    private final List<Long> seeds = new ArrayList<>();
-    private SeedRun smallest;
-    private long count;
+    private FailedSeeds seeds;
+    private @Nullable SeedRun shortest;
 
-    GroupBuilder(String fileName, SeedRun first) {
+    GroupBuilder(Shape shape, String fileName, FailedSeeds first) {
+      this.shape = shape;
       this.fileName = fileName;
-      this.smallest = first;
+      this.seeds = first;
     }
 
-    /** Adds a run, and returns whether it has the fewest events in the group so far. */
-    boolean add(long seed, SeedRun run) {
-      count++;
-      if (seeds.size() < FailureGroup.SHOWN) {
-        seeds.add(seed);
-      }
-      if (run != smallest && run.result().events() >= smallest.result().events()) {
-        return false;
-      }
-      smallest = run;
-      return true;
-    }
-
-    FailureGroup snapshot(Shape shape) {
-      return new FailureGroup(shape, count, seeds, smallest, fileName);
+    Optional<FailureGroup> snapshot() {
+      return Optional.ofNullable(shortest)
+          .map(run -> new FailureGroup(shape, seeds.count(), seeds.seeds(), run, fileName));
     }
   }
 
   /** Adds a failing run, and returns its group if the run has the fewest events in it so far. */
   Optional<FailureGroup> add(long seed, SeedRun run, Violation violation) {
-    Shape own = Shape.of(violation);
+    GroupBuilder group = addToGroup(FailedSeeds.of(seed, run, violation));
+    if (group.seeds.shortest().seed() != seed) {
+      return Optional.empty();
+    }
+    group.shortest = run;
+    return group.snapshot();
+  }
+
+  /** Adds seeds that failed elsewhere. Their group is incomplete until {@link #attachRuns}. */
+  void add(FailedSeeds failed) {
+    addToGroup(failed);
+  }
+
+  private GroupBuilder addToGroup(FailedSeeds failed) {
+    Shape own = failed.signature();
     Shape shape = groups.keySet().stream().filter(own::isLike).findFirst().orElse(own);
     if (groups.size() >= MAX_GROUPS && !groups.containsKey(shape)) {
-      shape = new Shape(violation.check(), OTHERS);
+      shape = new Shape(own.check(), OTHERS);
     }
-    GroupBuilder group =
-        groups.computeIfAbsent(shape, key -> new GroupBuilder(uniqueName(key), run));
-    return group.add(seed, run) ? Optional.of(group.snapshot(shape)) : Optional.empty();
+    GroupBuilder group = groups.get(shape);
+    if (group == null) {
+      group = new GroupBuilder(shape, uniqueName(shape), failed);
+      groups.put(shape, group);
+    } else {
+      group.seeds = group.seeds.plus(failed);
+    }
+    return group;
+  }
+
+  /** Obtains the shortest run of each group. A group without one is left out of {@link #all}. */
+  void attachRuns(Function<SeedFingerprint, Optional<SeedRun>> runs) {
+    groups.values().forEach(each -> each.shortest = runs.apply(each.seeds.shortest()).orElse(null));
   }
 
   /** Returns the signature's file name, with a number appended if the name is taken. */
@@ -68,10 +85,10 @@ final class FailureGrouper {
 
   /** Returns all failure groups, ordered by the number of events in their shortest failing run. */
   List<FailureGroup> all() {
-    List<FailureGroup> all = new ArrayList<>();
-    groups.forEach((shape, group) -> all.add(group.snapshot(shape)));
-    all.sort(Comparator.comparingLong(group -> group.smallest().result().events()));
-    return all;
+    return groups.values().stream()
+        .flatMap(group -> group.snapshot().stream())
+        .sorted(Comparator.comparingLong(group -> group.smallest().result().events()))
+        .toList();
   }
 
   int size() {

@@ -17,9 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the runs of a sweep that are not stored yet, and stores each one as it finishes. */
@@ -32,12 +35,15 @@ public final class SweepRunner {
   private final Listener listener;
   private final Map<String, RunSummary> done = new ConcurrentHashMap<>();
   private final List<Unended> unended = new ArrayList<>();
-  private final List<Shift.End.Threw<?>> errors = new ArrayList<>();
+  private final List<Failed> errors = new ArrayList<>();
   private volatile @Nullable IOException writeFailure;
   private int reused;
 
   /** A run whose code never returned. */
   public record Unended(Sweep.Run run, Hang hang) {}
+
+  /** A run that threw an error, such as out of memory. */
+  public record Failed(Sweep.Run run, Shift.End.Threw<?> error) {}
 
   /** Receives the progress of a sweep, and can cancel it. */
   public interface Listener {
@@ -59,18 +65,48 @@ public final class SweepRunner {
 
   /** Runs the sweep until it is complete, is cancelled, or hits a hang or an error. */
   public SweepResult run(Sweep sweep, int jobs, Duration hangTimeout) throws IOException {
-    done.putAll(store.open(sweep));
-    List<Sweep.Run> left = store.left(sweep, done);
-    reused = Math.toIntExact(sweep.size() - left.size());
+    return runWithCharts(sweep, run -> true, tasks(jobs, hangTimeout));
+  }
 
-    CancellableTasks tasks =
-        new CancellableTasks(
-            listener::isCancelled, jobs, hangTimeout, CancellableTasks.SHORT_GRACE);
+  /** Runs and stores some of the sweep's runs, and returns how many of them are done. */
+  public long runRange(Sweep sweep, List<Sweep.Run> range, int jobs, Duration hangTimeout)
+      throws IOException {
+    Set<String> keys = range.stream().map(Sweep.Run::key).collect(Collectors.toSet());
+    done.putAll(store.open(sweep));
+    runAll(sweep, left(sweep, run -> keys.contains(run.key())), tasks(jobs, hangTimeout));
+    return range.stream().filter(this::isDone).count();
+  }
+
+  /** Returns the result of the stored runs. It repeats only those whose charts lack data. */
+  public SweepResult merge(Sweep sweep, int jobs, Duration hangTimeout) throws IOException {
+    SweepResult result = runWithCharts(sweep, this::isDone, tasks(jobs, hangTimeout));
+    reused = 0; // The shards ran them for this sweep.
+    return result;
+  }
+
+  private SweepResult runWithCharts(
+      Sweep sweep, Predicate<Sweep.Run> wanted, CancellableTasks tasks) throws IOException {
+    done.putAll(store.open(sweep));
+    List<Sweep.Run> left = left(sweep, wanted);
+    reused = Math.toIntExact(sweep.size() - left.size());
     runAll(sweep, left, tasks);
     // Heat maps are stored only at the focus. If it moves, one run per line is repeated.
     Sweep focused = sweep.result(done).focused();
-    runAll(focused, store.left(focused, done), tasks);
+    runAll(focused, left(focused, wanted), tasks);
     return focused.result(done);
+  }
+
+  private List<Sweep.Run> left(Sweep sweep, Predicate<Sweep.Run> wanted) throws IOException {
+    return store.left(sweep, done).stream().filter(wanted).toList();
+  }
+
+  private boolean isDone(Sweep.Run run) {
+    return done.containsKey(run.key());
+  }
+
+  private CancellableTasks tasks(int jobs, Duration hangTimeout) {
+    return new CancellableTasks(
+        listener::isCancelled, jobs, hangTimeout, CancellableTasks.SHORT_GRACE);
   }
 
   private void runAll(Sweep sweep, List<Sweep.Run> left, CancellableTasks tasks)
@@ -106,7 +142,7 @@ public final class SweepRunner {
         unended.add(new Unended(batch.get(i), hang));
       } else if (ends.get(i) instanceof Shift.End.Threw<RunSummary> error
           && !(error.thrown() instanceof CancellationException)) {
-        errors.add(error);
+        errors.add(new Failed(batch.get(i), error));
       }
     }
   }
@@ -161,6 +197,11 @@ public final class SweepRunner {
 
   /** Rethrows the first error of a run, such as out of memory. Call it after reporting results. */
   public void rethrow() {
-    errors.forEach(WatchdogTaskRunner::result);
+    errors.forEach(failed -> WatchdogTaskRunner.result(failed.error()));
+  }
+
+  /** Returns the first run that threw an error, if any. */
+  public Optional<Failed> failed() {
+    return errors.stream().findFirst();
   }
 }

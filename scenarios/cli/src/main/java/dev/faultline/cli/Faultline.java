@@ -5,6 +5,7 @@ import dev.faultline.cli.command.find.BisectCommand;
 import dev.faultline.cli.command.find.BisectStepCommand;
 import dev.faultline.cli.command.find.CampaignRerunCommand;
 import dev.faultline.cli.command.find.FuzzCommand;
+import dev.faultline.cli.command.find.MergeCommand;
 import dev.faultline.cli.command.find.ScoreCommand;
 import dev.faultline.cli.command.find.ShrinkCommand;
 import dev.faultline.cli.command.find.ToleratesCommand;
@@ -72,6 +73,7 @@ public final class Faultline {
         List.of(
             new RunCommand(environment),
             new FuzzCommand(environment),
+            new MergeCommand(environment),
             new ReplayCommand(environment),
             new CompareCommand(environment),
             new SweepCommand(environment),

@@ -45,6 +45,7 @@ class UsageTest {
         "",
         "run",
         "fuzz",
+        "merge",
         "replay",
         "compare",
         "sweep",

@@ -6,7 +6,12 @@ import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.campaign.RangeMerger;
+import dev.faultline.campaign.RangeMerger.Merged;
+import dev.faultline.campaign.RangeResult;
+import dev.faultline.campaign.RangeRunner;
 import dev.faultline.campaign.SampledRun;
+import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.SeedBypassStrategy;
 import dev.faultline.campaign.search.Strategy;
@@ -14,6 +19,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -23,11 +29,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * Runs a fuzz campaign over one scenario: the regression corpus, the search over seeds, shrinking,
  * the determinism canary, and the verdict. It prints nothing and stores no results.
+ *
+ * <p>To distribute a campaign, call {@link #runRange} anywhere for each range of its seeds, and
+ * then {@link #merge} once.
  */
 public final class FuzzCampaign {
   private static final String NOT_COMPARED =
@@ -50,17 +61,62 @@ public final class FuzzCampaign {
 
   /** Runs a campaign, and returns when it is over or the listener has cancelled it. */
   public static FuzzResult run(FuzzPlan plan, FuzzListener listener) {
-    return new FuzzCampaign(plan, listener).runPhases();
+    FuzzCampaign campaign = new FuzzCampaign(plan, listener);
+    long began = System.nanoTime();
+    return campaign.runPhases(() -> campaign.search(began));
   }
 
-  private FuzzResult runPhases() {
-    long began = System.nanoTime();
+  /**
+   * Runs only the search, over some of the plan's seeds.
+   *
+   * @param checkpoints receives the result so far at intervals
+   * @throws IllegalArgumentException if the plan makes seeds depend on each other
+   */
+  public static RangeResult runRange(
+      FuzzPlan plan, Seeds range, FuzzListener listener, Consumer<RangeResult> checkpoints) {
+    requireIndependentSeeds(plan);
+    FuzzCampaign campaign = new FuzzCampaign(plan, listener);
+    CampaignSettings settings = plan.settings().over(range);
+    RangeRunner runner =
+        new RangeRunner(
+            settings,
+            campaign.strategy(),
+            campaign.facts(),
+            campaign.runner,
+            listener,
+            checkpoints);
+    return campaign.searching(settings, runner::run);
+  }
+
+  /**
+   * Runs a campaign whose search is done. The result is that of {@link #run}, except for times.
+   *
+   * @param ranges the results of {@link #runRange} for all seeds of the plan, in seed order
+   */
+  public static FuzzResult merge(
+      FuzzPlan plan, Iterable<RangeResult> ranges, FuzzListener listener) {
+    requireIndependentSeeds(plan);
+    FuzzCampaign campaign = new FuzzCampaign(plan, listener);
+    return campaign.runPhases(() -> campaign.merge(ranges));
+  }
+
+  private static void requireIndependentSeeds(FuzzPlan plan) {
+    if (plan.strategy().learns() || plan.settings().stopAfter().isPresent()) {
+      throw new IllegalArgumentException("the seeds of this campaign depend on earlier ones");
+    }
+  }
+
+  private FuzzResult runPhases(Supplier<Merged> searchPhase) {
     RegressionCorpusRun corpus = new RegressionCorpusRun(listener, runner);
     corpus.run(plan.corpus(), plan.settings());
-    CampaignResult search = search(began);
+    Merged merged = searchPhase.get();
+    CampaignResult search = merged.result();
     List<FuzzFailure> failures = shrink(search);
     Optional<NondeterministicSeed> nondeterminism =
-        search.endedNormally() ? runCanary(search.sample()) : Optional.empty();
+        merged.unreproduced().stream()
+            .findFirst()
+            .map(this::reportUnreproduced)
+            .or(() -> search.endedNormally() ? runCanary(search.sample()) : Optional.empty());
     CampaignVerdict verdict = verdict(search, corpus, nondeterminism);
     boolean worked =
         nondeterminism.isEmpty()
@@ -69,24 +125,69 @@ public final class FuzzCampaign {
             && !(search.end() instanceof CampaignEnd.CannotWrite);
     boolean asExpected = worked && meetsExpectation(search, corpus.regressions(), verdict);
     return new FuzzResult(
-        search, failures, corpus.regressions(), nondeterminism, verdict, asExpected);
+        search, merged.span(), failures, corpus.regressions(), nondeterminism, verdict, asExpected);
   }
 
-  private CampaignResult search(long began) {
-    Swarm usual = new Swarm(protocols);
-    usual.neverDrawn(scenario).forEach(listener::note);
-    Strategy strategy = strategy(plan.beyondBudget() ? usual.beyondBudget() : usual);
-    List<String> facts = Vocabulary.of(scenario.prepare(protocols).deployment()).facts();
+  private Merged search(long began) {
+    Strategy strategy = strategy();
+    List<String> facts = facts();
     CampaignSettings left = plan.settings().since(began);
-    listener.searchStarted(left);
+    CampaignResult result =
+        searching(left, () -> Campaign.run(left, strategy, facts, runner, listener));
+    return new Merged(result, result.counts().total(), List.of(), 0);
+  }
+
+  private <T> T searching(CampaignSettings settings, Supplier<T> search) {
+    listener.searchStarted(settings);
     try {
-      return Campaign.run(left, strategy, facts, runner, listener);
+      return search.get();
     } finally {
       listener.searchEnded();
     }
   }
 
-  private Strategy strategy(Swarm swarm) {
+  private Merged merge(Iterable<RangeResult> ranges) {
+    RangeMerger merger = new RangeMerger(plan.settings(), strategy(), facts(), runner);
+    ranges.forEach(merger::add);
+    Merged merged = merger.finish(listener);
+    long skipped = merged.span() - merged.result().counts().total();
+    if (skipped > 0) {
+      listener.note(
+          "the seeds are not consecutive: shards that ended early left out "
+              + skipped
+              + " of the first "
+              + merged.span());
+    }
+    if (merged.ignoredFailures() > 0) {
+      listener.warning(
+          "later shards are not counted after a seed that ends the campaign; failed seeds in them: "
+              + merged.ignoredFailures());
+    }
+    return merged;
+  }
+
+  private NondeterministicSeed reportUnreproduced(Scenario failed) {
+    NondeterministicSeed found =
+        new NondeterministicSeed(
+            failed,
+            "seed " + failed.seed() + " failed in its shard and ran differently in the merge",
+            new Verification.Finding.Elusive("the shard stored only its fingerprint"));
+    try {
+      listener.nondeterminism(found);
+    } catch (IOException e) {
+      listener.canaryFailed(e);
+    }
+    return found;
+  }
+
+  private List<String> facts() {
+    return Vocabulary.of(scenario.prepare(protocols).deployment()).facts();
+  }
+
+  private Strategy strategy() {
+    Swarm usual = new Swarm(protocols);
+    usual.neverDrawn(scenario).forEach(listener::note);
+    Swarm swarm = plan.beyondBudget() ? usual.beyondBudget() : usual;
     boolean within = !plan.beyondBudget() && isWithinBudget(swarm);
     warnOfKeptSections(swarm);
     LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);

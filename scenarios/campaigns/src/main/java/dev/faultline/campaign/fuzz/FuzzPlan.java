@@ -59,10 +59,17 @@ public record FuzzPlan(
     return new Seeds(first, seed - first + 1);
   }
 
-  /** Describes what the first seeds keep, draw at random and check, as sentences by label. */
-  public SequencedMap<String, String> describe(long seeds) {
+  /**
+   * Describes what the first seeds keep, draw at random and check, as sentences by label.
+   *
+   * @param hasGaps whether some of these seeds were not run
+   */
+  public SequencedMap<String, String> describe(long seeds, boolean hasGaps) {
     SequencedMap<String, String> text =
         CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);
+    if (hasGaps) {
+      CampaignPlan.omitCounts(text);
+    }
     if (strategy != Search.RANDOM) {
       text.put("strategy", strategy + " may change the scenario of any drawn seed");
     }

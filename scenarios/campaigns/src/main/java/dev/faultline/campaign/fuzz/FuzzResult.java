@@ -9,6 +9,8 @@ import java.util.Optional;
  * The output of a {@link FuzzCampaign}.
  *
  * @param search the outcomes and the coverage of the seeds, and why the search ended
+ * @param span the number of seeds from the first to the last counted one; it exceeds the number of
+ *     counted seeds if a shard ended early
  * @param failures one for each failure group of the search, in the same order
  * @param regressions the scenarios of the regression corpus that still fail
  * @param asExpected whether the campaign ran without errors or nondeterminism, and ended as its
@@ -16,6 +18,7 @@ import java.util.Optional;
  */
 public record FuzzResult(
     CampaignResult search,
+    long span,
     List<FuzzFailure> failures,
     List<RegressionFailure> regressions,
     Optional<NondeterministicSeed> nondeterminism,

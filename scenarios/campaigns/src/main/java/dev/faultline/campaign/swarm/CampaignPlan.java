@@ -18,6 +18,8 @@ import java.util.stream.LongStream;
 
 /** Describes for users what a campaign keeps fixed, draws at random and checks. */
 public final class CampaignPlan {
+  private static final String AS_WRITTEN = "as written";
+
   private CampaignPlan() {}
 
   /** Describes {@code count} seeds from {@code first} as sentences by label, in display order. */
@@ -26,7 +28,7 @@ public final class CampaignPlan {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
     SequencedMap<String, String> plan = new LinkedHashMap<>();
     if (UnmodifiedSeedSelector.applies(base)) {
-      plan.put("as written", asWritten(first, count));
+      plan.put(AS_WRITTEN, asWritten(first, count));
     }
     List<String> kept = sections(pinned, true);
     if (!kept.isEmpty()) {
@@ -35,6 +37,15 @@ public final class CampaignPlan {
     plan.put("drawn", describeDrawn(pinned, protocols));
     plan.put("judged", describeChecks(pinned, protocols, first, count));
     return plan;
+  }
+
+  /** Removes from a description the counts that hold only for consecutive seeds. */
+  public static void omitCounts(SequencedMap<String, String> plan) {
+    plan.replace(
+        AS_WRITTEN,
+        "every "
+            + UnmodifiedSeedSelector.ONE_IN
+            + "th seed runs the scenario's own faults and workload");
   }
 
   private static String asWritten(long first, long count) {

@@ -13,6 +13,7 @@ import java.net.URISyntaxException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +23,17 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 
 /** A hash of the code that affects runs. Unlike the version, it changes with every edit. */
 public final class CodeDigest {
   /** One class from each module that affects runs but contains no protocol. */
   private static final List<Class<?>> OURS =
       List.of(Simulation.class, StateMachine.class, Scenario.class, Sweep.class);
+
+  private static final Pattern METADATA = Pattern.compile("META-INF/(MANIFEST\\.MF|maven/.*)");
 
   private final Digest digest = new Digest();
   private final Set<Path> seen = new HashSet<>();
@@ -76,10 +82,33 @@ public final class CodeDigest {
     try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file :
           all.filter(Files::isRegularFile).filter(isResult.negate()).sorted().toList()) {
-        digest.add(place.relativize(file).toString()).addContents(file);
+        digest.add(place.relativize(file).toString());
+        if (!addJar(file)) {
+          digest.addContents(file);
+        }
       }
     } catch (UncheckedIOException e) {
       throw new IOException("cannot read all of " + place, e);
+    }
+  }
+
+  /**
+   * Adds the names and checksums of a jar's entries, and returns false for any other file. Times
+   * and build metadata are left out, so that two machines that build the same sources agree.
+   */
+  private boolean addJar(Path file) throws IOException {
+    if (!file.toString().endsWith(".jar")) {
+      return false;
+    }
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      jar.stream()
+          .filter(entry -> !entry.isDirectory() && !METADATA.matcher(entry.getName()).matches())
+          .sorted(Comparator.comparing(ZipEntry::getName))
+          .forEach(
+              entry -> digest.add(entry.getName() + ":" + entry.getSize() + ":" + entry.getCrc()));
+      return true;
+    } catch (ZipException damaged) {
+      return false;
     }
   }
 

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -21,6 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class RunJournal {
   private final Path file;
+
+  private interface EntryConsumer {
+    void accept(String key, String json) throws IOException;
+  }
 
   RunJournal(Path file) {
     this.file = file;
@@ -40,7 +43,7 @@ final class RunJournal {
     return found;
   }
 
-  private void forEach(Set<String> keys, BiConsumer<String, String> entry) throws IOException {
+  private void forEach(Set<String> keys, EntryConsumer entry) throws IOException {
     if (Files.notExists(file)) {
       return;
     }
@@ -61,7 +64,15 @@ final class RunJournal {
 
   /** Appends an entry. The newline comes first, to terminate any torn line. */
   void add(String key, Object value) throws IOException {
-    String json = JsonMapper.shared().writeValueAsString(value);
+    append(key, JsonMapper.shared().writeValueAsString(value));
+  }
+
+  /** Appends the other journal's entries for these keys. */
+  void addAll(RunJournal other, Set<String> keys) throws IOException {
+    other.forEach(keys, this::append);
+  }
+
+  private void append(String key, String json) throws IOException {
     byte[] line =
         ("\n" + key + " " + checksum(key, json) + " " + json).getBytes(StandardCharsets.UTF_8);
     synchronized (this) {

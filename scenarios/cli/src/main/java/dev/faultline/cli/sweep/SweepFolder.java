@@ -14,11 +14,13 @@ import dev.faultline.sweep.SweepStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +35,18 @@ public final class SweepFolder implements SweepStore {
 
   /** Names the folder after the varied settings, so that added values or seeds reuse its runs. */
   public SweepFolder(Path out, Sweep sweep) {
+    this(path(out, sweep));
+  }
+
+  /** Uses exactly this folder, such as that of a shard. */
+  public SweepFolder(Path path) {
+    this.path = path;
+    this.runs = new RunJournal(path.resolve("runs.journal"));
+    this.loads = new RunJournal(path.resolve("servers.journal"));
+    this.flows = new RunJournal(path.resolve("goodput.journal"));
+  }
+
+  private static Path path(Path out, Sweep sweep) {
     String name =
         sweep.grid().axes().isEmpty()
             ? "sweep"
@@ -40,14 +54,28 @@ public final class SweepFolder implements SweepStore {
                 .map(Axis::key)
                 .sorted()
                 .collect(Collectors.joining("-", "sweep-", ""));
+    return RunFolder.ofScenario(
+        RunFolder.ofScenario(out, sweep.name()),
+        name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+  }
 
-    this.path =
-        RunFolder.ofScenario(
-            RunFolder.ofScenario(out, sweep.name()),
-            name.substring(0, Math.min(name.length(), LONGEST_NAME)));
-    this.runs = new RunJournal(path.resolve("runs.journal"));
-    this.loads = new RunJournal(path.resolve("servers.journal"));
-    this.flows = new RunJournal(path.resolve("goodput.journal"));
+  /** Returns whether all these runs are stored. */
+  public boolean hasAll(List<Sweep.Run> wanted) throws IOException {
+    Set<String> keys = keys(wanted.stream());
+    return runs.present(keys).equals(keys);
+  }
+
+  /** Copies the journal entries of the sweep that this folder lacks from other folders. */
+  public void addAll(Sweep sweep, List<SweepFolder> others) throws IOException {
+    List<Function<SweepFolder, RunJournal>> journals =
+        List.of(folder -> folder.loads, folder -> folder.flows, folder -> folder.runs);
+    for (Function<SweepFolder, RunJournal> journal : journals) {
+      Set<String> lacking = new HashSet<>(keys(sweep.runs().stream()));
+      lacking.removeAll(journal.apply(this).present(lacking));
+      for (SweepFolder other : others) {
+        journal.apply(this).addAll(journal.apply(other), lacking);
+      }
+    }
   }
 
   public Path path() {

@@ -2,10 +2,13 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.RangeResult;
 import dev.faultline.campaign.fuzz.CampaignBudget;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
+import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
+import dev.faultline.campaign.fuzz.FuzzResult;
 import dev.faultline.campaign.fuzz.ShrinkBudget;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.GitHubText;
@@ -19,13 +22,21 @@ import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
 import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.shard.Mergeable;
+import dev.faultline.cli.shard.Part;
+import dev.faultline.cli.shard.PartWriter;
+import dev.faultline.cli.shard.Parts;
+import dev.faultline.cli.shard.Shard;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.sweep.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -40,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,9 +66,10 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  faultline fuzz raft/chaotic-network",
-      "  faultline fuzz my-scenarios/*.yaml --time 10m --stop-after 1 --junit-xml fuzz.xml"
+      "  faultline fuzz my-scenarios/*.yaml --time 10m --stop-after 1 --junit-xml fuzz.xml",
+      "  faultline fuzz raft/calm --seeds 100000 --shard 3/16"
     })
-public final class FuzzCommand implements Callable<Integer> {
+public final class FuzzCommand implements Callable<Integer>, Mergeable {
   private final CliEnvironment environment;
   private final List<CampaignReport> reports = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
@@ -72,15 +85,79 @@ public final class FuzzCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     CampaignSettings settings = settings();
+    Optional<Shard> shard = options.shard();
     Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
+    return shard.isPresent()
+        ? runShard(shard.get(), scenarios.values(), settings, protocols)
+        : runAll(scenarios, settings, protocols, FuzzCampaign::run);
+  }
+
+  private int runShard(
+      Shard shard, Collection<Scenario> scenarios, CampaignSettings settings, Protocols protocols)
+      throws IOException {
+    List<String> command = options.shardOption.sharedCommand();
+    Part.Plan shared =
+        new Part.Plan(environment.version(), command, code(), digest(scenarios, protocols));
+    try (PartWriter writer = new PartWriter(options.out, shared, shard)) {
+      FuzzShard running =
+          new FuzzShard(environment, shard, writer, settings.seeds(), scenarios.size());
+      environment.interruption().listen();
+      CampaignBudget budget = new CampaignBudget(settings, options.time(), scenarios.size());
+      for (Scenario scenario : scenarios) {
+        if (!running.run(plan(scenario, protocols, budget, List.of(), Optional.empty()))) {
+          break;
+        }
+        budget.spend(0);
+      }
+      return running.finish(options.classPath);
+    }
+  }
+
+  @Override
+  public int merge(Parts parts) throws IOException {
+    CampaignSettings settings = settings();
+    Protocols protocols = options.classPath.protocols();
+    parts.requireCode(code());
+    Map<String, Scenario> scenarios = load(protocols);
+    parts.requireScenarios(digest(scenarios.values(), protocols));
+    List<String> names = scenarios.values().stream().map(Scenario::name).toList();
+    List<List<RangeResult>> ranges = parts.ranges(settings.seeds(), names.size());
+    // The ranges determine the exit code, so that it is that of one machine.
+    parts.reportProblems(environment);
+    return runAll(
+        scenarios,
+        settings,
+        protocols,
+        (plan, listener) ->
+            FuzzCampaign.merge(plan, ranges.get(names.indexOf(plan.scenario().name())), listener));
+  }
+
+  private String code() throws IOException {
+    return CodeDigest.of(environment.version(), options.classPath.path(), options.out);
+  }
+
+  private static String digest(Collection<Scenario> scenarios, Protocols protocols) {
+    Digest digest = new Digest();
+    scenarios.forEach(
+        each -> digest.add(new ScenarioWriter(protocols).print(each, Optional.empty())));
+    return digest.finish();
+  }
+
+  /** Runs and reports a campaign for each scenario, and returns the exit code. */
+  private int runAll(
+      Map<String, Scenario> scenarios,
+      CampaignSettings settings,
+      Protocols protocols,
+      BiFunction<FuzzPlan, FuzzListener, FuzzResult> campaign)
+      throws IOException {
     try (CampaignFolders folders = open(scenarios.values())) {
       if (options.junitXml != null) {
         prepareJUnitXml(options.junitXml);
       }
       environment.interruption().listen();
       try {
-        fuzz(scenarios, settings, protocols, folders);
+        fuzz(scenarios, settings, protocols, folders, campaign);
       } catch (IOException | RuntimeException | Error e) {
         publishAfterFailure(e);
         throw e;
@@ -141,7 +218,8 @@ public final class FuzzCommand implements Callable<Integer> {
       Map<String, Scenario> scenarios,
       CampaignSettings settings,
       Protocols protocols,
-      CampaignFolders folders)
+      CampaignFolders folders,
+      BiFunction<FuzzPlan, FuzzListener, FuzzResult> campaign)
       throws IOException {
     CampaignBudget budget = new CampaignBudget(settings, options.time(), scenarios.size());
     Optional<FuzzPlan.Shrinking> shrinking = shrinking(settings.jobs(), scenarios.size());
@@ -152,20 +230,9 @@ public final class FuzzCommand implements Callable<Integer> {
         continue;
       }
       Scenario scenario = entry.getValue();
-      CampaignSettings share = budget.settings();
       CampaignFolder folder = folders.of(scenario.name());
       folder.buryEarlierFindings();
-      FuzzPlan plan =
-          new FuzzPlan(
-              scenario,
-              protocols,
-              share,
-              options.strategy,
-              options.beyondBudget,
-              options.maxUndecided(),
-              folder.graveyard().scenarios(),
-              shrinking,
-              canary(protocols));
+      FuzzPlan plan = plan(scenario, protocols, budget, folder.graveyard().scenarios(), shrinking);
       FuzzReporter reporter =
           new FuzzReporter(
               environment,
@@ -173,11 +240,29 @@ public final class FuzzCommand implements Callable<Integer> {
               plan,
               folder,
               seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds));
-      CampaignReport report = reporter.report(FuzzCampaign.run(plan, reporter));
+      CampaignReport report = reporter.report(campaign.apply(plan, reporter));
       budget.spend(report.result().counts().failed());
       codes.add(reporter.exitCode(report));
       report(report);
     }
+  }
+
+  private FuzzPlan plan(
+      Scenario scenario,
+      Protocols protocols,
+      CampaignBudget budget,
+      List<Path> corpus,
+      Optional<FuzzPlan.Shrinking> shrinking) {
+    return new FuzzPlan(
+        scenario,
+        protocols,
+        budget.settings(),
+        options.strategy,
+        options.beyondBudget,
+        options.maxUndecided(),
+        corpus,
+        shrinking,
+        canary(protocols));
   }
 
   private Optional<FuzzPlan.Shrinking> shrinking(int jobs, int campaigns) {

@@ -5,6 +5,8 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.cli.fuzz.SeedsOption;
+import dev.faultline.cli.shard.Shard;
+import dev.faultline.cli.shard.ShardOption;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
@@ -118,7 +120,22 @@ final class FuzzOptions {
   @Option(names = "--json", description = "prints the results as one JSON object")
   boolean json;
 
+  @Mixin ShardOption shardOption;
+
   @Mixin ClassPathOption classPath;
+
+  /** Returns the shard, if any, and rejects options that make seeds depend on each other. */
+  Optional<Shard> shard() {
+    Optional<Shard> shard = shardOption.shard();
+    if (shard.isPresent() && strategy.learns()) {
+      throw shardOption.conflict(
+          "--strategy " + strategy, "its seeds depend on earlier ones; use random or pct");
+    }
+    if (shard.isPresent() && time != null && seeds == null) {
+      throw shardOption.conflict("--time without --seeds", "shards divide a number of seeds");
+    }
+    return shard;
+  }
 
   Share maxUndecided() {
     return read("--max-undecided", maxUndecided, Share::parse);

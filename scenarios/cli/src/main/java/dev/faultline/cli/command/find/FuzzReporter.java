@@ -66,7 +66,7 @@ final class FuzzReporter implements FuzzListener {
     List<Finding> all = new ArrayList<>(findings);
     result.regressions().forEach(regression -> all.add(writer.describe(regression)));
     Seeds seeds = plan.settings().seeds();
-    long count = Math.max(1, result.search().counts().total());
+    long count = Math.max(1, result.span());
     return new CampaignReport(
         plan.scenario().name(),
         environment.version(),
@@ -78,7 +78,7 @@ final class FuzzReporter implements FuzzListener {
         all,
         notes,
         rerun.apply(seeds.first(count)),
-        plan.describe(count));
+        plan.describe(count, result.span() > result.search().counts().total()));
   }
 
   int exitCode(CampaignReport report) {

@@ -2,10 +2,17 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.fuzz.FailureText;
 import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.shard.Mergeable;
+import dev.faultline.cli.shard.Part;
+import dev.faultline.cli.shard.PartWriter;
+import dev.faultline.cli.shard.Parts;
+import dev.faultline.cli.shard.Shard;
+import dev.faultline.cli.shard.ShardOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.cli.sweep.SweepJson;
 import dev.faultline.cli.sweep.SweepReport;
@@ -63,7 +70,7 @@ import picocli.CommandLine.Spec;
       "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s",
       "  faultline sweep raft/leader-crashes --seeds 20 --fail-on-miss"
     })
-public final class SweepCommand implements Callable<Integer> {
+public final class SweepCommand implements Callable<Integer>, Mergeable {
   private static final int MAX_JOBS = 1000;
   private static final int MAX_WARNINGS = 5;
   private static final List<String> SERVICE_PATHS = List.of("workload", "workload.service");
@@ -104,33 +111,91 @@ public final class SweepCommand implements Callable<Integer> {
 
   @Mixin private HangTimeoutOption hangTimeout;
 
+  @Mixin private ShardOption shardOption;
+
   public SweepCommand(CliEnvironment environment) {
     this.environment = environment;
   }
 
   @Override
   public Integer call() throws IOException {
+    validateLimits();
+    Optional<Shard> shard = shardOption.shard();
+    Protocols protocols = options.protocols();
+    String code = codeDigest();
+    Sweep sweep = options.sweep(environment, protocols, code);
+    warn(sweep, protocols);
+    if (shard.isPresent()) {
+      Part.Plan plan =
+          new Part.Plan(
+              environment.version(), shardOption.sharedCommand(), code, SweepShards.digest(sweep));
+      return runShard(sweep, protocols, plan, shard.get());
+    }
+    return runAll(sweep, protocols, Optional.empty());
+  }
+
+  private int runShard(Sweep sweep, Protocols protocols, Part.Plan plan, Shard shard)
+      throws IOException {
+    try (PartWriter writer = new PartWriter(out, plan, shard)) {
+      writer.checkpoint(List.of());
+      environment.interruption().listen();
+      SweepRunner runner = runner(protocols, new SweepFolder(writer.folder()));
+      List<Sweep.Run> range = shard.slice(sweep.runs());
+      long done = runner.runRange(sweep, range, jobs, hangTimeout.duration());
+      environment.print(SweepShards.summary(shard, sweep, done, range.size()));
+      Optional<Part.Problem> problem =
+          SweepShards.problem(runner, done == range.size(), this::replay);
+      return writer.finish(List.of(), problem, environment, options.classPath());
+    }
+  }
+
+  @Override
+  public int merge(Parts parts) throws IOException {
+    validateLimits();
+    Protocols protocols = options.protocols();
+    parts.requireCode(codeDigest());
+    Sweep sweep = options.sweep(environment, protocols, parts.plan().code());
+    List<SweepFolder> shards = SweepShards.folders(parts, sweep);
+    warn(sweep, protocols);
+    List<Integer> codes = new ArrayList<>(parts.reportProblems(environment));
+    codes.add(runAll(sweep, protocols, Optional.of(shards)));
+    return ExitCode.mostSevere(codes);
+  }
+
+  private void validateLimits() {
     if (jobs < 1 || jobs > MAX_JOBS) {
       throw new ParameterException(
           spec.commandLine(), "--jobs: expected a number from 1 to " + MAX_JOBS + ", got " + jobs);
     }
-    Duration hangAfter = hangTimeout.duration();
-    Protocols protocols = options.protocols();
-    Sweep sweep = options.sweep(environment, protocols, out);
-    warn(sweep, protocols);
-    warnOfServices(sweep);
+    hangTimeout.duration();
+  }
+
+  private String codeDigest() throws IOException {
+    return CodeDigest.of(environment.version(), options.classPath().path(), out);
+  }
+
+  private SweepRunner runner(Protocols protocols, SweepStore store) {
+    return new SweepRunner(
+        protocols, store, new SweepLog(environment, json ? QUIET_FOR_JSON : Duration.ZERO));
+  }
+
+  /** Runs the sweep, or takes its runs from the folders of its shards, and reports it. */
+  private int runAll(Sweep sweep, Protocols protocols, Optional<List<SweepFolder>> shards)
+      throws IOException {
     Optional<SweepFolder> folder =
         noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
-    SweepRunner runner =
-        new SweepRunner(
-            protocols,
-            folder.isPresent() ? folder.get() : SweepStore.NONE,
-            new SweepLog(environment, json ? QUIET_FOR_JSON : Duration.ZERO));
+    SweepRunner runner = runner(protocols, folder.isPresent() ? folder.get() : SweepStore.NONE);
     Optional<FolderLock> lock =
         folder.isPresent() ? Optional.of(lock(folder.get())) : Optional.empty();
     try {
       environment.interruption().listen();
-      SweepResult result = runner.run(sweep, jobs, hangAfter);
+      SweepResult result;
+      if (shards.isPresent()) {
+        folder.orElseThrow().addAll(sweep, shards.get());
+        result = runner.merge(sweep, jobs, hangTimeout.duration());
+      } else {
+        result = runner.run(sweep, jobs, hangTimeout.duration());
+      }
       report(result, runner, folder);
       runner.rethrow();
       return runner.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
@@ -163,6 +228,7 @@ public final class SweepCommand implements Callable<Integer> {
         .limit(MAX_WARNINGS)
         .map(each -> where(each.getValue(), sweep) + each.getKey())
         .forEach(environment::warn);
+    warnOfServices(sweep);
   }
 
   private static String where(List<Point> affected, Sweep sweep) {

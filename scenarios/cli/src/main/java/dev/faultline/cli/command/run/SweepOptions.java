@@ -15,7 +15,6 @@ import dev.faultline.sweep.Point;
 import dev.faultline.sweep.Points;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.Variation;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,15 +81,18 @@ final class SweepOptions {
     return classPath.protocols();
   }
 
-  /** Builds the sweep and validates every point; {@code out} is the root output folder. */
-  Sweep sweep(CliEnvironment environment, Protocols protocols, Path out) throws IOException {
+  ClassPathOption classPath() {
+    return classPath;
+  }
+
+  /** Builds the sweep and validates every point; {@code code} is a {@link CodeDigest}. */
+  Sweep sweep(CliEnvironment environment, Protocols protocols, String code) {
     try {
       List<Variation> variations = varied.stream().map(Variation::new).toList();
       requireWithinRunLimit(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
       Grid grid = new Grid(variations);
       Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
       Path file = environment.findScenario(scenario);
-      String code = CodeDigest.of(environment.version(), classPath.path(), out);
       // Bad input gets one line, so notes on data files wait until all is read.
       Set<String> remarks = new LinkedHashSet<>();
       List<Point> points = new Points(protocols, code, remarks::add).load(file, settings, grid);

@@ -1,0 +1,69 @@
+# A campaign on sixteen pods, for Kubernetes 1.33 or newer. The claim "faultline" is a
+# ReadWriteMany volume with the unpacked distribution and your scenarios in its root.
+#
+#   kubectl apply -f kubernetes-job.yaml
+#   kubectl wait --for=condition=complete --timeout=2h job/faultline-shards
+#   kubectl patch job/faultline-merge -p '{"spec":{"suspend":false}}'
+#   kubectl logs --follow job/faultline-merge
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: faultline-shards
+spec:
+  completionMode: Indexed
+  completions: 16
+  parallelism: 16
+  backoffLimitPerIndex: 1
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: shard
+          image: eclipse-temurin:25-jdk
+          workingDir: /faultline
+          env:
+            - { name: SEEDS, value: "100000" }
+          # Kubernetes counts from 0, and --shard from 1. Exit code 1 is a hang, which a retry
+          # would repeat; the merge reports it.
+          command:
+            - bash
+            - -c
+            - |
+              let shard=JOB_COMPLETION_INDEX+1
+              ./faultline fuzz raft/calm --seeds "$SEEDS" --shard "$shard/16" || test $? = 1
+          resources:
+            requests: { cpu: "2", memory: 4Gi }
+            limits: { cpu: "2", memory: 4Gi }
+          volumeMounts:
+            - { name: faultline, mountPath: /faultline }
+      volumes:
+        - name: faultline
+          persistentVolumeClaim: { claimName: faultline }
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: faultline-merge
+spec:
+  suspend: true
+  # The exit code is the verdict, so a retry would not change it.
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: merge
+          image: eclipse-temurin:25-jdk
+          workingDir: /faultline
+          command:
+            - bash
+            - -c
+            - ./faultline merge faultline-out/parts
+          resources:
+            requests: { cpu: "2", memory: 4Gi }
+            limits: { cpu: "2", memory: 4Gi }
+          volumeMounts:
+            - { name: faultline, mountPath: /faultline }
+      volumes:
+        - name: faultline
+          persistentVolumeClaim: { claimName: faultline }

@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Submits a campaign to Slurm as an array of sixteen shards, and a job that merges them.
+# Run it in the unpacked distribution, on a file system that the compute nodes share.
+set -euo pipefail
+
+shards=16
+seeds=${SEEDS:-100000}
+
+array=$(sbatch --parsable --job-name=faultline-shard --array="1-$shards" --cpus-per-task=2 --mem=4G \
+  --wrap="./faultline fuzz raft/calm --seeds $seeds --shard \$SLURM_ARRAY_TASK_ID/$shards")
+
+# With afterany, the merge also reports shards that failed. --parsable may append ";cluster".
+sbatch --job-name=faultline-merge --dependency="afterany:${array%%;*}" --cpus-per-task=2 --mem=4G \
+  --wrap="./faultline merge faultline-out/parts"

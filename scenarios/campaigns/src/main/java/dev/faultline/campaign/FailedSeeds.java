@@ -1,0 +1,49 @@
+package dev.faultline.campaign;
+
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.check.Violation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The seeds that failed with one signature, as plain data.
+ *
+ * @param seeds the first ones, at most {@link FailureGroup#SHOWN}
+ * @param shortest the earliest of the seeds whose runs have the fewest events
+ * @param events the number of events in that run
+ */
+public record FailedSeeds(
+    Shape signature, long count, List<Long> seeds, SeedFingerprint shortest, long events) {
+  public FailedSeeds {
+    seeds = List.copyOf(seeds);
+  }
+
+  static FailedSeeds of(long seed, SeedRun run, Violation violation) {
+    return new FailedSeeds(
+        Shape.of(violation),
+        1,
+        List.of(seed),
+        new SeedFingerprint(seed, run.result().fingerprint()),
+        run.result().events());
+  }
+
+  /** Returns the union with other seeds, under this signature. */
+  FailedSeeds plus(FailedSeeds other) {
+    boolean isShorter =
+        other.events == events
+            ? compare(other.shortest.seed(), shortest.seed()) < 0
+            : other.events < events;
+    FailedSeeds best = isShorter ? other : this;
+    List<Long> first =
+        Stream.concat(seeds.stream(), other.seeds.stream())
+            .sorted(FailedSeeds::compare)
+            .limit(FailureGroup.SHOWN)
+            .toList();
+    return new FailedSeeds(signature, count + other.count, first, best.shortest, best.events);
+  }
+
+  /** Orders the seeds of one campaign, whose range may wrap around at {@link Long#MAX_VALUE}. */
+  private static int compare(long one, long other) {
+    return Long.signum(one - other);
+  }
+}

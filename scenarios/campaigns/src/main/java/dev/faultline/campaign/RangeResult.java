@@ -1,0 +1,80 @@
+package dev.faultline.campaign;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of a range of a campaign's seeds. It is plain data without scenarios or runs, because
+ * the merge can derive those from the seeds. Its size grows only with the number of signatures.
+ *
+ * @param seeds the whole range; the counted seeds are its first ones
+ * @param abort the seed that ended the range early, by a hang or an error
+ * @param failures one entry for each exact signature, in the order of their first seeds
+ * @param sample the candidates for the determinism check
+ */
+public record RangeResult(
+    Seeds seeds,
+    End end,
+    Optional<Abort> abort,
+    SeedCounts counts,
+    Coverage coverage,
+    List<FailedSeeds> failures,
+    List<SeedFingerprint> sample,
+    long events,
+    long simulatedNanos,
+    long clientBusy,
+    long wallNanos) {
+
+  /** Why a range ended. */
+  public enum End {
+    COMPLETE,
+    TIME_UP,
+    /** The range is still running, or its process was interrupted or killed. */
+    UNFINISHED,
+    HUNG,
+    OUT_OF_MEMORY,
+    ERROR
+  }
+
+  /**
+   * A seed that could not be run to its end.
+   *
+   * @param message says what happened and names the seed
+   */
+  public record Abort(long seed, String message, Optional<HangSite> hang) {}
+
+  /** A {@link Hang} without its scenario. */
+  public record HangSite(
+      Hang.Code code, Hang.Cause cause, long event, long timeNanos, String stack) {}
+
+  /** Rejects a result that contradicts itself, such as one read from a damaged file. */
+  public RangeResult {
+    failures = List.copyOf(failures);
+    sample = List.copyOf(sample);
+    boolean isAborted = end == End.HUNG || end == End.OUT_OF_MEMORY || end == End.ERROR;
+    if (counts.total() > seeds.count()
+        || (end == End.COMPLETE && counts.total() < seeds.count())
+        || counts.failed() != failures.stream().mapToLong(FailedSeeds::count).sum()
+        || abort.isPresent() != isAborted
+        || abort.flatMap(Abort::hang).isPresent() != (end == End.HUNG)) {
+      throw new IllegalArgumentException("its counts, failures and end contradict each other");
+    }
+  }
+
+  /** Returns the result of a range before its first seed has run. */
+  public static RangeResult unstarted(Seeds seeds) {
+    Coverage none = new CoverageCount(List.of()).coverage();
+    return new RangeResult(
+        seeds,
+        End.UNFINISHED,
+        Optional.empty(),
+        SeedCounts.NONE,
+        none,
+        List.of(),
+        List.of(),
+        0,
+        0,
+        0,
+        0);
+  }
+}

@@ -1,0 +1,103 @@
+package dev.faultline.campaign;
+
+import dev.faultline.campaign.RangeResult.Abort;
+import dev.faultline.campaign.RangeResult.End;
+import dev.faultline.campaign.RangeResult.HangSite;
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Strategy;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Runs a range of a campaign's seeds, and reduces the runs to a {@link RangeResult}. */
+public final class RangeRunner {
+  private final Seeds seeds;
+  private final Campaign campaign;
+  private final Consumer<RangeResult> checkpoints;
+
+  /** Similar signatures are not grouped here, because their groups depend on earlier ranges. */
+  private final Map<Shape, FailedSeeds> failures = new LinkedHashMap<>();
+
+  private long counted;
+
+  /**
+   * @param strategy must not learn from runs
+   * @param checkpoints receives the result so far at intervals, so that it can outlive the process
+   */
+  public RangeRunner(
+      CampaignSettings settings,
+      Strategy strategy,
+      Collection<String> facts,
+      SeedRunner runner,
+      CampaignWatcher watcher,
+      Consumer<RangeResult> checkpoints) {
+    this.seeds = settings.seeds();
+    this.checkpoints = checkpoints;
+    this.campaign =
+        new Campaign(settings, strategy, facts, runner, watcher, Campaign.GENERATION, this::count);
+  }
+
+  public RangeResult run() {
+    CampaignResult result = campaign.runToEnd();
+    return switch (result.end()) {
+      case CampaignEnd.AllSeeds all -> range(result, End.COMPLETE, Optional.empty());
+      case CampaignEnd.TimeUp up -> range(result, End.TIME_UP, Optional.empty());
+      case CampaignEnd.Stuck(Hang hang) -> range(result, End.HUNG, Optional.of(abort(hang)));
+      case CampaignEnd.Broke(long seed, OutOfMemoryError full) ->
+          range(result, End.OUT_OF_MEMORY, abort(seed, "ran out of memory"));
+      case CampaignEnd.Broke(long seed, Throwable thrown) ->
+          range(result, End.ERROR, abort(seed, "could not be run: " + thrown));
+      case CampaignEnd.Interrupted interrupted -> unfinished(result);
+      case CampaignEnd.EnoughFailures enough -> unfinished(result);
+      case CampaignEnd.CannotWrite failure -> unfinished(result);
+    };
+  }
+
+  /** Records a run, and returns false because no run ends the range. */
+  private boolean count(SeedRun run) {
+    run.violation()
+        .map(violation -> FailedSeeds.of(run.seed(), run, violation))
+        .ifPresent(failed -> failures.merge(failed.signature(), failed, FailedSeeds::plus));
+    if (++counted % Campaign.GENERATION == 0) {
+      checkpoints.accept(unfinished(campaign.result()));
+    }
+    return false;
+  }
+
+  private static Optional<Abort> abort(long seed, String what) {
+    return Optional.of(new Abort(seed, "seed " + seed + " " + what, Optional.empty()));
+  }
+
+  private static Abort abort(Hang hang) {
+    HangSite site =
+        new HangSite(hang.code(), hang.cause(), hang.event(), hang.time().toNanos(), hang.stack());
+    return new Abort(hang.scenario().seed(), hang.describe(), Optional.of(site));
+  }
+
+  private RangeResult unfinished(CampaignResult result) {
+    return range(result, End.UNFINISHED, Optional.empty());
+  }
+
+  private RangeResult range(CampaignResult result, End end, Optional<Abort> abort) {
+    List<SeedFingerprint> sample =
+        result.sample().stream()
+            .map(run -> new SeedFingerprint(run.scenario().seed(), run.fingerprint()))
+            .toList();
+    return new RangeResult(
+        seeds,
+        end,
+        abort,
+        result.counts(),
+        result.coverage(),
+        List.copyOf(failures.values()),
+        sample,
+        result.events(),
+        result.simulatedNanos(),
+        result.clientBusy(),
+        result.wallNanos());
+  }
+}

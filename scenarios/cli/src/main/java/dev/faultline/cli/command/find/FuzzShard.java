@@ -1,0 +1,135 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.RangeResult;
+import dev.faultline.campaign.SeedCounts;
+import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.fuzz.FuzzCampaign;
+import dev.faultline.campaign.fuzz.FuzzListener;
+import dev.faultline.campaign.fuzz.FuzzPlan;
+import dev.faultline.cli.shard.Part.Problem;
+import dev.faultline.cli.shard.PartWriter;
+import dev.faultline.cli.shard.Shard;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.terminal.CampaignBar;
+import dev.faultline.cli.terminal.Figures;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** One shard of {@code fuzz}: runs its seeds of each scenario, and keeps its part up to date. */
+final class FuzzShard implements FuzzListener {
+  private final CliEnvironment environment;
+  private final Shard shard;
+  private final PartWriter writer;
+  private final List<RangeResult> ranges = new ArrayList<>();
+  private int finished;
+  private Optional<Problem> problem = Optional.empty();
+  private Optional<CampaignBar> bar = Optional.empty();
+
+  /** Writes a part without results, which replaces any earlier one. */
+  FuzzShard(CliEnvironment environment, Shard shard, PartWriter writer, Seeds all, int scenarios)
+      throws IOException {
+    this.environment = environment;
+    this.shard = shard;
+    this.writer = writer;
+    shard
+        .slice(all)
+        .ifPresent(
+            seeds -> ranges.addAll(Collections.nCopies(scenarios, RangeResult.unstarted(seeds))));
+    writer.checkpoint(ranges);
+  }
+
+  /** Runs the shard's seeds of the next scenario, and returns whether another one may follow. */
+  boolean run(FuzzPlan plan) throws IOException {
+    if (ranges.isEmpty()) {
+      environment.print("shard " + shard + "  no seeds: there are fewer seeds than shards\n");
+      return false;
+    }
+    RangeResult range;
+    try {
+      range = FuzzCampaign.runRange(plan, ranges.get(finished).seeds(), this, this::checkpoint);
+      checkpoint(range);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    finished++;
+    environment.print(summary(plan.scenario().name(), range));
+    problem = problem.or(() -> problem(plan.scenario().name(), range));
+    return range.end() == RangeResult.End.HUNG || problem(plan.scenario().name(), range).isEmpty();
+  }
+
+  int finish(ClassPathOption classPath) throws IOException {
+    return writer.finish(ranges, problem, environment, classPath);
+  }
+
+  private void checkpoint(RangeResult range) {
+    ranges.set(finished, range);
+    try {
+      writer.checkpoint(ranges);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String summary(String scenario, RangeResult range) {
+    return "shard %s  %s  %s of %s..%s in %s · %s failed%s\n"
+        .formatted(
+            shard,
+            environment.ink().strong(scenario),
+            Figures.count(range.counts().total(), "seed"),
+            range.seeds().first(),
+            range.seeds().last(),
+            Figures.span(range.wallNanos()),
+            Figures.count(range.counts().failed()),
+            range.end() == RangeResult.End.TIME_UP ? "; time limit reached" : "")
+        .transform(environment.ink()::legible);
+  }
+
+  private static Optional<Problem> problem(String scenario, RangeResult range) {
+    if (range.end() == RangeResult.End.UNFINISHED) {
+      return Optional.of(PartWriter.UNFINISHED);
+    }
+    return range
+        .abort()
+        .map(abort ->
+            new Problem(
+                scenario + ": " + abort.message(),
+                abort.hang().isPresent() ? ExitCode.NOT_AS_EXPECTED : ExitCode.INTERNAL_ERROR));
+  }
+
+  @Override
+  public Task startTask(String name) {
+    return environment.startTask(name);
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return environment.isCancelled();
+  }
+
+  @Override
+  public void warning(String warning) {
+    environment.warn(warning);
+  }
+
+  @Override
+  public void searchStarted(CampaignSettings settings) {
+    bar = Optional.of(new CampaignBar(settings, environment.ink(), environment.interactive()));
+  }
+
+  @Override
+  public void counted(SeedCounts counts, int groups, long simulatedNanos) {
+    bar.ifPresent(shown -> shown.at(counts, groups, simulatedNanos));
+  }
+
+  @Override
+  public void searchEnded() {
+    bar.ifPresent(CampaignBar::close);
+  }
+}

@@ -1,0 +1,137 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.cli.command.run.SweepCommand;
+import dev.faultline.cli.shard.Mergeable;
+import dev.faultline.cli.shard.Parts;
+import dev.faultline.cli.shard.ShardOption;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.scenario.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The {@code merge} command: completes the command that the parts of its shards name. */
+@Command(
+    name = "merge",
+    description = {
+      "Combines the parts that fuzz or sweep wrote with --shard.",
+      "The findings, files and exit code are those of the same command on one machine. It needs",
+      "the shards' scenario files at the same paths, and the same --classpath."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline merge faultline-out/parts",
+      "  faultline merge part-1 part-2 part-3 --junit-xml fuzz.xml"
+    })
+public final class MergeCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "DIR",
+      description = "folders that contain the parts of all shards, directly or in subfolders")
+  private List<Path> folders = List.of();
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "J",
+      description = "runs to execute in parallel; does not affect results (default: one per core)")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/<name>/, as fuzz or sweep does (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(
+      names = "--junit-xml",
+      paramLabel = "FILE",
+      description = "also writes a JUnit XML report; only for the parts of fuzz")
+  private @Nullable Path junitXml;
+
+  @Option(names = "--json", description = "prints the results as one JSON object")
+  private boolean json;
+
+  @Mixin private ClassPathOption classPath;
+
+  @Spec private CommandSpec spec;
+
+  public MergeCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Parts parts = Parts.read(folders, environment.version());
+    List<String> stored = parts.plan().command();
+    Mergeable command =
+        switch (stored.isEmpty() ? "" : stored.getFirst()) {
+          case "fuzz" -> new FuzzCommand(environment);
+          case "sweep" -> new SweepCommand(environment);
+          default -> throw damaged(parts);
+        };
+    if (junitXml != null && command instanceof SweepCommand) {
+      throw new ParameterException(
+          spec.commandLine(), "--junit-xml: expected the parts of fuzz, got those of a sweep");
+    }
+    parse(command, parts);
+    try {
+      return command.merge(parts);
+    } catch (ParameterException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  /** Gives the command the options of the shards, and those of this machine. */
+  private void parse(Mergeable command, Parts parts) {
+    List<String> stored = parts.plan().command().subList(1, parts.plan().command().size());
+    // A part is data: it must not choose where files are written or which classes are loaded.
+    boolean hasOnlySharedOptions =
+        stored.stream()
+            .takeWhile(word -> !word.equals("--"))
+            .map(word -> word.split("=", 2)[0])
+            .allMatch(name -> name.startsWith("--") && !ShardOption.LOCAL.contains(name));
+    if (!hasOnlySharedOptions) {
+      throw damaged(parts);
+    }
+    List<String> words = new ArrayList<>(localOptions());
+    words.addAll(stored);
+    try {
+      new CommandLine(command)
+          .setCaseInsensitiveEnumValuesAllowed(true)
+          .setExpandAtFiles(false)
+          .parseArgs(words.toArray(String[]::new));
+    } catch (ParameterException e) {
+      throw damaged(parts);
+    }
+  }
+
+  private List<String> localOptions() {
+    List<String> words = new ArrayList<>(List.of("--jobs=" + jobs, "--out=" + out));
+    if (junitXml != null) {
+      words.add("--junit-xml=" + junitXml);
+    }
+    if (json) {
+      words.add("--json");
+    }
+    return classPath.appendedTo(words);
+  }
+
+  private static ScenarioException damaged(Parts parts) {
+    return parts.all().getFirst().damaged("its command is not that of a shard");
+  }
+}

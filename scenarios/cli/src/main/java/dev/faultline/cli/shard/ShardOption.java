@@ -1,0 +1,80 @@
+package dev.faultline.cli.shard;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** The option {@code --shard}, and the rules for the options beside it. */
+public final class ShardOption {
+  /** The options that concern only one machine or its output. Parts do not store them. */
+  public static final List<String> LOCAL =
+      List.of("--shard", "--jobs", "--out", "--classpath", "--json", "--junit-xml", "--no-files");
+
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      description =
+          "runs only the I-th of N equal slices, counted from 1, and writes DIR/parts/I-of-N/ for"
+              + " the command merge")
+  private @Nullable String text;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  /** Returns the shard, if any. Throws {@link ParameterException} for a misuse of the option. */
+  public Optional<Shard> shard() {
+    if (text == null) {
+      return Optional.empty();
+    }
+    refuse("--json", "a shard has no verdict; give it to merge");
+    refuse("--junit-xml", "a shard has no verdict; give it to merge");
+    refuse("--no-files", "a shard's only result is a file");
+    refuse("--stop-after", "a shard does not know the failures of the others");
+    try {
+      return Optional.of(Shard.parse(text));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--shard: " + e.getMessage(), e);
+    }
+  }
+
+  private void refuse(String option, String reason) {
+    if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      throw conflict(option, reason);
+    }
+  }
+
+  /** Returns the error for an option that cannot be used in a shard. */
+  public ParameterException conflict(String option, String reason) {
+    return new ParameterException(
+        spec.commandLine(), option + " cannot be combined with --shard: " + reason);
+  }
+
+  /** Returns the command line that all shards must share, in a canonical order. */
+  public List<String> sharedCommand() {
+    ParseResult parsed = spec.commandLine().getParseResult();
+    List<String> words = new ArrayList<>(List.of(spec.commandLine().getCommandName()));
+    parsed.matchedOptionsSet().stream()
+        .filter(option -> !LOCAL.contains(option.longestName()))
+        .sorted(Comparator.comparing(OptionSpec::longestName))
+        .forEach(option -> words.addAll(words(option)));
+    words.add("--");
+    parsed.matchedPositionalsSet().forEach(each -> words.addAll(each.originalStringValues()));
+    return words;
+  }
+
+  private static List<String> words(OptionSpec option) {
+    String name = option.longestName();
+    if (option.getValue() instanceof Boolean isSet) {
+      return isSet ? List.of(name) : List.of();
+    }
+    return option.originalStringValues().stream().map(value -> name + "=" + value).toList();
+  }
+}
