@@ -169,7 +169,7 @@ faultline_set_options() {
   faultline_options="-XX:-UsePerfData -Xlog:disable --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true"
   faultline_options="$faultline_options -Dslf4j.internal.verbosity=ERROR" # libraries log to nobody
   case "${1:-}" in
-    fuzz | score | shrink | sweep)
+    fuzz | merge | score | shrink | sweep)
       # Thousands of runs use every core, and produce much garbage.
       faultline_collector=-XX:+UseParallelGC
       faultline_forget_profiles
