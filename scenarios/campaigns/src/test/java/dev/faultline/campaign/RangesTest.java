@@ -1,0 +1,100 @@
+package dev.faultline.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.campaign.RangeMerger.Merged;
+import dev.faultline.campaign.RangeResult.Abort;
+import dev.faultline.campaign.RangeResult.End;
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Strategy;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.testkit.ProbeProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** {@link RangeRunner} and {@link RangeMerger}, with a scenario in which every seed fails. */
+class RangesTest {
+  private final Protocols protocols = Protocols.of(List.of(new ProbeProtocol()));
+  private final SeedRunner runner = new SeedRunner(protocols);
+  private final Scenario scenario =
+      new ScenarioLoader(protocols)
+          .parse(
+              """
+              duration: 1s
+              system: { protocol: probe, nodes: 1, config: { behaviour: throwing } }
+              workload: { service: register, clients: 2, rate: 50/s, mix: { write: 100% } }
+              """,
+              "throwing.yaml", List.of());
+  private final Strategy strategy =
+      new Strategy() {
+        @Override
+        public Trial next(long seed) {
+          return Trial.of(scenario.withSeed(seed));
+        }
+
+        @Override
+        public void learn(Trial trial, SeedRun run) {}
+      };
+
+  @Test
+  void aCheckpointKeepsTheFailuresSoFarAndIsNeverComplete() {
+    List<RangeResult> checkpoints = new ArrayList<>();
+
+    RangeResult whole = run(new Seeds(1, Campaign.GENERATION + 1), checkpoints::add);
+
+    assertThat(whole.end()).isEqualTo(End.COMPLETE);
+    assertThat(checkpoints).extracting(RangeResult::end).containsOnly(End.UNFINISHED);
+    assertThat(checkpoints.getLast().counts().failed()).isEqualTo(Campaign.GENERATION);
+    assertThat(checkpoints.getLast().failures().getFirst().seeds()).startsWith(1L, 2L);
+  }
+
+  @Test
+  void failuresAfterAnAbortAreReportedAsIgnored() {
+    Abort abort = new Abort(1, "seed 1 could not be run", Optional.empty());
+
+    Merged merged =
+        merge(empty(1, End.ERROR, Optional.of(abort), 0), run(new Seeds(2, 2), checkpoint -> {}));
+
+    assertThat(merged.result().counts().total()).isZero();
+    assertThat(merged.ignoredFailures()).isEqualTo(2);
+  }
+
+  @Test
+  void theTimeOfAMergeIsThatOfTheSlowestRange() {
+    Merged merged =
+        merge(
+            empty(1, End.TIME_UP, Optional.empty(), 3),
+            empty(2, End.TIME_UP, Optional.empty(), 7),
+            empty(3, End.TIME_UP, Optional.empty(), 5));
+
+    assertThat(merged.result().wallNanos()).isEqualTo(7);
+  }
+
+  private RangeResult run(Seeds seeds, Consumer<RangeResult> checkpoints) {
+    CampaignSettings settings = CampaignSettings.of(seeds);
+    return new RangeRunner(settings, strategy, List.of(), runner, CampaignWatcher.NONE, checkpoints)
+        .run();
+  }
+
+  /** Merges ranges that cover the seeds 1 to 3. */
+  private Merged merge(RangeResult... ranges) {
+    RangeMerger merger =
+        new RangeMerger(CampaignSettings.of(new Seeds(1, 3)), strategy, List.of(), runner);
+    List.of(ranges).forEach(merger::add);
+    return merger.finish(CampaignWatcher.NONE);
+  }
+
+  /** Returns a range of one seed that was not counted. */
+  private static RangeResult empty(long seed, End end, Optional<Abort> abort, long wallNanos) {
+    Seeds seeds = new Seeds(seed, 1);
+    Coverage none = RangeResult.unstarted(seeds).coverage();
+    return new RangeResult(
+        seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, wallNanos);
+  }
+}
