@@ -1,10 +1,12 @@
 # A campaign on sixteen pods, for Kubernetes 1.33 or newer. The claim "faultline" is a
 # ReadWriteMany volume with the unpacked distribution and your scenarios in its root.
 #
+#   kubectl delete --ignore-not-found -f kubernetes-job.yaml
 #   kubectl apply -f kubernetes-job.yaml
-#   kubectl wait --for=condition=complete --timeout=2h job/faultline-shards
+#   until kubectl get job/faultline-shards | grep -qE 'Complete|Failed'; do sleep 30; done
 #   kubectl patch job/faultline-merge -p '{"spec":{"suspend":false}}'
-#   kubectl logs --follow job/faultline-merge
+#   until kubectl get job/faultline-merge | grep -qE 'Complete|Failed'; do sleep 10; done
+#   kubectl logs job/faultline-merge
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -23,14 +25,15 @@ spec:
           workingDir: /faultline
           env:
             - { name: SEEDS, value: "100000" }
-          # Kubernetes counts from 0, and --shard from 1. Exit code 1 is a hang, which a retry
-          # would repeat; the merge reports it.
+            # Change it for each campaign, to test new seeds.
+            - { name: BASE_SEED, value: first }
+          # Kubernetes counts from 0, and --shard from 1.
           command:
             - bash
             - -c
             - |
               let shard=JOB_COMPLETION_INDEX+1
-              ./faultline fuzz raft/calm --seeds "$SEEDS" --shard "$shard/16" || test $? = 1
+              ./faultline fuzz raft/calm --seeds "$SEEDS" --base-seed "$BASE_SEED" --shard "$shard/16"
           resources:
             requests: { cpu: "2", memory: 4Gi }
             limits: { cpu: "2", memory: 4Gi }

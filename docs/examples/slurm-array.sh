@@ -5,10 +5,12 @@ set -euo pipefail
 
 shards=16
 seeds=${SEEDS:-100000}
+base=${BASE_SEED:-run-$(date +%s)} # chosen once, because all shards need the same
+resources=(--cpus-per-task=2 --mem=4G --time=2:00:00)
 
-array=$(sbatch --parsable --job-name=faultline-shard --array="1-$shards" --cpus-per-task=2 --mem=4G \
-  --wrap="./faultline fuzz raft/calm --seeds $seeds --shard \$SLURM_ARRAY_TASK_ID/$shards")
+array=$(sbatch --parsable --job-name=faultline-shard --array="1-$shards" "${resources[@]}" \
+  --wrap="./faultline fuzz raft/calm --seeds $seeds --base-seed $base --shard \$SLURM_ARRAY_TASK_ID/$shards")
 
 # With afterany, the merge also reports shards that failed. --parsable may append ";cluster".
-sbatch --job-name=faultline-merge --dependency="afterany:${array%%;*}" --cpus-per-task=2 --mem=4G \
+sbatch --job-name=faultline-merge --dependency="afterany:${array%%;*}" "${resources[@]}" \
   --wrap="./faultline merge faultline-out/parts"

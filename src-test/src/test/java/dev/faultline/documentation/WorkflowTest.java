@@ -105,7 +105,9 @@ class WorkflowTest {
     JsonNode shards = YAML.readTree(jobs[0]).at("/spec");
     assertThat(shards.at("/completionMode").asString()).isEqualTo("Indexed");
     for (int index = 0; index < shards.at("/completions").asInt(); index++) {
-      bash(script(shards), Map.of("JOB_COMPLETION_INDEX", Integer.toString(index)));
+      bash(
+          script(shards),
+          Map.of("JOB_COMPLETION_INDEX", Integer.toString(index), "BASE_SEED", "first"));
     }
     bash(script(YAML.readTree(jobs[1]).at("/spec")), Map.of());
 
@@ -114,7 +116,7 @@ class WorkflowTest {
 
   @Test
   void theSlurmArrayRunsAndMerges() throws IOException, InterruptedException {
-    bash(SBATCH + read("docs/examples/slurm-array.sh"), Map.of());
+    bash(SBATCH + read("docs/examples/slurm-array.sh"), Map.of("BASE_SEED", "first"));
 
     assertThat(runCommands().output()).contains("raft-calm  2 seeds in ");
   }

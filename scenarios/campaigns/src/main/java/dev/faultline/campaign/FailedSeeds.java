@@ -27,6 +27,10 @@ public record FailedSeeds(
         run.result().events());
   }
 
+  FailedSeeds under(Shape other) {
+    return new FailedSeeds(other, count, seeds, shortest, events);
+  }
+
   /** Returns the union with other seeds, under this signature. */
   FailedSeeds plus(FailedSeeds other) {
     boolean isShorter =

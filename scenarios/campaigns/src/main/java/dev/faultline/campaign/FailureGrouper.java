@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailureGrouper {
   /** Messages vary endlessly, so new signatures beyond this many share one group per check. */
-  private static final int MAX_GROUPS = 100;
-
-  private static final String OTHERS = "others";
+  static final int MAX_GROUPS = 100;
 
   private final Map<Shape, GroupBuilder> groups = new LinkedHashMap<>();
 
@@ -59,7 +57,7 @@ final class FailureGrouper {
     Shape own = failed.signature();
     Shape shape = groups.keySet().stream().filter(own::isLike).findFirst().orElse(own);
     if (groups.size() >= MAX_GROUPS && !groups.containsKey(shape)) {
-      shape = new Shape(own.check(), OTHERS);
+      shape = others(own);
     }
     GroupBuilder group = groups.get(shape);
     if (group == null) {
@@ -69,6 +67,11 @@ final class FailureGrouper {
       group.seeds = group.seeds.plus(failed);
     }
     return group;
+  }
+
+  /** Returns the signature of the group that takes this one when there are too many. */
+  static Shape others(Shape signature) {
+    return new Shape(signature.check(), "others");
   }
 
   /** Obtains the shortest run of each group. A group without one is left out of {@link #all}. */

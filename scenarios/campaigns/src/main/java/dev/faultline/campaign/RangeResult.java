@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The result of a range of a campaign's seeds. It is plain data without scenarios or runs, because
- * the merge can derive those from the seeds. Its size grows only with the number of signatures.
+ * the merge can derive those from the seeds. Its size is bounded.
  *
  * @param seeds the whole range; the counted seeds are its first ones
  * @param abort the seed that ended the range early, by a hang or an error

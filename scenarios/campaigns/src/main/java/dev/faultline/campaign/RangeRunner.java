@@ -15,6 +15,12 @@ import java.util.function.Consumer;
 
 /** Runs a range of a campaign's seeds, and reduces the runs to a {@link RangeResult}. */
 public final class RangeRunner {
+  /**
+   * Bounds the size of a result. A campaign has far fewer groups, so later signatures are not told
+   * apart.
+   */
+  private static final int MAX_SIGNATURES = 10_000;
+
   private final Seeds seeds;
   private final Campaign campaign;
   private final Consumer<RangeResult> checkpoints;
@@ -26,7 +32,8 @@ public final class RangeRunner {
 
   /**
    * @param strategy must not learn from runs
-   * @param checkpoints receives the result so far at intervals, so that it can outlive the process
+   * @param checkpoints receives the result so far at intervals and after a new kind of failure, so
+   *     that it can outlive the process
    */
   public RangeRunner(
       CampaignSettings settings,
@@ -59,13 +66,19 @@ public final class RangeRunner {
 
   /** Records a run, and returns false because no run ends the range. */
   private boolean count(SeedRun run) {
-    run.violation()
-        .map(violation -> FailedSeeds.of(run.seed(), run, violation))
-        .ifPresent(failed -> failures.merge(failed.signature(), failed, FailedSeeds::plus));
-    if (++counted % Campaign.GENERATION == 0) {
+    int known = failures.size();
+    run.violation().ifPresent(violation -> add(FailedSeeds.of(run.seed(), run, violation)));
+    boolean mayBeNewGroup = failures.size() > known && known < FailureGrouper.MAX_GROUPS;
+    if (++counted % Campaign.GENERATION == 0 || mayBeNewGroup) {
       checkpoints.accept(unfinished(campaign.result()));
     }
     return false;
+  }
+
+  private void add(FailedSeeds failed) {
+    boolean fits = failures.size() < MAX_SIGNATURES || failures.containsKey(failed.signature());
+    FailedSeeds kept = fits ? failed : failed.under(FailureGrouper.others(failed.signature()));
+    failures.merge(kept.signature(), kept, FailedSeeds::plus);
   }
 
   private static Optional<Abort> abort(long seed, String what) {

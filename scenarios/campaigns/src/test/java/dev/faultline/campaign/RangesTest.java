@@ -50,6 +50,7 @@ class RangesTest {
 
     assertThat(whole.end()).isEqualTo(End.COMPLETE);
     assertThat(checkpoints).extracting(RangeResult::end).containsOnly(End.UNFINISHED);
+    assertThat(checkpoints.getFirst().counts().failed()).as("saved at the first failure").isOne();
     assertThat(checkpoints.getLast().counts().failed()).isEqualTo(Campaign.GENERATION);
     assertThat(checkpoints.getLast().failures().getFirst().seeds()).startsWith(1L, 2L);
   }

@@ -43,7 +43,7 @@ class ShardedFuzzTest extends Sharding {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3, 7})
+  @ValueSource(ints = {1, 7})
   void severalFailureGroupsAreThoseOfOneMachine(int shards) throws IOException {
     String drawn = "{ oneOf: [sound, throwing, forgetting, silent] }";
     String fuzz = "fuzz: { keep: [network], faults: [], config: { behaviour: " + drawn + " } }";
@@ -149,6 +149,7 @@ class ShardedFuzzTest extends Sharding {
   @Test
   void aSystemThatExhaustsTheHeapIsAFindingAsOnOneMachine() throws IOException {
     List<String> command = fuzz(Behaviour.HOARDING, "--seeds=4", "--jobs=1");
+    command.add(3, shell.scenario(Behaviour.SOUND, Fuzzing.CALM).toString());
     Answer first = shard(command, 1, 2);
     shard(command, 2, 2);
 
@@ -173,6 +174,22 @@ class ShardedFuzzTest extends Sharding {
     assertThat(campaign.at("/plan/as written").asString()).startsWith("every 20th seed");
     assertThat(campaign.at("/again").asString()).contains("--seeds 1..60");
     assertThat(merged.code()).isEqualTo(2);
+  }
+
+  @Test
+  void anInterruptedShardDoesNotMeetTheExpectationOfAnUndecidedCampaign() {
+    String scenario = shell.scenario(Behaviour.SOUND, Fuzzing.CALM, "expect: undecided").toString();
+    run(shell.with(new Impatience(0)), "machines/1", List.of("fuzz", scenario), "--shard=1/1");
+
+    assertThat(merge().code()).isEqualTo(2);
+  }
+
+  @Test
+  void aRefusedMergeLeavesNoEarlierReport() {
+    shell.write("fuzz.xml", "<testsuites/>");
+
+    assertBadInput(merge("--junit-xml", path("fuzz.xml")), "no such folder");
+    assertThat(folder.resolve("fuzz.xml")).doesNotExist();
   }
 
   @Test

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs a fuzz campaign over one scenario: the regression corpus, the search over seeds, shrinking,
@@ -157,6 +158,13 @@ public final class FuzzCampaign {
               + skipped
               + " of the first "
               + merged.span());
+    }
+    if (merged.unreproduced().size() > 1) {
+      listener.note(
+          "these seeds failed in their shards and ran differently in the merge: "
+              + merged.unreproduced().stream()
+                  .map(each -> Long.toString(each.seed()))
+                  .collect(Collectors.joining(", ")));
     }
     if (merged.ignoredFailures() > 0) {
       listener.warning(
@@ -299,7 +307,8 @@ public final class FuzzCampaign {
       CampaignResult search, List<RegressionFailure> regressions, CampaignVerdict verdict) {
     return switch (scenario.expect()) {
       case Expectation.Pass pass -> verdict.verdict() == Verdict.PASS;
-      case Expectation.Undecided undecided -> verdict.verdict() == Verdict.UNDECIDED;
+      case Expectation.Undecided undecided ->
+          search.endedNormally() && verdict.verdict() == Verdict.UNDECIDED;
       case Expectation.Broken broken ->
           search.endedNormally()
               && search.groups().stream().anyMatch(group -> broken.metBy(group.smallest().result()))

@@ -76,20 +76,10 @@ public final class CampaignSummary {
         + " in "
         + Figures.span(report.result().wallNanos())
         + " · "
-        + rate(seeds / seconds)
+        + Figures.rate(seeds / seconds)
         + " · "
         + Figures.span(report.result().simulatedNanos())
         + " simulated";
-  }
-
-  /** Formats a rate per second, minute or hour, whichever first gives at least one seed. */
-  static String rate(double perSecond) {
-    if (perSecond >= 1) {
-      return Figures.count(Math.round(perSecond)) + "/s";
-    }
-    return perSecond * 60 >= 1
-        ? Math.round(perSecond * 60) + "/min"
-        : Math.round(perSecond * 3600) + "/h";
   }
 
   /** Prints the first findings in full and summarizes the rest. */

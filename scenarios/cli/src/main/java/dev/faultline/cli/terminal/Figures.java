@@ -98,4 +98,14 @@ public final class Figures {
             .toPlainString()
         + " %";
   }
+
+  /** Formats a rate per second, minute or hour, whichever first gives at least 1. */
+  public static String rate(double perSecond) {
+    if (perSecond >= 1) {
+      return count(Math.round(perSecond)) + "/s";
+    }
+    return perSecond * 60 >= 1
+        ? Math.round(perSecond * 60) + "/min"
+        : Math.round(perSecond * 3600) + "/h";
+  }
 }

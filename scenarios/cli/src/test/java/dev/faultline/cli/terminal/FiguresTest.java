@@ -11,6 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Numbers as a person reads them. */
 @Isolated("changes the default locale")
 class FiguresTest {
+  @Test
+  void aSlowRateIsAboveZero() {
+    assertThat(Figures.rate(12.4)).isEqualTo("12/s");
+    assertThat(Figures.rate(0.4)).isEqualTo("24/min");
+    assertThat(Figures.rate(0.005)).isEqualTo("18/h");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "0, 0 ns",

@@ -321,7 +321,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
    * Checks early that the report can be written, and deletes any old one, so that a killed campaign
    * does not leave a stale or empty report.
    */
-  private static void prepareJUnitXml(Path file) throws IOException {
+  static void prepareJUnitXml(Path file) throws IOException {
     try {
       Path real = Files.exists(file) ? file.toRealPath() : file;
       WholeFile.tryOut(real);

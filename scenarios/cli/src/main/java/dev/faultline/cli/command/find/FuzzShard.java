@@ -61,7 +61,16 @@ final class FuzzShard implements FuzzListener {
     finished++;
     environment.print(summary(plan.scenario().name(), range));
     problem = problem.or(() -> problem(plan.scenario().name(), range));
-    return range.end() == RangeResult.End.HUNG || problem(plan.scenario().name(), range).isEmpty();
+    return switch (range.end()) {
+      case COMPLETE, TIME_UP, HUNG -> true;
+      case OUT_OF_MEMORY -> isFailureOfTheSystem(range);
+      case UNFINISHED, ERROR -> false;
+    };
+  }
+
+  /** Returns whether the aborted seed was counted, which means that its run blamed the system. */
+  private static boolean isFailureOfTheSystem(RangeResult range) {
+    return range.abort().orElseThrow().seed() - range.seeds().first() < range.counts().total();
   }
 
   int finish(ClassPathOption classPath) throws IOException {

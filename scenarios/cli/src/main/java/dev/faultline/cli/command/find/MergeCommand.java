@@ -76,6 +76,10 @@ public final class MergeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (junitXml != null) {
+      // CI must not publish an earlier report if the parts are refused.
+      FuzzCommand.prepareJUnitXml(junitXml);
+    }
     Parts parts = Parts.read(folders, environment.version());
     List<String> stored = parts.plan().command();
     Mergeable command =
