@@ -115,7 +115,7 @@ class SettingsTakeEffectTest {
               "with one level it applies only while most servers are out",
           "balancer .* in clients\\.propagateDeadline=false",
               "the balancer then waits longer than this run, so it sees no failure",
-          "(lock|redlock|controller|try-confirm-cancel) compactEvery in .*|counter compactEvery in kind=(g|pn)-counter",
+          "(paxos|consensus|lock|redlock|controller|try-confirm-cancel) compactEvery in .*|counter compactEvery in kind=(g|pn)-counter",
               "a snapshot shares the sync of its record, so only the disk differs; each family tests that",
           "saga.* steps\\[0]\\.after in .*",
               "the only valid value for the first step is its default");

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.consensus;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.paxos.Pace;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.values.About;
@@ -8,6 +9,7 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The settings of the protocol {@code consensus}: Paxos with hierarchical quorums. */
 public record ConsensusConfig(
@@ -31,7 +33,8 @@ public record ConsensusConfig(
     @About(
             "How long a client waits for a response before it tries another server; above"
                 + " 0. On a slow network the default is six round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
 
   /** The defaults: a single group with majority quorums. */
   public static final ConsensusConfig DEFAULT =
@@ -45,6 +48,17 @@ public record ConsensusConfig(
   public ConsensusConfig {
     Pace.require(patience, backOff);
     Require.positive("clientRetry", clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Creates settings without compaction. */
+  public ConsensusConfig(
+      Quorum quorum,
+      Duration groupPatience,
+      Duration patience,
+      DurationRange backOff,
+      Duration clientRetry) {
+    this(quorum, groupPatience, patience, backOff, clientRetry, Optional.empty());
   }
 
   /**

@@ -63,7 +63,14 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     this.groups = groups;
     List<NodeId> servers = groups.servers();
     Roles roles = new Roles(servers, groups.quorums(), servers);
-    synod = new Synod(context, roles, config.pace(), rules, new GroupTransport());
+    synod =
+        new Synod(
+            context,
+            roles,
+            config.pace(),
+            rules,
+            new GroupTransport(),
+            config.compactEvery().orElse(0));
     leader = new AcceptorGroupLeader(context, groups.of(context.self()));
     channels =
         groups.groups().stream()

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.paxos;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
@@ -8,6 +9,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The settings of single-decree Paxos. */
 public record PaxosConfig(
@@ -33,7 +35,8 @@ public record PaxosConfig(
     @About(
             "How long a client waits for a response before it tries another proposer;"
                 + " above 0. On a slow network the default is four round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
 
   /** The defaults: all servers play all roles, with majority quorums. */
   public static final PaxosConfig DEFAULT =
@@ -54,6 +57,31 @@ public record PaxosConfig(
     learners = List.copyOf(learners);
     Pace.require(patience, backOff);
     Require.positive("clientRetry", clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Creates settings without compaction. */
+  public PaxosConfig(
+      List<NodeId> proposers,
+      List<NodeId> acceptors,
+      List<NodeId> learners,
+      Quorum quorum,
+      Learning learning,
+      boolean thrifty,
+      Duration patience,
+      DurationRange backOff,
+      Duration clientRetry) {
+    this(
+        proposers,
+        acceptors,
+        learners,
+        quorum,
+        learning,
+        thrifty,
+        patience,
+        backOff,
+        clientRetry,
+        Optional.empty());
   }
 
   /**

@@ -21,7 +21,7 @@ public final class PaxosNode implements Node<PaxosMessage> {
       Context<PaxosMessage> context, Roles roles, PaxosConfig config, PaxosRules rules) {
     thrifty = config.thrifty() ? new ThriftyQuorum(roles.quorums(), context.self()) : null;
     Wires wires = new DirectTransport(context, roles, config.learning(), thrifty);
-    synod = new Synod(context, roles, config.pace(), rules, wires);
+    synod = new Synod(context, roles, config.pace(), rules, wires, config.compactEvery().orElse(0));
   }
 
   @Override

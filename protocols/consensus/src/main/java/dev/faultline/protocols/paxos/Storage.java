@@ -2,20 +2,22 @@ package dev.faultline.protocols.paxos;
 
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.paxos.WalRecord.NewLife;
 import dev.faultline.protocols.paxos.WalRecord.NewState;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The persistent state of a server: the proposer's incarnation and the acceptor's state by key. */
 public final class Storage {
-  private final WriteAheadLog<WalRecord> wal;
-  private final Map<String, AcceptorState> states = new HashMap<>();
+  private final DurableState<WalRecord> wal;
+  private final Map<String, AcceptorState> states = new LinkedHashMap<>();
   private long life;
 
-  Storage(Disk disk) {
-    wal = new WriteAheadLog<>(disk);
+  Storage(Disk disk, int compactEvery) {
+    wal = new DurableState<>(disk, compactEvery, this::apply, this::snapshot);
   }
 
   /** Returns the proposer's incarnation, from 1, or 0 if this server has never been a proposer. */
@@ -32,13 +34,11 @@ public final class Storage {
   }
 
   void save(String key, AcceptorState newer) {
-    states.put(key, newer);
     wal.append(new NewState(key, newer));
   }
 
   void startIncarnation() {
-    life++;
-    wal.append(new NewLife(life));
+    wal.append(new NewLife(life + 1));
   }
 
   /**
@@ -47,11 +47,17 @@ public final class Storage {
    * @throws LostWriteException if the disk lost a synced record
    */
   void recover(PaxosRules rules) throws LostWriteException {
-    wal.recover(this::replay);
+    wal.recover();
     states.replaceAll((key, stored) -> rules.recover(stored));
   }
 
-  private void replay(WalRecord change) {
+  private List<WalRecord> snapshot() {
+    List<WalRecord> records = new ArrayList<>(List.of(new NewLife(life)));
+    states.forEach((key, state) -> records.add(new NewState(key, state)));
+    return records;
+  }
+
+  private void apply(WalRecord change) {
     switch (change) {
       case NewLife newer -> life = newer.life();
       case NewState newer -> states.put(newer.key(), newer.state());

@@ -38,12 +38,22 @@ public final class Synod {
     HALTED
   }
 
+  /** Creates a server that never compacts its log. */
   public Synod(Context<?> context, Roles roles, Pace pace, PaxosRules rules, Wires wires) {
+    this(context, roles, pace, rules, wires, 0);
+  }
+
+  /**
+   * Creates a server that takes a snapshot after every {@code compactEvery} records, or never for
+   * 0.
+   */
+  public Synod(
+      Context<?> context, Roles roles, Pace pace, PaxosRules rules, Wires wires, int compactEvery) {
     this.context = context;
     this.rules = rules;
     this.wires = wires;
     proposes = roles.proposers().contains(context.self());
-    storage = new Storage(context.disk());
+    storage = new Storage(context.disk(), compactEvery);
     acceptor = new Acceptor(context, rules, storage, wires);
     proposer =
         new Proposer(
