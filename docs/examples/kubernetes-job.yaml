@@ -58,10 +58,11 @@ spec:
         - name: merge
           image: eclipse-temurin:25-jdk
           workingDir: /faultline
+          # Parts that passed are removed, or a later campaign whose shards never start would pass.
           command:
             - bash
             - -c
-            - ./faultline merge faultline-out/parts
+            - ./faultline merge faultline-out/parts && rm -rf faultline-out/parts
           resources:
             requests: { cpu: "2", memory: 4Gi }
             limits: { cpu: "2", memory: 4Gi }

@@ -89,8 +89,8 @@ record FaultScope(
   }
 
   /**
-   * Returns a reason for an undecided verdict if a fault lasts to the end of the run, and the gate
-   * fails on the time until service recovered. The healthy rest of the run dilutes the figure.
+   * Returns why the verdict is undecided if a fault lasts to the end of the run and the threshold
+   * is missed before the service recovers. The healthy time after that would hide the miss.
    */
   private Optional<String> dilution() {
     return impacts.stream()

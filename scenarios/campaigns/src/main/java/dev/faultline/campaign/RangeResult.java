@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param seeds the whole range; the counted seeds are its first ones
  * @param abort the seed that ended the range early, by a hang or an error
- * @param failures one entry for each exact signature, in the order of their first seeds
+ * @param failures one entry for each exact signature, up to a limit, in the order of their first
+ *     seeds
  * @param sample the candidates for the determinism check
  */
 public record RangeResult(

@@ -32,8 +32,8 @@ public final class RangeRunner {
 
   /**
    * @param strategy must not learn from runs
-   * @param checkpoints receives the result so far at intervals and after a new kind of failure, so
-   *     that it can outlive the process
+   * @param checkpoints receives the result so far at intervals and at its first signatures, so that
+   *     it can outlive the process
    */
   public RangeRunner(
       CampaignSettings settings,

@@ -2,9 +2,16 @@ package dev.faultline.protocols.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.protocols.consensus.system.ConsensusProtocol;
 import dev.faultline.protocols.durable.LostWriteException;
+import dev.faultline.protocols.paxos.system.PaxosProtocol;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.FakeDisk;
+import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -40,5 +47,29 @@ class StorageTest {
     assertThat(recovered.life()).isOne();
     assertThat(recovered.state("early")).isEqualTo(promised(1));
     assertThat(recovered.state("contended")).isEqualTo(promised(100));
+  }
+
+  @Test
+  void bothProtocolsCompactWithTheSetting() {
+    assertThat(recordsAfterRestarts(new PaxosProtocol(), 0)).isEqualTo(10);
+    assertThat(recordsAfterRestarts(new PaxosProtocol(), 2)).isLessThan(3);
+    assertThat(recordsAfterRestarts(new ConsensusProtocol(), 2)).isLessThan(3);
+  }
+
+  private static <C extends Record> long recordsAfterRestarts(
+      Protocol<C> protocol, int compactEvery) {
+    C config = Settings.with(protocol.defaults(), "compactEvery", Optional.of(compactEvery));
+    return recordsAfterRestarts(
+        protocol.deploy(config, List.of(NodeId.of("n1")), Optional.empty()));
+  }
+
+  /** Each start logs a new incarnation. */
+  private static <M> long recordsAfterRestarts(Deployment<M> deployment) {
+    FakeContext<M> context = new FakeContext<>("n1");
+    for (int start = 0; start < 10; start++) {
+      deployment.node(context).start();
+      context.fakeDisk().completeSyncs();
+    }
+    return context.fakeDisk().wal().size() - context.fakeDisk().wal().first();
   }
 }

@@ -95,7 +95,10 @@ final class DataTreeStateMachine implements StateMachine<TreeCommand, TreeAnswer
     return new Noted();
   }
 
-  /** Returns the number of takeovers so far, which fences the expiries of earlier leaders. */
+  /**
+   * Returns the leader epoch: the number of takeovers. Session expiries of earlier epochs are
+   * ignored.
+   */
   long office() {
     return office;
   }

@@ -25,7 +25,7 @@ public enum Search {
     return this == COVERAGE;
   }
 
-  /** Creates a strategy for one campaign that permits every mutated scenario. */
+  /** Creates a strategy for one campaign, with no limit on how it may mutate scenarios. */
   public Strategy over(LongFunction<Scenario> swarm) {
     return over(swarm, scenario -> true);
   }

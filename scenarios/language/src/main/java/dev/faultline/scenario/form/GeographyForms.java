@@ -40,7 +40,7 @@ public record GeographyForms(Path folder, Roster roster, Domains domains) {
     return level.stream().map(Domain::name).toList();
   }
 
-  /** Returns the codecs for the rest of the scenario, which accept the names of the domains. */
+  /** Returns the codecs for the rest of the scenario, which know its regions, zones and racks. */
   public Forms forms() {
     return new Forms(folder, roster.in(domains));
   }

@@ -6,7 +6,7 @@ package dev.faultline.scenario.tree;
  * @param origin the file as the user named it, or the option that gave the value
  */
 public record Place(String origin, int line, int column) {
-  /** The position of generated values. */
+  /** The source position of a value that comes from no file. */
   public static final Place NOWHERE = whole("");
 
   public static Place whole(String origin) {

@@ -61,16 +61,7 @@ final class FuzzShard implements FuzzListener {
     finished++;
     environment.print(summary(plan.scenario().name(), range));
     problem = problem.or(() -> problem(plan.scenario().name(), range));
-    return switch (range.end()) {
-      case COMPLETE, TIME_UP, HUNG -> true;
-      case OUT_OF_MEMORY -> isFailureOfTheSystem(range);
-      case UNFINISHED, ERROR -> false;
-    };
-  }
-
-  /** Returns whether the aborted seed was counted, which means that its run blamed the system. */
-  private static boolean isFailureOfTheSystem(RangeResult range) {
-    return range.abort().orElseThrow().seed() - range.seeds().first() < range.counts().total();
+    return range.end() != RangeResult.End.UNFINISHED;
   }
 
   int finish(ClassPathOption classPath) throws IOException {
