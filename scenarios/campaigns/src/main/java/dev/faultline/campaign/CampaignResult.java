@@ -50,6 +50,12 @@ public record CampaignResult(
         && groups.stream().noneMatch(group -> Reserve.isNeededAfter(group.smallest().result()));
   }
 
+  /** Returns a copy with another wall-clock time. */
+  public CampaignResult withWallNanos(long nanos) {
+    return new CampaignResult(
+        end, counts, groups, coverage, sample, events, simulatedNanos, nanos, clientBusy);
+  }
+
   /** Creates a result in which no operation was left unstarted by a busy client. */
   public CampaignResult(
       CampaignEnd end,

@@ -127,6 +127,16 @@ class ShardedFuzzTest extends Sharding {
     assertThat(merged.code()).isEqualTo(3);
   }
 
+  @Test
+  void theTimeOfAMergeAddsItsOwnToThatOfTheSlowestShard() throws IOException {
+    allShards(fuzz(Behaviour.THROWING, "--seeds=2"), 2);
+    replaceInPart(1, "\"wallNanos\" : \\d+", "\"wallNanos\" : 3600000000000");
+    replaceInPart(2, "\"wallNanos\" : \\d+", "\"wallNanos\" : 1800000000000");
+
+    assertThat(Fuzzing.campaign(merge("--json")).at("/wallMillis").asLong())
+        .isStrictlyBetween(3_600_000L, 5_400_000L);
+  }
+
   private void replaceInPart(int shard, String regex, String replacement) throws IOException {
     Files.writeString(part(shard, 2), Shell.read(part(shard, 2)).replaceAll(regex, replacement));
   }

@@ -50,6 +50,8 @@ public final class FuzzCampaign {
   private final Scenario scenario;
   private final Protocols protocols;
   private final SeedRunner runner;
+  private final long began = System.nanoTime();
+  private long slowestRangeNanos;
   private boolean canaryFailed;
 
   private FuzzCampaign(FuzzPlan plan, FuzzListener listener) {
@@ -63,8 +65,7 @@ public final class FuzzCampaign {
   /** Runs a campaign, and returns when it is over or the listener has cancelled it. */
   public static FuzzResult run(FuzzPlan plan, FuzzListener listener) {
     FuzzCampaign campaign = new FuzzCampaign(plan, listener);
-    long began = System.nanoTime();
-    return campaign.runPhases(() -> campaign.search(began));
+    return campaign.runPhases(campaign::search);
   }
 
   /**
@@ -125,11 +126,12 @@ public final class FuzzCampaign {
             && !search.hasInternalError()
             && !(search.end() instanceof CampaignEnd.CannotWrite);
     boolean asExpected = worked && meetsExpectation(search, corpus.regressions(), verdict);
+    CampaignResult timed = search.withWallNanos(slowestRangeNanos + System.nanoTime() - began);
     return new FuzzResult(
-        search, merged.span(), failures, corpus.regressions(), nondeterminism, verdict, asExpected);
+        timed, merged.span(), failures, corpus.regressions(), nondeterminism, verdict, asExpected);
   }
 
-  private Merged search(long began) {
+  private Merged search() {
     Strategy strategy = strategy();
     List<String> facts = facts();
     CampaignSettings left = plan.settings().since(began);
@@ -151,6 +153,7 @@ public final class FuzzCampaign {
     RangeMerger merger = new RangeMerger(plan.settings(), strategy(), facts(), runner);
     ranges.forEach(merger::add);
     Merged merged = merger.finish(listener);
+    slowestRangeNanos = merged.result().wallNanos();
     long skipped = merged.span() - merged.result().counts().total();
     if (skipped > 0) {
       listener.note(

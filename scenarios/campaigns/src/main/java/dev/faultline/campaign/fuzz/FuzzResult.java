@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * The output of a {@link FuzzCampaign}.
  *
- * @param search the outcomes and the coverage of the seeds, and why the search ended
+ * @param search the outcomes and the coverage of the seeds, and why the search ended; its
+ *     wall-clock time covers all phases
  * @param span the number of seeds from the first to the last counted one; it exceeds the number of
  *     counted seeds if a shard ended early
  * @param failures one for each failure group of the search, in the same order
