@@ -131,7 +131,7 @@ class LookupTest {
   @CsvSource({
     "protocols, For tests of the command line.",
     "services, Compare-and-set: replaces",
-    "faults, partition       Cuts links",
+    "faults, partition       Partitions the network",
     "checks, probe/versions-grow",
     "checks, linearizable",
   })

@@ -20,8 +20,9 @@ public record Shard(int index, int count) {
       throw new IllegalArgumentException("expected 1 to " + MAX_COUNT + " shards, got " + count);
     }
     if (index < 1 || index > count) {
+      String last = count + "/" + count;
       throw new IllegalArgumentException(
-          "expected a shard from 1/%2$s to %2$s/%2$s, got %1$s/%2$s".formatted(index, count));
+          "expected a shard from 1/" + count + " to " + last + ", got " + index + "/" + count);
     }
   }
 

@@ -15,6 +15,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.CampaignBar;
 import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.Ink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -78,17 +79,13 @@ final class FuzzShard implements FuzzListener {
   }
 
   private String summary(String scenario, RangeResult range) {
-    return "shard %s  %s  %s of %s..%s in %s · %s failed%s\n"
-        .formatted(
-            shard,
-            environment.ink().strong(scenario),
-            Figures.count(range.counts().total(), "seed"),
-            range.seeds().first(),
-            range.seeds().last(),
-            Figures.span(range.wallNanos()),
-            Figures.count(range.counts().failed()),
-            range.end() == RangeResult.End.TIME_UP ? "; time limit reached" : "")
-        .transform(environment.ink()::legible);
+    Ink ink = environment.ink();
+    String seeds = range.seeds().first() + ".." + range.seeds().last();
+    String ran = Figures.count(range.counts().total(), "seed") + " of " + seeds;
+    String failed = Figures.count(range.counts().failed()) + " failed";
+    String end = range.end() == RangeResult.End.TIME_UP ? "; time limit reached" : "";
+    String result = ran + " in " + Figures.span(range.wallNanos()) + " · " + failed + end;
+    return ink.legible("shard " + shard + "  " + ink.strong(scenario) + "  " + result) + "\n";
   }
 
   private static Optional<Problem> problem(String scenario, RangeResult range) {

@@ -28,8 +28,8 @@ final class SweepShards {
   }
 
   static String summary(Shard shard, Sweep sweep, long done, long size) {
-    return "shard %s  %s  %s of %s\n"
-        .formatted(shard, sweep.name(), Figures.count(done), Figures.count(size, "run"));
+    String runs = Figures.count(done) + " of " + Figures.count(size, "run");
+    return "shard " + shard + "  " + sweep.name() + "  " + runs + "\n";
   }
 
   /** Returns why a shard did not finish its runs, if it did not. */
