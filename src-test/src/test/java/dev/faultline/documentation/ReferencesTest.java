@@ -52,8 +52,13 @@ class ReferencesTest {
   }
 
   @ParameterizedTest(name = "{0} has at most {1} lines")
-  @CsvSource({"README.md, 120", "ARCHITECTURE.md, 250", "docs/guides/writing-a-protocol.md, 300"})
-  @DisplayName("the overview pages stay short")
+  @CsvSource({
+    "README.md, 120",
+    "scenarios/cli/src/main/resources/dev/faultline/cli/new/Protocol.java.txt, 100",
+    "ARCHITECTURE.md, 250",
+    "docs/guides/writing-a-protocol.md, 300"
+  })
+  @DisplayName("the overview pages and the template stay short")
   void length(String name, int limit) throws IOException {
     int lines = Page.read(Page.ROOT.resolve(name)).lines().size();
     assertThat(lines)

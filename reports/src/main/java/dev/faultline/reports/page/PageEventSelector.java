@@ -85,7 +85,7 @@ final class PageEventSelector {
               + ".");
     }
     String texts =
-        "Message contents and fact descriptions are kept for the story, for "
+        "Message contents and fact descriptions are kept for the explanation, for "
             + afterFaults
             + ", and for the last "
             + detailed
@@ -95,7 +95,7 @@ final class PageEventSelector {
             + total
             + " events the last "
             + steps
-            + " are kept, the story, and "
+            + " are kept, the explanation, and "
             + afterFaults
             + ".";
     return total <= steps ? List.of(texts) : List.of(events, texts);

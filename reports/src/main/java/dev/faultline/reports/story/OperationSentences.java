@@ -93,10 +93,7 @@ final class OperationSentences {
           account.recording().beginning(operation.id()),
           ended
               ? asks
-              : asks
-                  + (known
-                      ? "; it is still open when the story ends"
-                      : "; its outcome stays unknown"),
+              : asks + (known ? "; it is still open at the end" : "; its outcome stays unknown"),
           ended ? Priority.CONTEXT : priority);
     }
     if (ended) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The graveyard: failures of earlier campaigns, run once more. */
+/** The regression corpus: failures of earlier campaigns, run once more. */
 @Tag("system")
 class EarlierFailuresTest extends Fuzzing {
   @Test
@@ -59,7 +59,7 @@ class EarlierFailuresTest extends Fuzzing {
     Answer answer = fuzz(scenario, "--seeds", "3");
 
     assertThat(answer.code()).isZero();
-    assertThat(answer.out()).contains("graveyard: 1 of 1 no longer fail");
+    assertThat(answer.out()).contains("regression corpus: 1 of 1 no longer fail");
   }
 
   @Test
@@ -90,7 +90,8 @@ class EarlierFailuresTest extends Fuzzing {
 
     JsonNode campaign = campaign(answer);
     assertThat(campaign.get("end").stringValue()).isEqualTo("time-up");
-    assertThat(campaign.at("/notes/0").stringValue()).isEqualTo("graveyard: 1 of 2 were not run");
+    assertThat(campaign.at("/notes/0").stringValue())
+        .isEqualTo("regression corpus: 1 of 2 were not run");
     // Its time was up when it began, so nothing came after the first generation.
     assertThat(campaign.at("/seeds/run").longValue()).isLessThanOrEqualTo(128);
   }

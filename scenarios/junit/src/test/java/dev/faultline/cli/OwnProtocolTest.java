@@ -71,7 +71,7 @@ class OwnProtocolTest {
     assertThat(steps(STALE))
         .containsExactly(
             "n3 crashes, and starts again after 270ms.",
-            "c1 asks: write apple; it is still open when the story ends.",
+            "c1 asks: write apple; it is still open at the end.",
             "Fetch from c1 reaches n1 and n2, but not n3.",
             "c1 gets Fetched from n1 and n2 without apple.",
             "n2 crashes, and starts again after 220ms.",

@@ -35,7 +35,10 @@ class StorageTest {
   void aCompactedLogStaysShortAndKeepsTheIncarnationAndEveryKey() throws LostWriteException {
     Storage storage = restart();
     storage.startIncarnation();
-    storage.save("early", promised(1));
+    Ballot first = new Ballot(1, NodeId.of("n1"), 1);
+    AcceptorState accepted =
+        new AcceptorState(Optional.of(first), Optional.of(new Proposal(first, "apple")));
+    storage.save("early", accepted);
     for (int round = 1; round <= 100; round++) {
       storage.save("contended", promised(round));
       storage.whenDurable(() -> {});
@@ -45,7 +48,7 @@ class StorageTest {
     assertThat(disk.wal().size() - disk.wal().first()).isLessThanOrEqualTo(COMPACT_EVERY + 1);
     Storage recovered = restart();
     assertThat(recovered.life()).isOne();
-    assertThat(recovered.state("early")).isEqualTo(promised(1));
+    assertThat(recovered.state("early")).isEqualTo(accepted);
     assertThat(recovered.state("contended")).isEqualTo(promised(100));
   }
 

@@ -48,10 +48,10 @@ final class RegressionCorpusRun {
       }
     }
     if (skipped > 0) {
-      listener.note("graveyard: " + skipped + " of " + files.size() + " were not run");
+      listener.note("regression corpus: " + skipped + " of " + files.size() + " were not run");
     }
     if (fixed > 0) {
-      listener.note("graveyard: " + fixed + " of " + files.size() + " no longer fail");
+      listener.note("regression corpus: " + fixed + " of " + files.size() + " no longer fail");
     }
   }
 
@@ -75,7 +75,7 @@ final class RegressionCorpusRun {
 
   private void recordOutcome(Path file, Throwable thrown) {
     switch (thrown) {
-      case ScenarioException unfit -> doubts.add("graveyard: " + unfit.getMessage());
+      case ScenarioException unfit -> doubts.add("regression corpus: " + unfit.getMessage());
       case OutOfMemoryError full -> throw full;
       default -> throw new IllegalStateException(file + " could not be run", thrown);
     }
@@ -86,7 +86,7 @@ final class RegressionCorpusRun {
     if (violation.isPresent()) {
       regressions.add(new RegressionFailure.Violated(file, violation.get()));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
-      listener.note("graveyard: " + file + " is undecided: " + undecidedReason(run));
+      listener.note("regression corpus: " + file + " is undecided: " + undecidedReason(run));
     } else {
       fixed++;
     }

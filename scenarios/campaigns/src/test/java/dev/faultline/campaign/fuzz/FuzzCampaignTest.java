@@ -147,7 +147,7 @@ class FuzzCampaignTest {
     assertThat(result.regressions()).extracting(RegressionFailure::file).containsExactly(FLAWED);
     assertThat(result.verdict().verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(result.asExpected()).isFalse();
-    assertThat(log.notes).contains("graveyard: 1 of 2 no longer fail");
+    assertThat(log.notes).contains("regression corpus: 1 of 2 no longer fail");
   }
 
   @Test

@@ -58,7 +58,9 @@ public final class CampaignBar implements AutoCloseable {
     parts.add(Figures.count(state.seeds(), "seed"));
     parts.add(failures(state));
     left.ifPresent(nanos -> parts.add(Figures.span(nanos) + " left"));
-    parts.add(Figures.rate(state.seeds() / (elapsed / 1e9)));
+    if (state.seeds() > 0) {
+      parts.add(Figures.rate(state.seeds() / (elapsed / 1e9)));
+    }
     parts.add(Figures.span(state.simulatedNanos()) + " simulated");
     StringBuilder line = new StringBuilder(left.isEmpty() ? "" : done(elapsed, left, width));
     for (String part : parts) {

@@ -60,7 +60,7 @@ class CampaignBarTest {
     CampaignBar.State none = new CampaignBar.State(0, 0, 0, 0);
 
     assertThat(bar(seeds, UNICODE).line(none, 3 * SECOND, 100))
-        .isEqualTo("0 seeds · no failure · 0/s · 0 ns simulated");
+        .isEqualTo("0 seeds · no failure · 0 ns simulated");
   }
 
   private static CampaignBar bar(CampaignSettings settings, Ink ink) {
