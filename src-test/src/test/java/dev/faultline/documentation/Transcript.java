@@ -36,7 +36,8 @@ record Transcript(List<Step> steps) {
 
     /** What differs from one machine to the next: the time on the wall, and the commit. */
     private static String masked(String text) {
-      return text.replaceAll(" in [0-9. ]+ (µs|ms|s) ·", " in a moment ·")
+      return text.replaceAll(
+              " in [0-9. ]+ (µs|ms|s|min) ·( [0-9 ]+/(s|min|h) ·)?", " in a moment ·")
           .replaceAll("0\\.1\\.0\\+[0-9a-z-]+", "0.1.0")
           .replaceAll("[ \\t]+(?=\\n)", "");
     }
