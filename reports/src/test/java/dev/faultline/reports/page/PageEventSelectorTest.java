@@ -73,7 +73,8 @@ class PageEventSelectorTest {
   }
 
   @Test
-  @DisplayName("of a long run the end is kept, and before it the story and what followed faults")
+  @DisplayName(
+      "of a long run the end is kept, and before it the explanation and what followed faults")
   void cut() {
     Recording recording = recording(260_000, 1_000);
     PageEventSelector selection =
@@ -90,7 +91,7 @@ class PageEventSelectorTest {
     assertThat(selection.notes())
         .satisfiesExactly(
             note -> assertThat(note).contains("260000", "250000", "faults"),
-            note -> assertThat(note).contains("20000", "story"));
+            note -> assertThat(note).contains("20000", "explanation"));
   }
 
   @Test
