@@ -59,6 +59,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
+    <spark.version>4.3.0</spark.version>
 
     <!-- Tests. jqwik stays at 1.9.3: later versions print lines into test output that are no test results. -->
     <archunit.version>1.5.0</archunit.version>

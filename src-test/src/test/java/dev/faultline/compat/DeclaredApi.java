@@ -98,7 +98,7 @@ final class DeclaredApi {
   private static List<String> sources() {
     List<String> names = new ArrayList<>();
     try {
-      for (Path module : Modules.ofProduct()) {
+      for (Path module : Modules.ofDefaultBuild()) {
         if (!module.endsWith("testkit")) {
           Path folder = Release.ROOT.resolve(module).resolve("src/main/java");
           for (Path file : files(folder, ".java")) {

@@ -43,7 +43,7 @@ class DependentProjectTest {
     for (Path module : Modules.all()) {
       copy(ROOT.resolve(module).resolve("pom.xml"), checkout.resolve(module).resolve("pom.xml"));
     }
-    for (Path module : Modules.ofProduct()) {
+    for (Path module : Modules.ofDefaultBuild()) {
       Path from = ROOT.resolve(module);
       Path to = checkout.resolve(module);
       if (Files.exists(from.resolve("src/main"))) {

@@ -25,6 +25,11 @@ public final class Modules {
     return all().stream().filter(module -> !module.startsWith("src-test")).toList();
   }
 
+  /** Those of the product that every build includes: all but the module for Spark. */
+  public static List<Path> ofDefaultBuild() throws IOException {
+    return ofProduct().stream().filter(module -> !module.endsWith("spark")).toList();
+  }
+
   private static List<Path> below(Path parent) throws IOException {
     String pom = Files.readString(ROOT.resolve(parent).resolve("pom.xml"));
     List<Path> modules = new ArrayList<>();

@@ -2,13 +2,11 @@ package dev.faultline.campaign;
 
 import dev.faultline.campaign.RangeResult.Abort;
 import dev.faultline.campaign.RangeResult.End;
-import dev.faultline.campaign.RangeResult.HangSite;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.scenario.Scenario;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -44,7 +42,8 @@ public final class RangeMerger {
    * The outcome of a merge.
    *
    * @param result its wall-clock time is that of the slowest range
-   * @param span the number of seeds from the first of the campaign to the last counted one
+   * @param span the number of seeds from the first of the campaign to the last that was counted or
+   *     left out
    * @param unreproduced the scenarios that failed in a range, and ran differently here
    * @param ignoredFailures the number of failed seeds after one that hung or could not be run
    */
@@ -75,7 +74,8 @@ public final class RangeMerger {
 
   private void count(RangeResult range) {
     counts = counts.plus(range.counts());
-    span = range.counts().total() == 0 ? span : added + range.counts().total();
+    long reached = range.end() == End.LEFT_OUT ? range.seeds().count() : range.counts().total();
+    span = reached == 0 ? span : added + reached;
     coverage.add(range.coverage());
     range.failures().forEach(groups::add);
     range.sample().forEach(run -> sample.offer(run.seed(), run));
@@ -143,14 +143,13 @@ public final class RangeMerger {
       if (ends.contains(End.UNFINISHED)) {
         return new CampaignEnd.Interrupted();
       }
+      if (ends.contains(End.ENOUGH_FAILURES)) {
+        return new CampaignEnd.EnoughFailures();
+      }
       return ends.contains(End.TIME_UP) ? new CampaignEnd.TimeUp() : new CampaignEnd.AllSeeds();
     }
     if (abort.hang().isPresent()) {
-      HangSite site = abort.hang().get();
-      Duration time = Duration.ofNanos(site.timeNanos());
-      return new CampaignEnd.Stuck(
-          new Hang(
-              scenario(abort.seed()), site.code(), site.cause(), site.event(), time, site.stack()));
+      return new CampaignEnd.Stuck(abort.hang().get().in(scenario(abort.seed())));
     }
     return new CampaignEnd.Broke(
         abort.seed(),

@@ -1,5 +1,7 @@
 package dev.faultline.campaign;
 
+import dev.faultline.scenario.Scenario;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +32,10 @@ public record RangeResult(
   public enum End {
     COMPLETE,
     TIME_UP,
+    /** The campaign has reached a limit on failures, so the other seeds are not needed. */
+    ENOUGH_FAILURES,
+    /** The seeds are left out because they cannot be run to their end, and later ranges count. */
+    LEFT_OUT,
     /** The range is still running, or its process was interrupted or killed. */
     UNFINISHED,
     HUNG,
@@ -46,7 +52,16 @@ public record RangeResult(
 
   /** A {@link Hang} without its scenario. */
   public record HangSite(
-      Hang.Code code, Hang.Cause cause, long event, long timeNanos, String stack) {}
+      Hang.Code code, Hang.Cause cause, long event, long timeNanos, String stack) {
+    public static HangSite of(Hang hang) {
+      return new HangSite(
+          hang.code(), hang.cause(), hang.event(), hang.time().toNanos(), hang.stack());
+    }
+
+    public Hang in(Scenario scenario) {
+      return new Hang(scenario, code, cause, event, Duration.ofNanos(timeNanos), stack);
+    }
+  }
 
   /** Rejects a result that contradicts itself, such as one read from a damaged file. */
   public RangeResult {
@@ -64,18 +79,29 @@ public record RangeResult(
 
   /** Returns the result of a range before its first seed has run. */
   public static RangeResult unstarted(Seeds seeds) {
+    return empty(seeds, End.UNFINISHED, Optional.empty());
+  }
+
+  /** Returns the result of a range that ended before any of its seeds was counted. */
+  public static RangeResult empty(Seeds seeds, End end, Optional<Abort> abort) {
     Coverage none = new CoverageCount(List.of()).coverage();
     return new RangeResult(
+        seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, 0);
+  }
+
+  /** Returns a copy with another end and another wall-clock time. */
+  public RangeResult endedAs(End other, long nanos) {
+    return new RangeResult(
         seeds,
-        End.UNFINISHED,
-        Optional.empty(),
-        SeedCounts.NONE,
-        none,
-        List.of(),
-        List.of(),
-        0,
-        0,
-        0,
-        0);
+        other,
+        abort,
+        counts,
+        coverage,
+        failures,
+        sample,
+        events,
+        simulatedNanos,
+        clientBusy,
+        nanos);
   }
 }

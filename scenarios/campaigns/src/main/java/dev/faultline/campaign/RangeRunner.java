@@ -86,9 +86,7 @@ public final class RangeRunner {
   }
 
   private static Abort abort(Hang hang) {
-    HangSite site =
-        new HangSite(hang.code(), hang.cause(), hang.event(), hang.time().toNanos(), hang.stack());
-    return new Abort(hang.scenario().seed(), hang.describe(), Optional.of(site));
+    return new Abort(hang.scenario().seed(), hang.describe(), Optional.of(HangSite.of(hang)));
   }
 
   private RangeResult unfinished(CampaignResult result) {

@@ -65,7 +65,7 @@ public final class SweepRunner {
 
   /** Runs the sweep until it is complete, is cancelled, or hits a hang or an error. */
   public SweepResult run(Sweep sweep, int jobs, Duration hangTimeout) throws IOException {
-    return runWithCharts(sweep, run -> true, tasks(jobs, hangTimeout));
+    return runWithCharts(sweep, resume(sweep), run -> true, tasks(jobs, hangTimeout));
   }
 
   /** Runs and stores some of the sweep's runs, and returns how many of them are done. */
@@ -77,18 +77,28 @@ public final class SweepRunner {
     return range.stream().filter(this::isDone).count();
   }
 
-  /** Returns the result of the stored runs. It repeats only those whose charts lack data. */
+  /** Returns the runs that are not stored yet, and counts the others as reused. */
+  public List<Sweep.Run> resume(Sweep sweep) throws IOException {
+    done.putAll(store.open(sweep));
+    List<Sweep.Run> left = store.left(sweep, done);
+    reused = Math.toIntExact(sweep.size() - left.size());
+    return left;
+  }
+
+  /** Adds a run that finished elsewhere to the result of {@link #merge}, without storing it. */
+  public void add(Sweep.Run run, RunSummary summary) {
+    done.put(run.key(), summary);
+  }
+
+  /** Returns the result of the finished runs. It repeats only those whose charts lack data. */
   public SweepResult merge(Sweep sweep, int jobs, Duration hangTimeout) throws IOException {
-    SweepResult result = runWithCharts(sweep, this::isDone, tasks(jobs, hangTimeout));
-    reused = 0; // The shards ran them for this sweep.
-    return result;
+    done.putAll(store.open(sweep));
+    return runWithCharts(sweep, left(sweep, this::isDone), this::isDone, tasks(jobs, hangTimeout));
   }
 
   private SweepResult runWithCharts(
-      Sweep sweep, Predicate<Sweep.Run> wanted, CancellableTasks tasks) throws IOException {
-    done.putAll(store.open(sweep));
-    List<Sweep.Run> left = left(sweep, wanted);
-    reused = Math.toIntExact(sweep.size() - left.size());
+      Sweep sweep, List<Sweep.Run> left, Predicate<Sweep.Run> wanted, CancellableTasks tasks)
+      throws IOException {
     runAll(sweep, left, tasks);
     // Heat maps are stored only at the focus. If it moves, one run per line is repeated.
     Sweep focused = sweep.result(done).focused();

@@ -24,6 +24,7 @@ import dev.faultline.cli.command.run.RunCommand;
 import dev.faultline.cli.command.run.SweepCommand;
 import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.shard.Cluster;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -35,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
@@ -42,9 +44,20 @@ import picocli.CommandLine.ParameterException;
 /** The command-line application: it turns arguments into an exit code, and never exits the JVM. */
 public final class Faultline {
   private final CliEnvironment environment;
+  private final Optional<Cluster> cluster;
 
   Faultline(CliEnvironment environment) {
+    this(environment, Optional.empty());
+  }
+
+  private Faultline(CliEnvironment environment, Optional<Cluster> cluster) {
     this.environment = environment;
+    this.cluster = cluster;
+  }
+
+  /** Runs a command with the ranges of {@code fuzz} and {@code sweep} on a cluster. */
+  public static int runOn(Cluster cluster, CliEnvironment environment, String... arguments) {
+    return new Faultline(environment, Optional.of(cluster)).run(arguments);
   }
 
   /** Runs a command and returns its exit code. */
@@ -72,11 +85,11 @@ public final class Faultline {
     List<Object> commands =
         List.of(
             new RunCommand(environment),
-            new FuzzCommand(environment),
+            new FuzzCommand(environment, cluster),
             new MergeCommand(environment),
             new ReplayCommand(environment),
             new CompareCommand(environment),
-            new SweepCommand(environment),
+            new SweepCommand(environment, cluster),
             new ShrinkCommand(environment),
             new BisectCommand(environment),
             new ToleratesCommand(environment),

@@ -2,21 +2,11 @@ package dev.faultline.cli.shard;
 
 import dev.faultline.cli.record.WholeFile;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * Reads and writes a {@link Part}. The JSON mirrors the records, so only the version that wrote a
@@ -27,29 +17,12 @@ final class PartFile {
 
   private static final int MAX_MEBIBYTES = 64;
 
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .addModule(
-              new SimpleModule()
-                  .addSerializer(NodeId.class, ToStringSerializer.instance)
-                  .addDeserializer(NodeId.class, new NodeIdDeserializer()))
-          .build();
-
-  private static final class NodeIdDeserializer extends ValueDeserializer<NodeId> {
-    @Override
-    public NodeId deserialize(JsonParser parser, DeserializationContext context) {
-      return NodeId.of(parser.getString());
-    }
-  }
-
   private PartFile() {}
 
   static void write(Path folder, Part part) throws IOException {
-    WholeFile.write(folder.resolve(NAME), JSON.writeValueAsString(part) + "\n");
+    WholeFile.write(
+        folder.resolve(NAME),
+        RangeJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(part) + "\n");
   }
 
   /** Reads a part; throws {@link ScenarioException} if it is damaged or of another version. */
@@ -58,7 +31,7 @@ final class PartFile {
       throw new ScenarioException(file + ": expected a part of at most " + MAX_MEBIBYTES + " MiB");
     }
     try {
-      JsonNode tree = JSON.readTree(Files.readAllBytes(file));
+      JsonNode tree = RangeJson.MAPPER.readTree(Files.readAllBytes(file));
       JsonNode written = tree.at("/plan/version");
       if (!written.isString()) {
         throw new ScenarioException(file + ": expected a part that --shard wrote");
@@ -67,7 +40,7 @@ final class PartFile {
         throw new ScenarioException(
             file + ": expected a part of Faultline " + version + ", got " + written.asString());
       }
-      return JSON.treeToValue(tree, Part.class);
+      return RangeJson.MAPPER.treeToValue(tree, Part.class);
     } catch (JacksonException e) {
       String reason =
           e.getCause() instanceof IllegalArgumentException invalid

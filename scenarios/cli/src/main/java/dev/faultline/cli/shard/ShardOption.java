@@ -57,6 +57,19 @@ public final class ShardOption {
         spec.commandLine(), option + " cannot be combined with --shard: " + reason);
   }
 
+  /** Throws {@link ParameterException} if the option was given to a command on a cluster. */
+  public void refuseOnCluster() {
+    if (text != null) {
+      throw conflictOnCluster("--shard", "the cluster divides the work itself");
+    }
+  }
+
+  /** Returns the error for an option that cannot be used on a {@link Cluster}. */
+  public ParameterException conflictOnCluster(String option, String reason) {
+    return new ParameterException(
+        spec.commandLine(), option + " cannot be used on a cluster: " + reason);
+  }
+
   /** Returns the command line that all shards must share, in a canonical order. */
   public List<String> sharedCommand() {
     ParseResult parsed = spec.commandLine().getParseResult();

@@ -1,4 +1,7 @@
-/** Shards of {@code fuzz} and {@code sweep}, and the parts that they write for {@code merge}. */
+/**
+ * The work of {@code fuzz} and {@code sweep} on many machines: shards, the parts that they write
+ * for {@code merge}, and the interface to a cluster.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli.shard;

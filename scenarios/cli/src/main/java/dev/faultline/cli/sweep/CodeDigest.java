@@ -14,7 +14,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +36,6 @@ public final class CodeDigest {
   private static final Pattern METADATA = Pattern.compile("META-INF/(MANIFEST\\.MF|maven/.*)");
 
   private final Digest digest = new Digest();
-  private final Set<Path> seen = new HashSet<>();
   private final Predicate<Path> isResult;
 
   private CodeDigest(Predicate<Path> isResult) {
@@ -57,9 +56,8 @@ public final class CodeDigest {
     for (Path module : modules()) {
       code.add(module);
     }
-    for (String part :
-        classPath.stream().flatMap(Pattern.compile(File.pathSeparator)::splitAsStream).toList()) {
-      code.addWithLibraries(Path.of(part).toAbsolutePath().normalize());
+    for (Path place : withLibraries(classPath)) {
+      code.add(place);
     }
     return code.digest.add(version).finish();
   }
@@ -112,12 +110,18 @@ public final class CodeDigest {
     }
   }
 
-  private void addWithLibraries(Path place) throws IOException {
-    if (Files.exists(place) && seen.add(place)) {
-      add(place);
-      for (Path library : libraries(place)) {
-        addWithLibraries(library);
-      }
+  /** Returns the entries of a class path and those that their manifests add, in search order. */
+  public static List<Path> withLibraries(Optional<String> classPath) {
+    Set<Path> places = new LinkedHashSet<>();
+    classPath.stream()
+        .flatMap(Pattern.compile(File.pathSeparator)::splitAsStream)
+        .forEach(part -> collect(Path.of(part).toAbsolutePath().normalize(), places));
+    return List.copyOf(places);
+  }
+
+  private static void collect(Path place, Set<Path> places) {
+    if (Files.exists(place) && places.add(place)) {
+      libraries(place).forEach(library -> collect(library, places));
     }
   }
 

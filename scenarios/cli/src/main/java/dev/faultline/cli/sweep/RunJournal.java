@@ -62,17 +62,13 @@ final class RunJournal {
     }
   }
 
-  /** Appends an entry. The newline comes first, to terminate any torn line. */
-  void add(String key, Object value) throws IOException {
-    append(key, JsonMapper.shared().writeValueAsString(value));
-  }
-
   /** Appends the other journal's entries for these keys. */
   void addAll(RunJournal other, Set<String> keys) throws IOException {
     other.forEach(keys, this::append);
   }
 
-  private void append(String key, String json) throws IOException {
+  /** Appends an entry. The newline comes first, to terminate any torn line. */
+  void append(String key, String json) throws IOException {
     byte[] line =
         ("\n" + key + " " + checksum(key, json) + " " + json).getBytes(StandardCharsets.UTF_8);
     synchronized (this) {

@@ -3,7 +3,6 @@ package dev.faultline.cli.sweep;
 import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.WholeFile;
-import dev.faultline.reports.Flow;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.SweepCharts;
 import dev.faultline.simulation.RunResult;
@@ -111,14 +110,15 @@ public final class SweepFolder implements SweepStore {
   }
 
   private static boolean needsMaps(Sweep sweep, Sweep.Run run, RunSummary summary) {
-    return summary.servers().isPresent() && isCharted(sweep, run);
+    return JournalEntry.hasLoads(summary) && isCharted(sweep, run);
   }
 
   private static boolean needsFlow(Sweep sweep, Sweep.Run run, RunSummary summary) {
-    return summary.harm().hadFaults() && isCharted(sweep, run);
+    return JournalEntry.hasFlow(summary) && isCharted(sweep, run);
   }
 
-  private static boolean isCharted(Sweep sweep, Sweep.Run run) {
+  /** Returns whether the charts of the sweep show this run over time. */
+  public static boolean isCharted(Sweep sweep, Sweep.Run run) {
     return run.seed() == sweep.seeds().first() && SweepChartData.isDetailed(run.point(), sweep);
   }
 
@@ -130,13 +130,18 @@ public final class SweepFolder implements SweepStore {
   @Override
   public void keep(Sweep sweep, Sweep.Run run, RunSummary summary, RunResult result)
       throws IOException {
-    if (needsMaps(sweep, run, summary)) {
-      loads.add(run.key(), LoadHeatMaps.of(result));
+    keep(run, JournalEntry.of(summary, result, isCharted(sweep, run)));
+  }
+
+  /** Stores a run that may have finished elsewhere. */
+  public void keep(Sweep.Run run, JournalEntry entry) throws IOException {
+    if (entry.loads().isPresent()) {
+      loads.append(run.key(), entry.loads().get());
     }
-    if (needsFlow(sweep, run, summary)) {
-      flows.add(run.key(), Flow.of(result));
+    if (entry.flow().isPresent()) {
+      flows.append(run.key(), entry.flow().get());
     }
-    runs.add(run.key(), summary);
+    runs.append(run.key(), entry.summary());
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.RangeResult;
+import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.CampaignBudget;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
@@ -22,6 +23,7 @@ import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
 import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.shard.Cluster;
 import dev.faultline.cli.shard.Mergeable;
 import dev.faultline.cli.shard.Part;
 import dev.faultline.cli.shard.PartWriter;
@@ -52,6 +54,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,6 +74,7 @@ import picocli.CommandLine.Spec;
     })
 public final class FuzzCommand implements Callable<Integer>, Mergeable {
   private final CliEnvironment environment;
+  private final Optional<Cluster> cluster;
   private final List<CampaignReport> reports = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
 
@@ -78,19 +82,49 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
 
   @Spec private CommandSpec spec;
 
-  public FuzzCommand(CliEnvironment environment) {
+  /** Runs one campaign: on this machine, from the parts of shards, or on a cluster. */
+  private interface CampaignRunner {
+    Cluster.Campaign run(FuzzPlan plan, FuzzListener listener) throws IOException;
+
+    static CampaignRunner of(BiFunction<FuzzPlan, FuzzListener, FuzzResult> campaign) {
+      return (plan, listener) -> new Cluster.Campaign(campaign.apply(plan, listener), List.of());
+    }
+  }
+
+  /** Creates the command, which runs its seeds on the cluster if there is one. */
+  public FuzzCommand(CliEnvironment environment, Optional<Cluster> cluster) {
     this.environment = environment;
+    this.cluster = cluster;
   }
 
   @Override
   public Integer call() throws IOException {
     CampaignSettings settings = settings();
+    if (cluster.isPresent()) {
+      return runOn(cluster.get(), settings);
+    }
     Optional<Shard> shard = options.shard();
     Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
     return shard.isPresent()
         ? runShard(shard.get(), scenarios.values(), settings, protocols)
-        : runAll(scenarios, settings, protocols, FuzzCampaign::run);
+        : runAll(scenarios, settings, protocols, CampaignRunner.of(FuzzCampaign::run));
+  }
+
+  private int runOn(Cluster machines, CampaignSettings settings) throws IOException {
+    options.shardOption.refuseOnCluster();
+    if (options.strategy.learns()) {
+      throw options.shardOption.conflictOnCluster(
+          "--strategy " + options.strategy, "its seeds depend on earlier ones; use random or pct");
+    }
+    Protocols protocols = options.classPath.protocols();
+    Map<String, Scenario> scenarios = load(protocols);
+    if (options.junitXml != null) {
+      // CI must not publish an earlier report if the cluster does not answer.
+      prepareJUnitXml(options.junitXml);
+    }
+    machines.connect(options.classPath);
+    return runAll(scenarios, settings, protocols, machines::fuzz);
   }
 
   private int runShard(
@@ -129,8 +163,8 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
         scenarios,
         settings,
         protocols,
-        (plan, listener) ->
-            FuzzCampaign.merge(plan, ranges.get(names.indexOf(plan.scenario().name())), listener));
+        CampaignRunner.of((plan, listener) ->
+            FuzzCampaign.merge(plan, ranges.get(names.indexOf(plan.scenario().name())), listener)));
   }
 
   private String code() throws IOException {
@@ -149,7 +183,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       Map<String, Scenario> scenarios,
       CampaignSettings settings,
       Protocols protocols,
-      BiFunction<FuzzPlan, FuzzListener, FuzzResult> campaign)
+      CampaignRunner campaign)
       throws IOException {
     try (CampaignFolders folders = open(scenarios.values())) {
       if (options.junitXml != null) {
@@ -219,7 +253,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       CampaignSettings settings,
       Protocols protocols,
       CampaignFolders folders,
-      BiFunction<FuzzPlan, FuzzListener, FuzzResult> campaign)
+      CampaignRunner campaign)
       throws IOException {
     CampaignBudget budget = new CampaignBudget(settings, options.time(), scenarios.size());
     Optional<FuzzPlan.Shrinking> shrinking = shrinking(settings.jobs(), scenarios.size());
@@ -233,17 +267,26 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       CampaignFolder folder = folders.of(scenario.name());
       folder.buryEarlierFindings();
       FuzzPlan plan = plan(scenario, protocols, budget, folder.graveyard().scenarios(), shrinking);
-      FuzzReporter reporter =
-          new FuzzReporter(
+      Function<Seeds, String> rerun =
+          seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds);
+      FuzzReporter reporter = new FuzzReporter(environment, options.classPath, plan, folder, rerun);
+      Cluster.Campaign done = campaign.run(plan, reporter);
+      FindingWriter writer =
+          new FindingWriter(
               environment,
               options.classPath,
-              plan,
+              protocols,
               folder,
-              seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds));
-      CampaignReport report = reporter.report(campaign.apply(plan, reporter));
-      budget.spend(report.result().counts().failed());
+              seed -> rerun.apply(new Seeds(seed, 1)));
+      CampaignReport report =
+          new FatalSeedFindings(writer).addTo(reporter.report(done.result()), done.fatal());
+      budget.spend(report.result().counts().failed() + done.fatal().size());
       codes.add(reporter.exitCode(report));
+      done.fatal().forEach(fatal -> codes.add(fatal.exitCode()));
       report(report);
+      if (cluster.isPresent()) {
+        cluster.get().rethrow();
+      }
     }
   }
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -84,8 +85,8 @@ public final class MergeCommand implements Callable<Integer> {
     List<String> stored = parts.plan().command();
     Mergeable command =
         switch (stored.isEmpty() ? "" : stored.getFirst()) {
-          case "fuzz" -> new FuzzCommand(environment);
-          case "sweep" -> new SweepCommand(environment);
+          case "fuzz" -> new FuzzCommand(environment, Optional.empty());
+          case "sweep" -> new SweepCommand(environment, Optional.empty());
           default -> throw damaged(parts);
         };
     if (junitXml != null && command instanceof SweepCommand) {

@@ -2,6 +2,7 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.fuzz.FailureText;
 import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.shard.Cluster;
 import dev.faultline.cli.shard.Mergeable;
 import dev.faultline.cli.shard.Part;
 import dev.faultline.cli.shard.PartWriter;
@@ -82,6 +83,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
   private static final Duration QUIET_FOR_JSON = Duration.ofSeconds(10);
 
   private final CliEnvironment environment;
+  private final Optional<Cluster> cluster;
 
   @Spec private CommandSpec spec;
   @Mixin private SweepOptions options;
@@ -113,13 +115,18 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
 
   @Mixin private ShardOption shardOption;
 
-  public SweepCommand(CliEnvironment environment) {
+  /** Creates the command, which executes its runs on the cluster if there is one. */
+  public SweepCommand(CliEnvironment environment, Optional<Cluster> cluster) {
     this.environment = environment;
+    this.cluster = cluster;
   }
 
   @Override
   public Integer call() throws IOException {
     validateLimits();
+    if (cluster.isPresent()) {
+      shardOption.refuseOnCluster();
+    }
     Optional<Shard> shard = shardOption.shard();
     Protocols protocols = options.protocols();
     String code = codeDigest();
@@ -131,7 +138,13 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
               environment.version(), shardOption.sharedCommand(), code, SweepShards.digest(sweep));
       return runShard(sweep, protocols, plan, shard.get());
     }
-    return runAll(sweep, protocols, Optional.empty());
+    if (cluster.isEmpty()) {
+      return runAll(sweep, protocols, Optional.empty());
+    }
+    cluster.get().connect(options.classPath());
+    int exitCode = runAll(sweep, protocols, Optional.empty());
+    cluster.get().rethrow();
+    return exitCode;
   }
 
   private int runShard(Sweep sweep, Protocols protocols, Part.Plan plan, Shard shard)
@@ -139,7 +152,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
     try (PartWriter writer = new PartWriter(out, plan, shard)) {
       writer.checkpoint(List.of());
       environment.interruption().listen();
-      SweepRunner runner = runner(protocols, new SweepFolder(writer.folder()));
+      SweepRunner runner = new SweepRunner(protocols, new SweepFolder(writer.folder()), log());
       List<Sweep.Run> range = shard.slice(sweep.runs());
       long done = runner.runRange(sweep, range, jobs, hangTimeout.duration());
       environment.print(SweepShards.summary(shard, sweep, done, range.size()));
@@ -174,9 +187,8 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
     return CodeDigest.of(environment.version(), options.classPath().path(), out);
   }
 
-  private SweepRunner runner(Protocols protocols, SweepStore store) {
-    return new SweepRunner(
-        protocols, store, new SweepLog(environment, json ? QUIET_FOR_JSON : Duration.ZERO));
+  private SweepLog log() {
+    return new SweepLog(environment, json ? QUIET_FOR_JSON : Duration.ZERO);
   }
 
   /** Runs the sweep, or takes its runs from the folders of its shards, and reports it. */
@@ -184,21 +196,30 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
       throws IOException {
     Optional<SweepFolder> folder =
         noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
-    SweepRunner runner = runner(protocols, folder.isPresent() ? folder.get() : SweepStore.NONE);
+    SweepLog log = log();
+    SweepRunner runner =
+        new SweepRunner(protocols, folder.isPresent() ? folder.get() : SweepStore.NONE, log);
     Optional<FolderLock> lock =
         folder.isPresent() ? Optional.of(lock(folder.get())) : Optional.empty();
     try {
       environment.interruption().listen();
+      List<Integer> codes = new ArrayList<>();
       SweepResult result;
       if (shards.isPresent()) {
         folder.orElseThrow().addAll(sweep, shards.get());
+        result = runner.merge(sweep, jobs, hangTimeout.duration());
+      } else if (cluster.isPresent()) {
+        codes.addAll(
+            new SweepOnCluster(environment, sweep, runner, log, folder, this::replay)
+                .run(cluster.get(), protocols, hangTimeout.duration()));
         result = runner.merge(sweep, jobs, hangTimeout.duration());
       } else {
         result = runner.run(sweep, jobs, hangTimeout.duration());
       }
       report(result, runner, folder);
       runner.rethrow();
-      return runner.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
+      codes.add(runner.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result));
+      return ExitCode.mostSevere(codes);
     } catch (IOException e) {
       throw FileErrors.cannotWrite(folder.map(SweepFolder::path).orElse(out), e);
     } finally {

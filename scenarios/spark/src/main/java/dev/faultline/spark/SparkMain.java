@@ -1,0 +1,71 @@
+package dev.faultline.spark;
+
+import dev.faultline.spark.shared.Tasks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/**
+ * The entry point for {@code spark-submit}. It unpacks Faultline from the jar, and runs the command
+ * in a class loader of its own, so that the libraries of Faultline and Spark cannot conflict.
+ */
+public final class SparkMain {
+  private static final int BAD_INPUT = 64;
+  private static final int INTERNAL_ERROR = 70;
+  private static final String DRIVER = "dev.faultline.spark.runtime.Driver";
+
+  private SparkMain() {}
+
+  /** Runs a command and ends the process with its exit code. */
+  public static void main(String[] arguments) throws ReflectiveOperationException {
+    try {
+      Installation.requireJdk(Runtime.version(), "the driver");
+      requireSpark();
+      run(new SparkTasks(SparkSettings.read()), arguments);
+    } catch (IllegalArgumentException e) {
+      exit(e, BAD_INPUT);
+    } catch (IOException e) {
+      exit(e, INTERNAL_ERROR);
+    }
+  }
+
+  private static void requireSpark() {
+    if (SparkMain.class.getResource("/org/apache/spark/SparkContext.class") == null) {
+      throw new IllegalArgumentException("expected to be started by spark-submit");
+    }
+  }
+
+  private static void run(Tasks tasks, String[] arguments)
+      throws IOException, ReflectiveOperationException {
+    Path folder = Files.createTempDirectory("faultline-spark-");
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder), "cleanup"));
+    Installation faultline = Installation.unpack(folder);
+    // The determinism canary starts a second JVM with this class path.
+    System.setProperty("java.class.path", faultline.classPath());
+    System.setProperty("faultline.library", faultline.library().toString());
+    ClassLoader loader = faultline.newClassLoader();
+    Thread.currentThread().setContextClassLoader(loader);
+    loader
+        .loadClass(DRIVER)
+        .getMethod("run", Tasks.class, Path.class, String[].class)
+        .invoke(null, tasks, folder, arguments);
+  }
+
+  private static void delete(Path folder) {
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      System.err.println("faultline: warning: cannot delete " + folder);
+    }
+  }
+
+  private static void exit(Exception reason, int code) {
+    System.err.println("faultline: " + reason.getMessage());
+    System.exit(code);
+  }
+}

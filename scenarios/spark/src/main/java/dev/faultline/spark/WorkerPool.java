@@ -1,0 +1,80 @@
+package dev.faultline.spark;
+
+import dev.faultline.spark.shared.Archives;
+import dev.faultline.spark.shared.Tasks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The worker JVMs of one executor. Its tasks share one, and so its compiled code, until that JVM
+ * ends or becomes unusable.
+ */
+final class WorkerPool {
+  private static final String WORKER = "dev.faultline.spark.runtime.Worker";
+  private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC");
+
+  private final List<String> command = new ArrayList<>();
+  private final Path data;
+  private final Set<Path> unpacked = new HashSet<>();
+  private @Nullable WorkerProcess shared;
+
+  /**
+   * @param javaOptions override the defaults, which include a heap as large as this JVM's
+   * @param data the folder for the files that travel with the job
+   */
+  WorkerPool(String classPath, List<String> javaOptions, Path data) {
+    this.data = data;
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:-UsePerfData", "-Dslf4j.internal.verbosity=ERROR"));
+    command.add("-Xmx" + (Runtime.getRuntime().maxMemory() >> 20) + "m");
+    if (javaOptions.stream().noneMatch(COLLECTOR.asMatchPredicate())) {
+      command.add("-XX:+UseParallelGC");
+    }
+    command.addAll(javaOptions);
+    command.addAll(List.of("-cp", classPath, WORKER, data.toString()));
+  }
+
+  /** Unpacks an archive into the data folder, unless that has been done. */
+  synchronized void unpack(Path archive) throws IOException {
+    if (!unpacked.contains(archive)) {
+      Archives.unpack(archive, "", data);
+      unpacked.add(archive);
+    }
+  }
+
+  /**
+   * Runs a request and waits for its reply.
+   *
+   * @throws IOException if no worker JVM can be started, or the request was cancelled
+   */
+  Tasks.Reply run(Tasks.Request request, BooleanSupplier cancelled) throws IOException {
+    if (!request.needsOwnJvm()) {
+      return sendToShared(request).await(cancelled);
+    }
+    WorkerProcess own = WorkerProcess.start(command);
+    WorkerProcess.Call call = own.send(request.text());
+    own.retire();
+    return call.await(cancelled);
+  }
+
+  private synchronized WorkerProcess.Call sendToShared(Tasks.Request request) throws IOException {
+    if (shared == null || shared.isRetired()) {
+      shared = WorkerProcess.start(command);
+    }
+    return shared.send(request.text());
+  }
+
+  /** Ends the shared JVM, which otherwise ends with this one. */
+  synchronized void close() {
+    if (shared != null) {
+      shared.retire();
+    }
+  }
+}

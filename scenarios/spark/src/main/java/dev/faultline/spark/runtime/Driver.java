@@ -1,0 +1,49 @@
+package dev.faultline.spark.runtime;
+
+import dev.faultline.cli.Faultline;
+import dev.faultline.cli.Version;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ShutdownHandler;
+import dev.faultline.spark.shared.Tasks;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs the command in Spark's driver. */
+public final class Driver {
+  private static final List<String> COMMANDS = List.of("fuzz", "sweep", "--version");
+
+  private Driver() {}
+
+  /**
+   * Runs a command and ends the process with its exit code.
+   *
+   * @param folder for temporary files
+   */
+  public static void run(Tasks tasks, Path folder, String[] arguments) {
+    // Progress is shown as lines, because Spark and the failures share the terminal.
+    System.setProperty("faultline.interactive", "false");
+    System.setProperty("java.awt.headless", "true");
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
+    ShutdownHandler interruption = new ShutdownHandler();
+    CliEnvironment environment =
+        CliEnvironment.ofProcess(Version.current().toString(), interruption, false);
+    System.setOut(System.err);
+    int code;
+    try (tasks) {
+      code = execute(tasks, folder, environment, arguments);
+    }
+    interruption.exit(code);
+  }
+
+  /** Runs a command and returns its exit code. */
+  public static int execute(
+      Tasks tasks, Path folder, CliEnvironment environment, String... arguments) {
+    if (arguments.length == 0 || !COMMANDS.contains(arguments[0])) {
+      String got = arguments.length == 0 ? "nothing" : "'" + arguments[0] + "'";
+      environment.complain("faultline: expected the command fuzz or sweep on Spark, got " + got);
+      return ExitCode.BAD_INPUT;
+    }
+    return Faultline.runOn(new TaskCluster(tasks, folder, environment), environment, arguments);
+  }
+}

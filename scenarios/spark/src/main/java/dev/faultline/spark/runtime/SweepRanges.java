@@ -1,0 +1,87 @@
+package dev.faultline.spark.runtime;
+
+import dev.faultline.campaign.Hang;
+import dev.faultline.cli.shard.Cluster;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.spark.shared.Tasks;
+import dev.faultline.sweep.Sweep;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The runs of a sweep, which run on the cluster in ranges.
+ *
+ * @param work returns the request for some of the runs
+ */
+record SweepRanges(
+    List<Sweep.Run> runs, CliEnvironment environment, Function<List<Sweep.Run>, Work> work)
+    implements RangeScheduler.Job {
+  /** Bounds an answer, which has an entry for each run. */
+  private static final long MAX_SIZE = 500;
+
+  /** Passes the runs to the listener, and returns why it ended early if the cluster failed. */
+  Optional<IOException> run(Tasks tasks, Cluster.SweepListener listener) throws IOException {
+    try (RangeScheduler scheduler =
+        new RangeScheduler(tasks, this, runs.size(), new RangeSizer(MAX_SIZE), Optional.empty())) {
+      for (int fatal = 0; fatal < RangeScheduler.MAX_FATAL; ) {
+        Optional<RangeScheduler.Outcome> outcome;
+        try {
+          outcome = scheduler.next();
+        } catch (IOException e) {
+          return Optional.of(e);
+        }
+        if (outcome.isEmpty()) {
+          return Optional.empty();
+        }
+        if (outcome.get() instanceof RangeScheduler.Fatal seed) {
+          report(seed, listener);
+          fatal++;
+        } else {
+          report((RangeScheduler.Done) outcome.get(), listener);
+        }
+      }
+    }
+    environment.complain(
+        "faultline: a sweep ends after "
+            + RangeScheduler.MAX_FATAL
+            + " runs that cannot be run to their end");
+    return Optional.empty();
+  }
+
+  private void report(RangeScheduler.Done done, Cluster.SweepListener listener) throws IOException {
+    List<Sweep.Run> finished = runs(done.range());
+    for (int i = 0; i < finished.size(); i++) {
+      listener.finished(finished.get(i), done.answer().entries().get(i));
+    }
+  }
+
+  private void report(RangeScheduler.Fatal fatal, Cluster.SweepListener listener) {
+    Sweep.Run run = runs.get((int) fatal.position());
+    Optional<Hang> hang =
+        fatal.trouble().hang().map(site -> site.in(run.point().scenario().withSeed(run.seed())));
+    listener.fatal(run, fatal.trouble().describe(run.seed(), hang));
+  }
+
+  private List<Sweep.Run> runs(RangeScheduler.Range range) {
+    return runs.subList((int) range.from(), (int) range.end());
+  }
+
+  @Override
+  public Work work(RangeScheduler.Range range) {
+    return work.apply(runs(range));
+  }
+
+  @Override
+  public void lost(RangeScheduler.Range range, String reason) {
+    environment.complain(
+        "faultline: repeating a range of " + Figures.count(range.size(), "run") + ": " + reason);
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return environment.isCancelled();
+  }
+}

@@ -1,0 +1,158 @@
+package dev.faultline.spark;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Measures campaigns on a standalone cluster of two workers with one core each; see the README. */
+public final class SparkBenchmark {
+  private static final Pattern WALL = Pattern.compile("\"wallMillis\" ?: (\\d+)");
+  private static final Pattern PROGRESS = Pattern.compile("progress: tiny: ([0-9 ]+) of");
+  private static final Pattern HEAP = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
+  private static final int RANGES = 3_000;
+
+  /** Seeds that cost as little as possible. */
+  private static final String TINY =
+      """
+      duration: 1ms
+      recovery: false
+      system: { protocol: raft, nodes: 1 }
+      fuzz: { keep: [system, network, workload, disk, clocks, duration], faults: [] }
+      """;
+
+  private final Path folder;
+  private final LocalSpark spark;
+
+  private SparkBenchmark(Path folder, LocalSpark spark) {
+    this.folder = folder;
+    this.spark = spark;
+  }
+
+  /** Takes an empty folder, the name of a measurement, and optionally its number of seeds. */
+  public static void main(String[] arguments) throws Exception {
+    Path folder = Path.of(arguments[0]);
+    Optional<Long> seeds = Stream.of(arguments).skip(2).map(Long::valueOf).findFirst();
+    try (LocalSpark spark = new LocalSpark(folder)) {
+      spark.startWorker();
+      spark.startWorker();
+      SparkBenchmark benchmark = new SparkBenchmark(folder, spark);
+      switch (arguments[1]) {
+        case "throughput" -> benchmark.throughput(seeds.orElse(1_200L));
+        case "overhead" -> benchmark.overhead();
+        case "memory" -> benchmark.memory(seeds.orElse(1_000_000L));
+        default -> throw new IllegalArgumentException("expected throughput, overhead or memory");
+      }
+    }
+  }
+
+  /** Runs the same campaign three times in one command, and compares the last one. */
+  private void throughput(long seeds) throws Exception {
+    String raft =
+        Files.readString(LocalSpark.ROOT.resolve("scenarios/library/raft/minority-partition.yaml"))
+            .replaceFirst("(?m)^name: .*", "");
+    List<String> command = campaigns(raft, seeds, "first", "second", "third");
+    List<String> local = new ArrayList<>(List.of(LocalSpark.ROOT.resolve("faultline").toString()));
+    local.addAll(command);
+    local.add("--jobs=2");
+    List<Long> alone = wallMillis(new ProcessBuilder(local).directory(folder.toFile()));
+    List<Long> cluster = wallMillis(submit("", command));
+    System.out.printf(Locale.ROOT, "--jobs 2:    %s ms for %d seeds each%n", alone, seeds);
+    System.out.printf(Locale.ROOT, "two workers: %s ms%n", cluster);
+    System.out.printf(
+        Locale.ROOT,
+        "after warm-up: %.0f %% of --jobs 2%n",
+        100.0 * alone.getLast() / cluster.getLast());
+  }
+
+  /** Runs ranges of one tiny seed, and measures the CPU time of the last of three campaigns. */
+  private void overhead() throws Exception {
+    List<String> command = campaigns(TINY, RANGES, "first", "second", "third", "fourth");
+    Process driver = submit(" -Dfaultline.spark.maxRangeSize=1", command).start();
+    List<long[]> marks = new ArrayList<>();
+    List<String> starts = new ArrayList<>(List.of("progress: third:", "progress: fourth:"));
+    driver
+        .errorReader()
+        .lines()
+        .forEach(line -> {
+          if (starts.removeIf(line::contains)) {
+            long own = cpuNanos(Stream.of(driver.toHandle()));
+            marks.add(new long[] {own, cpuNanos(ProcessHandle.current().descendants()) - own});
+          }
+        });
+    System.out.printf(
+        Locale.ROOT,
+        "CPU time for each range: %.1f ms in the driver, %.1f ms in the executor and its worker%n",
+        (marks.get(1)[0] - marks.get(0)[0]) / 1e6 / RANGES,
+        (marks.get(1)[1] - marks.get(0)[1]) / 1e6 / RANGES);
+  }
+
+  private static long cpuNanos(Stream<ProcessHandle> processes) {
+    return processes
+        .flatMap(each -> each.info().totalCpuDuration().stream())
+        .mapToLong(Duration::toNanos)
+        .sum();
+  }
+
+  /** Prints the driver's live heap at each line of progress. */
+  private void memory(long seeds) throws Exception {
+    Process driver = submit("", campaigns(TINY, seeds, "tiny")).start();
+    BufferedReader log = driver.errorReader();
+    for (String line = log.readLine(); line != null; line = log.readLine()) {
+      Matcher progress = PROGRESS.matcher(line);
+      if (progress.find()) {
+        String jcmd = LocalSpark.JDK.resolve("bin/jcmd").toString();
+        Matcher heap =
+            HEAP.matcher(
+                output(
+                    new ProcessBuilder(jcmd, Long.toString(driver.pid()), "GC.class_histogram")));
+        if (heap.find()) {
+          System.out.printf(
+              Locale.ROOT,
+              "%10s seeds: %.1f MB live in the driver%n",
+              progress.group(1),
+              Long.parseLong(heap.group(1)) / 1e6);
+        }
+      } else {
+        System.out.println(line);
+      }
+    }
+  }
+
+  private List<String> campaigns(String scenario, long seeds, String... names) throws IOException {
+    List<String> command =
+        new ArrayList<>(List.of("fuzz", "--seeds=" + seeds, "--no-canary", "--json"));
+    for (String name : names) {
+      command.add(Files.writeString(folder.resolve(name + ".yaml"), scenario).toString());
+    }
+    return command;
+  }
+
+  /** Spark's own JVMs share the two cores with the seeds here, so they use only the C1 compiler. */
+  private ProcessBuilder submit(String driverOptions, List<String> command) throws IOException {
+    List<String> settings = List.of("spark.executor.extraJavaOptions=" + LocalSpark.QUICK);
+    return LocalSpark.submit(
+        LocalSpark.JDK, folder, spark.url(), LocalSpark.QUICK + driverOptions, settings, command);
+  }
+
+  private static List<Long> wallMillis(ProcessBuilder command) throws IOException {
+    return WALL.matcher(output(command))
+        .results()
+        .map(each -> Long.valueOf(each.group(1)))
+        .toList();
+  }
+
+  private static String output(ProcessBuilder command) throws IOException {
+    Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+}
