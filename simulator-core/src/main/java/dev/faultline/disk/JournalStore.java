@@ -10,6 +10,12 @@ final class JournalStore<R> extends DiskStore<R> implements Journal<R> {
   /** An empty slot here is a hole: a record that never reached the disk. */
   private final RecordRange<R> durable = new RecordRange<>();
 
+  /**
+   * Below this position, the durable records have no holes and are the visible ones. A crash has to
+   * restore only the rest, so its cost does not grow with the length of the journal.
+   */
+  private long agreedUpTo;
+
   JournalStore(String name, SimulatedDisk disk) {
     super(name, disk);
   }
@@ -41,6 +47,7 @@ final class JournalStore<R> extends DiskStore<R> implements Journal<R> {
     requireWithin(size, "truncate to");
     if (size < visible.end()) {
       visible.cutFrom(size);
+      agreedUpTo = Math.min(agreedUpTo, size);
       disk.written(new UnsyncedWrite(this, UnsyncedWrite.Kind.TRUNCATE, size, null, true));
     }
   }
@@ -85,6 +92,7 @@ final class JournalStore<R> extends DiskStore<R> implements Journal<R> {
   @Override
   boolean rot(Share share) {
     boolean damagedAny = false;
+    agreedUpTo = 0;
     for (long i = durable.first(); i < durable.end(); i++) {
       Stored<R> original = durable.get(i);
       if (original instanceof Stored.Value<R>(R record) && disk.rots(this, i, share)) {
@@ -105,18 +113,20 @@ final class JournalStore<R> extends DiskStore<R> implements Journal<R> {
         && durable.get(durable.end() - 1) instanceof Stored.Empty) {
       durable.cutFrom(durable.end() - 1);
     }
-    for (long i = durable.first(); i < durable.end(); i++) {
+    for (long i = Math.max(agreedUpTo, durable.first()); i < durable.end(); i++) {
       if (durable.get(i) instanceof Stored.Empty) {
         durable.set(i, new Stored.Damaged<>());
       }
     }
-    visible.copyFrom(durable);
+    visible.copyFrom(durable, agreedUpTo);
+    agreedUpTo = durable.end();
   }
 
   @Override
   void wipe() {
     visible.clear();
     durable.clear();
+    agreedUpTo = 0;
   }
 
   private void put(long position, Stored<R> record) {

@@ -52,9 +52,13 @@ final class RecordRange<R> {
     }
   }
 
-  void copyFrom(RecordRange<R> other) {
-    list.clear();
-    list.addAll(other.list);
+  /**
+   * Makes this range equal to another; those of their records below {@code equalUpTo} are equal.
+   */
+  void copyFrom(RecordRange<R> other, long equalUpTo) {
+    int kept = first == other.first ? indexOf(Math.max(first, equalUpTo)) : 0;
+    list.subList(kept, list.size()).clear();
+    list.addAll(other.list.subList(kept, other.list.size()));
     first = other.first;
   }
 

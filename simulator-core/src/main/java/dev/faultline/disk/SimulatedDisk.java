@@ -278,6 +278,9 @@ public final class SimulatedDisk implements Disk, Receiver {
    * @return the number of writes that survive
    */
   private int persistRandomly(List<UnsyncedWrite> writes, boolean holes) {
+    if (writes.isEmpty()) {
+      return 0;
+    }
     int survivors = 0;
     for (DiskStore<?> store : stores.values()) {
       List<UnsyncedWrite> own = writes.stream().filter(write -> write.store() == store).toList();

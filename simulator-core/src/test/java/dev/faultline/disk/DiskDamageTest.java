@@ -8,6 +8,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.KeyedRandom;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -309,5 +310,49 @@ class DiskDamageTest {
       assertThat(told(disk.<String>cell("x").read())).isEqualTo(wipe ? "empty" : "a");
       assertThat(disk.journal("log").size()).isEqualTo(wipe ? 0 : 1);
     }
+  }
+
+  @Test
+  @DisplayName("after each of many crashes, a journal shows exactly what is durable")
+  void repeatedCrashes() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      assertThat(journalsAfterCrashes(seed, false)).isEqualTo(journalsAfterCrashes(seed, true));
+    }
+  }
+
+  /**
+   * Changes a journal at random, and returns its contents after each crash.
+   *
+   * @param rereadAll whether each crash follows harmless bit rot, which makes it restore all
+   *     records
+   */
+  private static List<List<String>> journalsAfterCrashes(long seed, boolean rereadAll) {
+    Stage stage = new Stage();
+    Simulation simulation = stage.play(new Runs().seed(seed).disk(settings(0.2, true, true)));
+    SimulatedDisk disk = (SimulatedDisk) stage.context("n1").disk();
+    Journal<String> journal = disk.journal("log");
+    KeyedRandom random = new KeyedRandom(seed);
+    List<List<String>> contents = new ArrayList<>();
+    for (int step = 0; step < 100; step++) {
+      switch (random.nextInt(16)) {
+        case 0 -> journal.truncate(random.nextLong(journal.first(), journal.size() + 1));
+        case 1 -> journal.dropBefore(random.nextLong(journal.first(), journal.size() + 1));
+        case 2 -> disk.rot(new Share(0.3));
+        case 3 -> {
+          disk.sync(() -> {});
+          simulation.runFor(Duration.ofMillis(2));
+        }
+        case 4, 5, 6 -> {
+          if (rereadAll) {
+            disk.rot(Share.NONE);
+          }
+          simulation.crash(N1);
+          simulation.restart(N1);
+          contents.add(read(journal));
+        }
+        default -> journal.append("r" + step);
+      }
+    }
+    return contents;
   }
 }
