@@ -14,6 +14,7 @@ import dev.faultline.service.KvResult.Found;
 import dev.faultline.service.KvResult.Swapped;
 import dev.faultline.service.KvResult.Written;
 import dev.faultline.values.NodeId;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,23 @@ class KvMachineTest {
     assertThat(machine.execute(new CompareAndSet("k", "ab", "x"))).isEqualTo(new Swapped(true));
     assertThat(machine.execute(new Put("l", "y"))).isEqualTo(new Written());
     assertThat(machine.execute(new Get("k"))).isEqualTo(new Found(Optional.of("x")));
+  }
+
+  @Test
+  @DisplayName("an append extends the latest value, whether it was put, read or restored")
+  void appends() {
+    machine.execute(new Append("k", "old"));
+    machine.execute(new Put("k", "a"));
+    machine.execute(new Append("k", "b"));
+    assertThat(machine.execute(new Get("k"))).isEqualTo(new Found(Optional.of("ab")));
+    machine.execute(new Append("k", "c"));
+    List<Item> snapshot = machine.snapshot();
+    machine.execute(new Put("dropped", "x"));
+
+    machine.restore(snapshot);
+    machine.execute(new Append("k", "d"));
+
+    assertThat(machine.snapshot()).containsExactly(new Item.Pair("k", "abcd"));
   }
 
   @Test
