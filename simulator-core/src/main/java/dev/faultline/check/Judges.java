@@ -76,7 +76,11 @@ public final class Judges implements Verdicts {
       current = state;
       state.evaluations++;
       try {
-        state.invariant.on(reported, reporter, this);
+        if (state.invariant instanceof NamedInvariant named) {
+          named.on(reported, reporter, this); // cheaper than the same call through the interface
+        } else {
+          state.invariant.on(reported, reporter, this);
+        }
       } catch (Throwable thrown) { // whatever it is, the invariant threw it
         add(thrown(state.invariant, reported.toString(), thrown));
       }

@@ -1,6 +1,7 @@
 package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,6 +32,9 @@ public abstract class NamedInvariant implements Invariant {
   public final List<Class<? extends Fact>> observes() {
     return observed;
   }
+
+  @Override
+  public abstract void on(Fact fact, NodeId node, Verdicts verdicts);
 
   /** Sorts evidence oldest first, as {@link Verdicts#violated} requires. */
   protected static List<Sighting> inOrder(Sighting... evidence) {

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server's view of the cluster membership: the newest configuration in its log, committed or not
@@ -29,7 +30,10 @@ final class ClusterMembership {
   private final List<IndexedConfiguration> configurations = new ArrayList<>();
 
   private IndexedConfiguration active = new IndexedConfiguration(0, Configuration.NONE);
-  private List<Member> peers = List.of();
+
+  /** Computed on demand, because recovery passes through every configuration in the log. */
+  private @Nullable List<Member> peers;
+
   private boolean recovered;
 
   /** The index of the newest configuration known to be committed; the first always is. */
@@ -114,10 +118,7 @@ final class ClusterMembership {
       return;
     }
     active = next;
-    peers =
-        next.configuration().members().stream()
-            .filter(member -> !member.server().equals(self.server()))
-            .toList();
+    peers = null;
     if (recovered) {
       report.accept(new Configured(next.index(), next.configuration()));
     }
@@ -175,6 +176,12 @@ final class ClusterMembership {
 
   /** Returns the other members, including learners. */
   List<Member> peers() {
+    if (peers == null) {
+      peers =
+          configuration().members().stream()
+              .filter(member -> !member.server().equals(self.server()))
+              .toList();
+    }
     return peers;
   }
 
@@ -185,10 +192,10 @@ final class ClusterMembership {
   Optional<NodeId> redirectTarget() {
     Configuration newest =
         (reportedCommitted.index() > index() ? reportedCommitted : active).configuration();
-    List<NodeId> voters = newest.servers();
+    List<Member> voters = newest.voters();
     return newest.isVoter(self) || voters.isEmpty()
         ? Optional.empty()
-        : Optional.of(voters.get(redirects++ % voters.size()));
+        : Optional.of(voters.get(redirects++ % voters.size()).server());
   }
 
   /**

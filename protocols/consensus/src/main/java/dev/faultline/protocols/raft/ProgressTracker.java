@@ -2,11 +2,10 @@ package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +16,7 @@ final class ProgressTracker {
   private final ClusterMembership cluster;
   private final RaftRules rules;
   private final int pipeline;
-  private final Map<NodeId, Progress> byName = new HashMap<>();
+  private final NodeTable<Progress> byName = new NodeTable<>();
   private Progress[] all = {};
 
   /** The number of voters in each voter set; a joint configuration has two sets. */

@@ -111,7 +111,8 @@ public final class WriteAheadLog<C> implements StableLog<C> {
 
   private void startSync(Runnable action) {
     long end = journal.size();
-    List<Runnable> actions = new ArrayList<>(List.of(action));
+    List<Runnable> actions = new ArrayList<>(2);
+    actions.add(action);
     syncingUpTo = end;
     waiting = actions;
     disk.sync(() -> {

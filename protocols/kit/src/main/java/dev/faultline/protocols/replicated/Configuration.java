@@ -52,7 +52,11 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
       return voters;
     }
     List<Member> all = new ArrayList<>(voters);
-    outgoing.stream().filter(member -> !voters.contains(member)).forEach(all::add);
+    for (Member member : outgoing) {
+      if (!voters.contains(member)) {
+        all.add(member);
+      }
+    }
     all.addAll(learners);
     return all;
   }

@@ -144,6 +144,10 @@ public final class Lease {
    */
   public static Duration length(Duration timeout, Drift clockError) {
     long error = clockError.partsPerBillion();
+    if (timeout.toSeconds() < 4 && !timeout.isNegative() && Math.abs(error) < BILLION) {
+      // The product fits in a long, and every restart computes it.
+      return Duration.ofNanos(timeout.toNanos() * (BILLION - error) / (BILLION + error));
+    }
     return timeout.multipliedBy(BILLION - error).dividedBy(BILLION + error);
   }
 

@@ -87,10 +87,10 @@ public final class Sessions {
    *     expired
    */
   public @Nullable Executed apply(long index, Write write) {
-    if (isExpired(write.session())) {
+    Executed last = lastExecuted.get(write.session());
+    if (opensSessions && rules.isExpired(last != null)) {
       return null;
     }
-    Executed last = lastExecuted.get(write.session());
     if (last != null && rules.isDuplicate(last.sequence(), write.sequence())) {
       return executed(write.session(), write.sequence());
     }

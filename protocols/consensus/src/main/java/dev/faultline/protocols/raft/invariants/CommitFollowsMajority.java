@@ -15,7 +15,7 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommitFollowsMajority extends ConsensusInvariant {
   private final Configuration initial;
-  private final Map<NodeId, Configuration> configurations = new HashMap<>();
-  private final Map<NodeId, Leader> leaders = new HashMap<>();
+  private final NodeTable<Configuration> configurations = new NodeTable<>();
+  private final NodeTable<Leader> leaders = new NodeTable<>();
 
   private static final class Leader {
     private final long term;

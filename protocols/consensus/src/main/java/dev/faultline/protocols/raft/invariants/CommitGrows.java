@@ -8,16 +8,15 @@ import dev.faultline.protocols.raft.RaftFact.Committed;
 import dev.faultline.protocols.raft.RaftFact.Recovered;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Checks that a server's commit index only grows within an incarnation (paper, figure 2, "increases
  * monotonically"). It is volatile and restarts at 0.
  */
 public final class CommitGrows extends ConsensusInvariant {
-  private final Map<NodeId, Sighting> latest = new HashMap<>();
+  private final NodeTable<Sighting> latest = new NodeTable<>();
 
   public CommitGrows() {
     super(

@@ -13,9 +13,8 @@ import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
 import dev.faultline.protocols.raft.RaftFact.Truncated;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderCompleteness extends ConsensusInvariant {
   private final LogPositionMap<Position> positions = new LogPositionMap<>();
-  private final Map<NodeId, Position> ends = new HashMap<>();
+  private final NodeTable<Position> ends = new NodeTable<>();
   private final TreeMap<Long, Elected> leaders = new TreeMap<>();
   private final TreeMap<Long, Commit> commits = new TreeMap<>();
 

@@ -7,6 +7,7 @@ import dev.faultline.protocols.raft.RaftFact.Configured;
 import dev.faultline.protocols.raft.RaftFact.Matched;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.Map;
  * starts anew if the follower leaves and rejoins.
  */
 public final class MatchGrows extends ConsensusInvariant {
-  private final Map<NodeId, Map<NodeId, Sighting>> latest = new HashMap<>();
+  private final NodeTable<Map<NodeId, Sighting>> latest = new NodeTable<>();
 
   public MatchGrows() {
     super(

@@ -11,10 +11,9 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -24,7 +23,7 @@ import java.util.Set;
  */
 public final class MembersTakePart extends ConsensusInvariant.RootCause {
   /** The current identity of each server that started with a blank disk. */
-  private final Map<NodeId, Newcomer> newcomers = new HashMap<>();
+  private final NodeTable<Newcomer> newcomers = new NodeTable<>();
 
   private final Set<Member> named = new HashSet<>();
 

@@ -14,9 +14,8 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OneChangeAtATime extends ConsensusInvariant {
   private final Configuration initial;
-  private final Map<NodeId, Configured> configured = new HashMap<>();
-  private final Map<NodeId, Leader> leaders = new HashMap<>();
+  private final NodeTable<Configured> configured = new NodeTable<>();
+  private final NodeTable<Leader> leaders = new NodeTable<>();
 
   private static final class Leader {
     private final Sighting elected;

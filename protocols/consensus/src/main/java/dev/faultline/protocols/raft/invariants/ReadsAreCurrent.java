@@ -12,10 +12,9 @@ import dev.faultline.protocols.raft.RaftFact.Recovered;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Checks that a leader serves reads only after committing an entry of its own term, and only with a
@@ -24,10 +23,10 @@ import java.util.Map;
  */
 public final class ReadsAreCurrent extends CurrentReadsInvariant {
   private final Configuration initial;
-  private final Map<NodeId, Configuration> configurations = new HashMap<>();
+  private final NodeTable<Configuration> configurations = new NodeTable<>();
 
   /** The last term in which each leader committed an entry of that term. */
-  private final Map<NodeId, Long> committedIn = new HashMap<>();
+  private final NodeTable<Long> committedIn = new NodeTable<>();
 
   private long newestTerm;
 

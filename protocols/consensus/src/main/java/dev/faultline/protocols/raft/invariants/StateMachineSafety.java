@@ -9,12 +9,14 @@ import dev.faultline.protocols.raft.RaftFact.OfSnapshot;
 import dev.faultline.protocols.raft.RaftFact.Recovered;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
 import dev.faultline.protocols.raft.RaftFact.SnapshotLoaded;
+import dev.faultline.protocols.replicated.Command;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 
 /**
  * Checks that no two servers apply different entries at the same index (paper, figure 3, "State
@@ -23,7 +25,13 @@ import java.util.Map;
  */
 public final class StateMachineSafety extends ConsensusInvariant {
   private final List<Sighting> first = new ArrayList<>();
-  private final Map<NodeId, Incarnation> incarnations = new HashMap<>();
+
+  // The terms and commands of those facts. Each restart applies the log again, and comparing it
+  // with two arrays avoids two cache misses per entry.
+  private long[] terms = new long[64];
+  private final List<Command> commands = new ArrayList<>();
+
+  private final NodeTable<Incarnation> incarnations = new NodeTable<>();
 
   private static final class Incarnation {
     private long lastApplied;
@@ -75,14 +83,25 @@ public final class StateMachineSafety extends ConsensusInvariant {
           applied.index(),
           last);
     } else if (applied.index() == first.size() + 1) {
-      first.add(verdicts.sighting());
+      remember(applied, verdicts.sighting());
     } else if (applied.index() <= first.size()) {
-      compare(first.get((int) last), applied, node, verdicts);
+      compare((int) last, applied, node, verdicts);
     }
   }
 
-  private static void compare(Sighting before, Applied applied, NodeId node, Verdicts verdicts) {
-    if (!before.fact().equals(applied)) {
+  private void remember(Applied applied, Sighting sighting) {
+    if (first.size() == terms.length) {
+      terms = Arrays.copyOf(terms, 2 * terms.length);
+    }
+    terms[first.size()] = applied.term();
+    commands.add(applied.command());
+    first.add(sighting);
+  }
+
+  private void compare(int position, Applied applied, NodeId node, Verdicts verdicts) {
+    if (terms[position] != applied.term()
+        || !Objects.equals(commands.get(position), applied.command())) {
+      Sighting before = first.get(position);
       verdicts.violated(
           List.of(before, verdicts.sighting()),
           "%s and %s applied different entries at %d",

@@ -19,9 +19,8 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredByMajority extends ConsensusInvariant.RootCause {
   private final Configuration initial;
-  private final Map<NodeId, Server> servers = new HashMap<>();
+  private final NodeTable<Server> servers = new NodeTable<>();
 
   private static final class Server {
     /**
@@ -54,7 +53,7 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
     private Configuration configuration;
 
     /** The match index of each follower, while this server is leader. */
-    private final Map<NodeId, Long> matches = new HashMap<>();
+    private final NodeTable<Long> matches = new NodeTable<>();
 
     Server(Configuration configuration) {
       this.configuration = configuration;
@@ -74,7 +73,7 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
     }
 
     void match(NodeId follower, long index) {
-      matches.merge(follower, index, Math::max);
+      matches.put(follower, Math.max(index, matches.getOrDefault(follower, index)));
     }
 
     void countTo(long index, Sighting sighting) {

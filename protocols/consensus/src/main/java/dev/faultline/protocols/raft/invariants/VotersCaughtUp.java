@@ -10,9 +10,8 @@ import dev.faultline.protocols.raft.RaftFact.Matched;
 import dev.faultline.protocols.raft.RaftFact.Recovered;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Checks that a learner is promoted only after it has caught up, at least to the entry that added
@@ -20,12 +19,12 @@ import java.util.Map;
  * server fails and the majority is lost.
  */
 public final class VotersCaughtUp extends ConsensusInvariant.RootCause {
-  private final Map<NodeId, Leader> leaders = new HashMap<>();
+  private final NodeTable<Leader> leaders = new NodeTable<>();
 
   /** A server's configuration and, while it is leader, its learners' match indexes. */
   private static final class Leader {
     private Configured configured;
-    private final Map<NodeId, Long> learners = new HashMap<>();
+    private final NodeTable<Long> learners = new NodeTable<>();
 
     Leader(Configured configured) {
       this.configured = configured;

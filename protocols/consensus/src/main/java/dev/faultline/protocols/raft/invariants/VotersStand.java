@@ -16,9 +16,8 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -28,7 +27,7 @@ import java.util.TreeMap;
  */
 public final class VotersStand extends ConsensusInvariant {
   private final List<NodeId> initialMembers;
-  private final Map<NodeId, MembershipView> views = new HashMap<>();
+  private final NodeTable<MembershipView> views = new NodeTable<>();
 
   private static final class MembershipView {
     private final Member self;
