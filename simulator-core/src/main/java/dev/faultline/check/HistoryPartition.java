@@ -49,7 +49,7 @@ final class HistoryPartition<S, O, R> {
   private final List<Effect.Varies<S>> varying;
 
   private final Predicate<S> indistinct;
-  private final Map<S, Integer> ids = new HashMap<>();
+  private final Map<S, Integer> ids;
   private final List<S> states = new ArrayList<>();
   private final LongIntMap steps;
   private final int initial;
@@ -72,11 +72,21 @@ final class HistoryPartition<S, O, R> {
   HistoryPartition(SubHistory<S, O, R> part, boolean merged, long maxWords) {
     this.part = part;
     this.model = part.model();
-    List<Operation> noticed = noticed(part.effective());
-    completed = (int) noticed.stream().filter(HistoryPartition::isCompleted).count();
-    operations = inOrder(noticed, completed);
+    List<Operation> ordered = new ArrayList<>(part.effective().size());
+    List<Operation> unknown = new ArrayList<>();
+    for (Operation operation : part.effective()) {
+      (operation.outcome() instanceof Outcome.Ok ? ordered : unknown).add(operation);
+    }
+    completed = ordered.size();
+    if (!unknown.isEmpty()) {
+      Predicate<O> unnoticed = model.unnoticed(seen(part.effective()));
+      unknown.removeIf(operation -> unnoticed.test(part.request(operation)));
+      ordered.addAll(unknown);
+    }
+    operations = ordered.toArray(new Operation[0]);
     int size = operations.length;
-    invoked = Arrays.stream(operations).mapToLong(Operation::invoked).toArray();
+    ids = HashMap.newHashMap(size);
+    invoked = new long[size];
     returned = new long[size];
     Arrays.fill(returned, NEVER);
     prior = new int[size];
@@ -84,7 +94,7 @@ final class HistoryPartition<S, O, R> {
     produced = new int[size];
     isUnconditional = new boolean[size];
     varying = new ArrayList<>();
-    indistinct = merged ? model.indistinct(seen(Arrays.asList(operations))) : state -> false;
+    indistinct = merged ? model.indistinct(seen(ordered)) : state -> false;
     steps = new LongIntMap(size);
     initial = id(model.initial());
     for (int i = 0; i < size; i++) {
@@ -94,27 +104,6 @@ final class HistoryPartition<S, O, R> {
     inference = new OperationEffectInference(this, needed, maxWords);
     knownStates = states.size();
     findPriors();
-  }
-
-  private List<Operation> noticed(List<Operation> history) {
-    Predicate<O> unnoticed = model.unnoticed(seen(history));
-    return history.stream()
-        .filter(each -> isCompleted(each) || !unnoticed.test(part.request(each)))
-        .toList();
-  }
-
-  private static boolean isCompleted(Operation operation) {
-    return operation.outcome() instanceof Outcome.Ok;
-  }
-
-  private static Operation[] inOrder(List<Operation> history, int completed) {
-    Operation[] ordered = new Operation[history.size()];
-    int nextCompleted = 0;
-    int nextUnknown = completed;
-    for (Operation operation : history) {
-      ordered[isCompleted(operation) ? nextCompleted++ : nextUnknown++] = operation;
-    }
-    return ordered;
   }
 
   private List<Model.Seen<O, R>> seen(List<Operation> history) {
@@ -128,6 +117,7 @@ final class HistoryPartition<S, O, R> {
   private void classify(int i) {
     O operation = operation(i);
     Optional<R> result = result(i);
+    invoked[i] = operations[i].invoked();
     needed[i] = NONE;
     if (result.isPresent()) {
       returned[i] = operations[i].completed();

@@ -4,7 +4,12 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which node was the leader at each time. It records nothing if the system has no single
@@ -72,22 +77,24 @@ final class LeaderTracker {
 
   /** Returns all periods of leadership by start time; a fault that stops the leader ends one. */
   List<LeaderSpan> spans(List<FaultSpan> faults, long until) {
-    List<FaultSpan> stops = faults.stream().filter(FaultSpan::takesNodesDown).toList();
+    Map<NodeId, NavigableSet<Long>> stops = new HashMap<>();
+    for (FaultSpan fault : faults) {
+      if (fault.takesNodesDown()) {
+        for (NodeId node : fault.nodes()) {
+          stops.computeIfAbsent(node, first -> new TreeSet<>()).add(fault.from());
+        }
+      }
+    }
     List<LeaderSpan> spans = new ArrayList<>(ended);
     current.forEach(
         span -> spans.add(new LeaderSpan(span.node(), span.term(), span.from(), until)));
     spans.sort(Comparator.comparingLong(LeaderSpan::from));
-    return spans.stream().map(span -> untilStopped(span, stops)).toList();
+    return spans.stream().map(span -> untilStopped(span, stops.get(span.node()))).toList();
   }
 
-  private static LeaderSpan untilStopped(LeaderSpan span, List<FaultSpan> stops) {
-    long to =
-        stops.stream()
-            .filter(stop -> stop.nodes().contains(span.node()))
-            .mapToLong(FaultSpan::from)
-            .filter(stopped -> span.from() <= stopped && stopped < span.to())
-            .min()
-            .orElse(span.to());
+  private static LeaderSpan untilStopped(LeaderSpan span, @Nullable NavigableSet<Long> stops) {
+    Long stopped = stops == null ? null : stops.ceiling(span.from());
+    long to = stopped == null ? span.to() : Math.min(stopped, span.to());
     return new LeaderSpan(span.node(), span.term(), span.from(), to);
   }
 }
