@@ -1,5 +1,6 @@
 package dev.faultline.history;
 
+import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
@@ -12,12 +13,26 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.STABLE)
 public final class Latencies {
-  private final Histogram histogram;
+  /**
+   * Up to this many latencies are only listed. Most runs of a campaign are short and read no
+   * quantile, and a histogram of nanoseconds takes up to 200 kB however few values it holds.
+   */
+  private static final int MAX_LISTED = 2048;
+
+  private static final long[] NONE = {};
+
+  private final int significantDigits;
+
+  /** The first {@link #count} elements are the latencies, until {@link #histogram} exists. */
+  private long[] listed = NONE;
+
+  private @Nullable Histogram histogram;
+  private long count;
   private double sum;
   private long max;
 
   private Latencies(int significantDigits) {
-    histogram = new Histogram(significantDigits);
+    this.significantDigits = significantDigits;
   }
 
   /** Returns an empty histogram with quantiles accurate to 0.1 %. */
@@ -31,26 +46,40 @@ public final class Latencies {
   }
 
   public void add(long nanos) {
-    histogram.recordValue(nanos);
+    if (histogram != null) {
+      histogram.recordValue(nanos);
+    } else if (count == MAX_LISTED || nanos < 0) {
+      histogram().recordValue(nanos); // which rejects a negative value
+    } else {
+      if (count == listed.length) {
+        listed = Arrays.copyOf(listed, Math.max(16, 2 * listed.length));
+      }
+      listed[(int) count] = nanos;
+    }
+    count++;
     sum += (double) nanos;
     max = Math.max(max, nanos);
   }
 
   public void addAll(Latencies others) {
-    histogram.add(others.histogram);
+    histogram().add(others.histogram());
+    count += others.count;
     sum += others.sum;
     max = Math.max(max, others.max);
   }
 
   /** Removes all values without releasing memory. */
   public void clear() {
-    histogram.reset();
+    if (histogram != null) {
+      histogram.reset();
+    }
+    count = 0;
     sum = 0;
     max = 0;
   }
 
   public long count() {
-    return histogram.getTotalCount();
+    return count;
   }
 
   /** Returns the mean; 0 if the histogram is empty. */
@@ -68,18 +97,32 @@ public final class Latencies {
    * @param percent from 0 to 100
    */
   public long percentile(double percent) {
-    return Math.min(max, histogram.getValueAtPercentile(percent));
+    return Math.min(max, histogram().getValueAtPercentile(percent));
   }
 
   /** Returns the sum of a function over all latencies, at the histogram's resolution. */
   public double sum(DoubleUnaryOperator function) {
+    Histogram all = histogram();
     double total = 0;
-    for (HistogramIterationValue step : histogram.recordedValues()) {
-      double nanos =
-          (double) Math.min(max, histogram.medianEquivalentValue(step.getValueIteratedTo()));
+    for (HistogramIterationValue step : all.recordedValues()) {
+      double nanos = (double) Math.min(max, all.medianEquivalentValue(step.getValueIteratedTo()));
       total += function.applyAsDouble(nanos) * (double) step.getCountAtValueIteratedTo();
     }
     return total;
+  }
+
+  /** Builds the histogram on first use; synchronized, as several threads may read one result. */
+  private synchronized Histogram histogram() {
+    if (histogram == null) {
+      Histogram built = new Histogram(Math.max(2, max), significantDigits);
+      built.setAutoResize(true);
+      for (int i = 0; i < count; i++) {
+        built.recordValue(listed[i]);
+      }
+      histogram = built;
+      listed = NONE;
+    }
+    return histogram;
   }
 
   @Override
@@ -87,7 +130,7 @@ public final class Latencies {
     return other instanceof Latencies that
         && sum == that.sum
         && max == that.max
-        && histogram.equals(that.histogram);
+        && histogram().equals(that.histogram());
   }
 
   @Override
