@@ -26,6 +26,15 @@ public final class Judges implements Verdicts {
       this.judgesRest = invariant.judgesRest();
     }
 
+    private boolean observes(Class<?> type) {
+      for (Class<?> wanted : invariant.observes()) {
+        if (wanted.isAssignableFrom(type)) {
+          return true;
+        }
+      }
+      return false;
+    }
+
     private boolean isIdle() {
       return evaluations == 0 && mayBeIdle;
     }
@@ -129,10 +138,13 @@ public final class Judges implements Verdicts {
   }
 
   private InvariantState[] findObservers(Class<?> type) {
-    return states.stream()
-        .filter(state ->
-            state.invariant.observes().stream().anyMatch(wanted -> wanted.isAssignableFrom(type)))
-        .toArray(InvariantState[]::new);
+    List<InvariantState> observers = new ArrayList<>();
+    for (InvariantState state : states) {
+      if (state.observes(type)) {
+        observers.add(state);
+      }
+    }
+    return observers.toArray(new InvariantState[0]);
   }
 
   @Override

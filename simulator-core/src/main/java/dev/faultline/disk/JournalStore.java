@@ -80,8 +80,19 @@ final class JournalStore<R> extends DiskStore<R> implements Journal<R> {
     switch (write.kind()) {
       case TRUNCATE -> durable.cutFrom(write.position());
       case DROP -> durable.cutBefore(write.position());
-      case SET, APPEND -> put(write.position(), stored(write.value()));
+      case SET, APPEND -> put(write.position(), shared(write));
     }
+  }
+
+  /** Returns the visible record if it is this write's, so that recovery reads fewer objects. */
+  private Stored<R> shared(UnsyncedWrite write) {
+    Object written = write.value();
+    return written != null
+            && visible.holds(write.position())
+            && visible.get(write.position()) instanceof Stored.Value<R> seen
+            && seen.value() == written
+        ? seen
+        : stored(written);
   }
 
   @Override

@@ -492,12 +492,22 @@ public final class FaultInjector {
 
   /** Returns the scenario's faults that had no effect, in scenario order. */
   public List<IdleFault> idle() {
-    return unusedFaults.idle(spans());
+    return idle(spans());
+  }
+
+  /** Like {@link #idle()}, for a caller that already has the {@link #spans}. */
+  public List<IdleFault> idle(List<FaultSpan> spans) {
+    return unusedFaults.idle(spans);
   }
 
   /** Returns the periods of leadership up to {@code until}, in virtual nanoseconds, in order. */
   public List<LeaderSpan> leaders(long until) {
-    return leaders.spans(spans(), until);
+    return leaders(spans(), until);
+  }
+
+  /** Like {@link #leaders(long)}, for a caller that already has the {@link #spans}. */
+  public List<LeaderSpan> leaders(List<FaultSpan> spans, long until) {
+    return leaders.spans(spans, until);
   }
 
   /** Returns when the fault phase ends, virtual nanoseconds. */

@@ -99,7 +99,9 @@ final class FaultLabels {
     int from = 0;
     while (from < nodes.size()) {
       int to = from + 1;
-      while (to < nodes.size() && follows(nodes.get(to - 1).name(), nodes.get(to).name())) {
+      while (nodes.size() > MAX_UNABBREVIATED
+          && to < nodes.size()
+          && follows(nodes.get(to - 1).name(), nodes.get(to).name())) {
         to++;
       }
       if (to - from > MAX_UNABBREVIATED) {

@@ -7,7 +7,6 @@ import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
@@ -22,8 +21,6 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record FaultRule(
     String id, Schedule schedule, Optional<DurationRange> lasts, Effect effect) {
-  private static final Pattern NUMBERED = Pattern.compile(".+\\.[0-9]+");
-
   /** Returns the id of the n-th fault that this rule generates. */
   String idOf(long number) {
     return id + "." + number;
@@ -31,9 +28,12 @@ public record FaultRule(
 
   /** Returns the id of the rule that generated a fault, or the fault's own id if no rule did. */
   static String idOf(String action) {
-    return NUMBERED.matcher(action).matches()
-        ? action.substring(0, action.lastIndexOf('.'))
-        : action;
+    int dot = action.length() - 1;
+    while (dot > 0 && action.charAt(dot) >= '0' && action.charAt(dot) <= '9') {
+      dot--;
+    }
+    boolean isNumbered = dot > 0 && dot < action.length() - 1 && action.charAt(dot) == '.';
+    return isNumbered ? action.substring(0, dot) : action;
   }
 
   /** When a rule fires, in virtual time. An empty {@code until} is the end of the fault phase. */

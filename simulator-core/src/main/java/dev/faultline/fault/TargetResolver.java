@@ -21,7 +21,6 @@ record TargetResolver(Cluster cluster, Choices choices) {
    */
   List<NodeId> resolve(Target target, String action, long now) {
     List<NodeId> all = cluster.members();
-    List<NodeId> up = up(all);
     return switch (target) {
       case Target.Named(List<NodeId> nodes) -> nodes;
       case Target.Leader() -> leader();
@@ -29,13 +28,14 @@ record TargetResolver(Cluster cluster, Choices choices) {
       case Target.Reporter() -> List.of();
       case Target.Follower() -> {
         List<NodeId> leader = leader();
-        yield draw(up.stream().filter(node -> !leader.contains(node)).toList(), 1, action, now);
+        yield draw(
+            up(all).stream().filter(node -> !leader.contains(node)).toList(), 1, action, now);
       }
       case Target.Majority() -> draw(all, all.size() / 2 + 1, action, now);
       case Target.Minority() -> draw(all, (all.size() - 1) / 2, action, now);
       case Target.All() -> all;
       case Target.Spare() -> draw(cluster.sparesUp(), 1, action, now);
-      case Target.RandomNodes(int count) -> draw(up, count, action, now);
+      case Target.RandomNodes(int count) -> draw(up(all), count, action, now);
       case Target.RandomSets sets -> drawSets(sets, action, now);
       case Target.Group(String name) -> cluster.group(name);
       case Target.RandomOf(int count, String group) ->

@@ -39,7 +39,10 @@ public final class SymptomWatch implements FactObserver {
   private final long slot;
   private final FaultTimes faults;
   private final Optional<LostWrites> lostWrites;
-  private final DuplicateKeyCounter executed;
+  private final int remembered;
+
+  /** Null until a node reports that it has executed a request. */
+  private @Nullable DuplicateKeyCounter executed;
 
   /** The observers by fact class; testing each fact against several interfaces would be slow. */
   private final ClassTable<FactObserver[]> routes = new ClassTable<>(this::route);
@@ -52,7 +55,6 @@ public final class SymptomWatch implements FactObserver {
   private final SortedMap<Long, Long> writesLost = new TreeMap<>();
   private long escalations;
   private boolean detects;
-  private boolean executes;
   private @Nullable NodeId leader;
 
   /**
@@ -78,7 +80,7 @@ public final class SymptomWatch implements FactObserver {
     this.faults = faults;
     this.until = period.until();
     this.slot = Slots.lengthIn(period);
-    this.executed = new DuplicateKeyCounter(hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED);
+    this.remembered = hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED;
     this.detects = detects;
     this.lostWrites = lostWrites;
   }
@@ -126,7 +128,9 @@ public final class SymptomWatch implements FactObserver {
 
   /** Records an execution of a request; those first executed in the recovery phase are ignored. */
   private void executed(Effectuation fact, long time) {
-    executes = true;
+    if (executed == null) {
+      executed = new DuplicateKeyCounter(remembered);
+    }
     executed.add(fact.requestKey(), slotOf(time), time < until);
   }
 
@@ -148,7 +152,7 @@ public final class SymptomWatch implements FactObserver {
   public Symptoms symptoms() {
     return new Symptoms(
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
-        executes ? Optional.of(new Symptoms.Counts(executed.counts())) : Optional.empty(),
+        Optional.ofNullable(executed).map(keys -> new Symptoms.Counts(keys.counts())),
         lostWrites.map(counted -> new Symptoms.Counts(writesLost)),
         lostWrites.map(LostWrites::unsettled).orElse(0L),
         escalations);

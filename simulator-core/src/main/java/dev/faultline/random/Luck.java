@@ -1,8 +1,10 @@
 package dev.faultline.random;
 
 import dev.faultline.values.Hash;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 
 /**
  * A source of seeded random values for use before a run starts. Each value has a name and is a pure
@@ -53,14 +55,13 @@ public final class Luck {
 
   /** Picks one of the values; a value that is listed twice is twice as likely. */
   public <T> T pick(List<T> values) {
-    List<Integer> indexes = IntStream.range(0, values.size()).boxed().toList();
-    return values.get(Draws.pick(key, indexes, index -> keyOf(values, index)));
-  }
-
-  /** Hashes a list element by its text and the number of equal elements before it. */
-  private static <T> long keyOf(List<T> values, int index) {
-    T value = values.get(index);
-    long earlier = values.subList(0, index).stream().filter(value::equals).count();
-    return Hash.combine(Hash.of(String.valueOf(value)), earlier);
+    // An element's key is its text and the number of equal elements before it.
+    Map<T, Integer> occurrences = new HashMap<>();
+    List<Long> keys = new ArrayList<>(values.size());
+    for (T value : values) {
+      int earlier = occurrences.merge(value, 1, Integer::sum) - 1;
+      keys.add(Hash.combine(Hash.of(String.valueOf(value)), earlier));
+    }
+    return values.get(keys.indexOf(Draws.pick(key, keys, Long::longValue)));
   }
 }

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * IllegalArgumentException} that the contract allows is propagated as a rejection.
  */
 public final class GuardedProtocol<C extends Record> implements Protocol<C> {
+  private static final List<String> ALL_SERVICES =
+      Services.all().stream().map(Service::name).toList();
+
   private final Protocol<C> protocol;
   private final Function<Class<?>, OwnThread> threads;
 
@@ -101,8 +104,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   /** Returns the protocol's services, or all known services if it throws or returns null. */
   @Override
   public List<String> services() {
-    List<String> all = Services.all().stream().map(Service::name).toList();
-    return call("services", protocol::services, all);
+    return call("services", protocol::services, ALL_SERVICES);
   }
 
   @Override

@@ -39,7 +39,6 @@ final class RunMetrics {
   private final BatchingOperationCounter counter;
   private final int closedLoops;
   private final Ledger ledger;
-  private final FaultInjector faults;
   private final SymptomWatch watch;
   private final Deployment<?> system;
   private final Optional<String> service;
@@ -60,7 +59,6 @@ final class RunMetrics {
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
     this.service = settings.workload().map(WorkloadSettings::service);
-    this.faults = faults;
     this.closedLoops =
         settings
             .workload()
@@ -100,14 +98,14 @@ final class RunMetrics {
   }
 
   /** Returns the measurements of a run that ended at {@code end}, in virtual nanoseconds. */
-  Readings read(Cluster cluster, Network network, long end) {
+  Readings read(Cluster cluster, Network network, List<FaultSpan> faults, long end) {
     counter.flush();
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
     cluster
         .servers()
         .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
     long firstActed =
-        faults.spans().stream()
+        faults.stream()
             .filter(fault -> fault.skipped().isEmpty())
             .mapToLong(FaultSpan::from)
             .min()

@@ -5,6 +5,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Judges;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.workload.Workload;
@@ -58,6 +59,7 @@ final class RunPhases {
     RunSettings settings = simulation.settings();
     long now = simulation.engine().now();
     simulation.contract().checkEnd(simulation.cluster(), judges, now);
+    List<FaultSpan> spans = simulation.faults().spans();
     Ending ending =
         new Ending(
             history,
@@ -66,8 +68,8 @@ final class RunPhases {
             messages,
             syncs,
             simulation.gauges().curves(),
-            simulation.metrics().read(simulation.cluster(), simulation.network(), now),
-            simulation.faults().spans());
+            simulation.metrics().read(simulation.cluster(), simulation.network(), spans, now),
+            spans);
     simulation.recorder().exceeded().ifPresent(undecided::add);
     if (workload != null) {
       checkOperations(workload, Traffic.of(ending));
@@ -84,8 +86,8 @@ final class RunPhases {
         .events(simulation.recorder().events(), simulation.recorder().fingerprint())
         .recording(
             simulation.faults().recording(), workload == null ? List.of() : workload.recording())
-        .idleFaults(now < planned ? List.of() : simulation.faults().idle())
-        .leaders(simulation.faults().leaders(now))
+        .idleFaults(now < planned ? List.of() : simulation.faults().idle(spans))
+        .leaders(simulation.faults().leaders(spans, now))
         .build();
   }
 

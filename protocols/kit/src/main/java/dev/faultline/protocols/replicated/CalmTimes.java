@@ -129,7 +129,7 @@ public final class CalmTimes {
    * and so far below all timeouts (Raft paper, section 5.6).
    */
   private Duration latency() {
-    Duration tenth = settings.heartbeat().dividedBy(10);
+    Duration tenth = Duration.ofNanos(settings.heartbeat().toNanos() / 10);
     return tenth.compareTo(LONGEST_LATENCY) < 0 ? tenth : LONGEST_LATENCY;
   }
 

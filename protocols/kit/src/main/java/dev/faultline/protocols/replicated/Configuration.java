@@ -2,8 +2,10 @@ package dev.faultline.protocols.replicated;
 
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -31,8 +33,11 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
 
   /** Requires that no server votes twice, even with different disks. */
   private static void requireOnce(List<Member> voters) {
-    if (voters.stream().map(Member::server).distinct().count() < voters.size()) {
-      throw new IllegalArgumentException("a server votes once, got voters " + names(voters));
+    Set<NodeId> servers = new HashSet<>();
+    for (Member voter : voters) {
+      if (!servers.add(voter.server())) {
+        throw new IllegalArgumentException("a server votes once, got voters " + names(voters));
+      }
     }
   }
 
