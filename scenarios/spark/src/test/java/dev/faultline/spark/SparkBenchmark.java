@@ -19,7 +19,7 @@ public final class SparkBenchmark {
   private static final Pattern WALL = Pattern.compile("\"wallMillis\" ?: (\\d+)");
   private static final Pattern PROGRESS = Pattern.compile("progress: tiny: ([0-9 ]+) of");
   private static final Pattern HEAP = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
-  private static final int RANGES = 3_000;
+  private static final int RANGES = 1_500;
 
   /** Seeds that cost as little as possible. */
   private static final String TINY =
@@ -27,7 +27,7 @@ public final class SparkBenchmark {
       duration: 1ms
       recovery: false
       system: { protocol: raft, nodes: 1 }
-      fuzz: { keep: [system, network, workload, disk, clocks, duration], faults: [] }
+      fuzz: { keep: [system, network, disk, clocks, workload, faults, checks], faults: [] }
       """;
 
   private final Path folder;
@@ -74,26 +74,31 @@ public final class SparkBenchmark {
         100.0 * alone.getLast() / cluster.getLast());
   }
 
-  /** Runs ranges of one tiny seed, and measures the CPU time of the last of three campaigns. */
+  /** Runs four campaigns in ranges of one tiny seed, and measures the CPU time of the third. */
   private void overhead() throws Exception {
     List<String> command = campaigns(TINY, RANGES, "first", "second", "third", "fourth");
     Process driver = submit(" -Dfaultline.spark.maxRangeSize=1", command).start();
-    List<long[]> marks = new ArrayList<>();
-    List<String> starts = new ArrayList<>(List.of("progress: third:", "progress: fourth:"));
-    driver
-        .errorReader()
-        .lines()
-        .forEach(line -> {
-          if (starts.removeIf(line::contains)) {
-            long own = cpuNanos(Stream.of(driver.toHandle()));
-            marks.add(new long[] {own, cpuNanos(ProcessHandle.current().descendants()) - own});
-          }
-        });
+    awaitLine(driver, "progress: second:");
+    printHeap(driver, RANGES + " ranges");
+    awaitLine(driver, "progress: third:");
+    long inDriver = -cpuNanos(Stream.of(driver.toHandle()));
+    long inAll = -cpuNanos(ProcessHandle.current().descendants());
+    awaitLine(driver, "progress: fourth:");
+    inDriver += cpuNanos(Stream.of(driver.toHandle()));
+    inAll += cpuNanos(ProcessHandle.current().descendants());
+    printHeap(driver, 3 * RANGES + " ranges");
+    LocalSpark.kill(driver);
     System.out.printf(
         Locale.ROOT,
         "CPU time for each range: %.1f ms in the driver, %.1f ms in the executor and its worker%n",
-        (marks.get(1)[0] - marks.get(0)[0]) / 1e6 / RANGES,
-        (marks.get(1)[1] - marks.get(0)[1]) / 1e6 / RANGES);
+        inDriver / 1e6 / RANGES,
+        (inAll - inDriver) / 1e6 / RANGES);
+  }
+
+  private static void awaitLine(Process driver, String text) {
+    if (driver.errorReader().lines().noneMatch(line -> line.contains(text))) {
+      throw new IllegalStateException("the driver ended before it printed '" + text + "'");
+    }
   }
 
   private static long cpuNanos(Stream<ProcessHandle> processes) {
@@ -110,21 +115,25 @@ public final class SparkBenchmark {
     for (String line = log.readLine(); line != null; line = log.readLine()) {
       Matcher progress = PROGRESS.matcher(line);
       if (progress.find()) {
-        String jcmd = LocalSpark.JDK.resolve("bin/jcmd").toString();
-        Matcher heap =
-            HEAP.matcher(
-                output(
-                    new ProcessBuilder(jcmd, Long.toString(driver.pid()), "GC.class_histogram")));
-        if (heap.find()) {
-          System.out.printf(
-              Locale.ROOT,
-              "%10s seeds: %.1f MB live in the driver%n",
-              progress.group(1),
-              Long.parseLong(heap.group(1)) / 1e6);
-        }
+        printHeap(driver, progress.group(1) + " seeds");
       } else {
         System.out.println(line);
       }
+    }
+  }
+
+  /** Prints the size of the driver's heap after a full collection, unless it has ended. */
+  private static void printHeap(Process driver, String when) throws IOException {
+    String jcmd = LocalSpark.JDK.resolve("bin/jcmd").toString();
+    Matcher heap =
+        HEAP.matcher(
+            output(new ProcessBuilder(jcmd, Long.toString(driver.pid()), "GC.class_histogram")));
+    if (heap.find()) {
+      System.out.printf(
+          Locale.ROOT,
+          "after %s: %.1f MB live in the driver%n",
+          when,
+          Long.parseLong(heap.group(1)) / 1e6);
     }
   }
 
