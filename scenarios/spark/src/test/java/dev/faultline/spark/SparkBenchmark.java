@@ -19,7 +19,10 @@ public final class SparkBenchmark {
   private static final Pattern WALL = Pattern.compile("\"wallMillis\" ?: (\\d+)");
   private static final Pattern PROGRESS = Pattern.compile("progress: tiny: ([0-9 ]+) of");
   private static final Pattern HEAP = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
-  private static final int RANGES = 1_500;
+  private static final int RANGES = 400;
+
+  /** The length of a range in a long campaign. */
+  private static final double RANGE_SECONDS = 10;
 
   /** Seeds that cost as little as possible. */
   private static final String TINY =
@@ -93,6 +96,16 @@ public final class SparkBenchmark {
         "CPU time for each range: %.1f ms in the driver, %.1f ms in the executor and its worker%n",
         inDriver / 1e6 / RANGES,
         (inAll - inDriver) / 1e6 / RANGES);
+    for (int cores : new int[] {100, 1_000}) {
+      double rangesPerSecond = cores / RANGE_SECONDS;
+      System.out.printf(
+          Locale.ROOT,
+          "computed for %d cores: %.0f ranges/s, %.2f cores of the driver, %.1f %% of the executors for seeds%n",
+          cores,
+          rangesPerSecond,
+          rangesPerSecond * inDriver / 1e9 / RANGES,
+          100 * RANGE_SECONDS / (RANGE_SECONDS + (inAll - inDriver) / 1e9 / RANGES));
+    }
   }
 
   private static void awaitLine(Process driver, String text) {
