@@ -23,7 +23,7 @@ record RequestTask(List<String> archives, List<String> javaOptions)
   /** Spark offers no other place for what the tasks of an executor share. */
   private static @Nullable WorkerPool pool;
 
-  /** Throws if this executor cannot start a worker, so that Spark tries another one. */
+  /** Throws if this executor cannot start a worker. */
   @Override
   public Tasks.Reply apply(Iterator<Tasks.Request> partition) {
     try {
@@ -46,6 +46,7 @@ record RequestTask(List<String> archives, List<String> javaOptions)
       pool =
           new WorkerPool(
               Installation.unpack(folder).classPath(), javaOptions, folder.resolve("data"));
+      Runtime.getRuntime().addShutdownHook(new Thread(pool::close, "end of workers"));
     }
     return pool;
   }

@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point for {@code spark-submit}. It unpacks Faultline from the jar, and runs the command
@@ -20,15 +22,17 @@ public final class SparkMain {
   private SparkMain() {}
 
   /** Runs a command and ends the process with its exit code. */
-  public static void main(String[] arguments) throws ReflectiveOperationException {
+  public static void main(String[] arguments) {
     try {
       Installation.requireJdk(Runtime.version(), "the driver");
       requireSpark();
       run(new SparkTasks(SparkSettings.read()), arguments);
     } catch (IllegalArgumentException e) {
-      exit(e, BAD_INPUT);
+      exit(e.getMessage(), BAD_INPUT);
     } catch (IOException e) {
-      exit(e, INTERNAL_ERROR);
+      exit(e.getMessage(), INTERNAL_ERROR);
+    } catch (ReflectiveOperationException e) {
+      exit("cannot start: " + Objects.requireNonNullElse(e.getCause(), e), INTERNAL_ERROR);
     }
   }
 
@@ -64,8 +68,8 @@ public final class SparkMain {
     }
   }
 
-  private static void exit(Exception reason, int code) {
-    System.err.println("faultline: " + reason.getMessage());
+  private static void exit(@Nullable String reason, int code) {
+    System.err.println("faultline: " + reason);
     System.exit(code);
   }
 }

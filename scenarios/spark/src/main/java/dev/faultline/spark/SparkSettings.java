@@ -18,10 +18,18 @@ record SparkSettings(SparkConf conf, Duration timeout, List<String> javaOptions)
   private static final String PREFIX = "spark.faultline.";
   static final String TIMEOUT = PREFIX + "timeout";
   private static final String JAVA_OPTIONS = PREFIX + "javaOptions";
+  private static final String DEPLOY_MODE = "spark.submit.deployMode";
 
   /** Reads what spark-submit was given; throws {@link IllegalArgumentException} for bad values. */
   static SparkSettings read() {
-    SparkConf conf = new SparkConf();
+    return of(new SparkConf());
+  }
+
+  static SparkSettings of(SparkConf conf) {
+    if (conf.get(DEPLOY_MODE, "client").equals("cluster")) {
+      throw new IllegalArgumentException(
+          "--deploy-mode: expected client, because the driver writes the results and returns the exit code");
+    }
     if (!conf.contains("spark.log.level")) {
       silenceSpark(conf);
     }
@@ -33,6 +41,11 @@ record SparkSettings(SparkConf conf, Duration timeout, List<String> javaOptions)
     }
     // Spark's progress bar would count tasks, not seeds.
     conf.set("spark.ui.showConsoleProgress", "false");
+    // The driver repeats lost ranges itself, and each attempt by Spark may cost another executor.
+    // Spark's exclusion of failing nodes needs several attempts.
+    if (!conf.getBoolean("spark.excludeOnFailure.enabled", false)) {
+      conf.setIfMissing("spark.task.maxFailures", "1");
+    }
     return new SparkSettings(conf, timeout(conf), javaOptions(conf));
   }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class WorkerPool {
   private final List<String> command = new ArrayList<>();
   private final Path data;
   private final Set<Path> unpacked = new HashSet<>();
+  private final Set<WorkerProcess> started = ConcurrentHashMap.newKeySet();
   private @Nullable WorkerProcess shared;
 
   /**
@@ -58,7 +60,7 @@ final class WorkerPool {
     if (!request.needsOwnJvm()) {
       return sendToShared(request).await(cancelled);
     }
-    WorkerProcess own = WorkerProcess.start(command);
+    WorkerProcess own = start();
     WorkerProcess.Call call = own.send(request.text());
     own.retire();
     return call.await(cancelled);
@@ -66,15 +68,20 @@ final class WorkerPool {
 
   private synchronized WorkerProcess.Call sendToShared(Tasks.Request request) throws IOException {
     if (shared == null || shared.isRetired()) {
-      shared = WorkerProcess.start(command);
+      shared = start();
     }
     return shared.send(request.text());
   }
 
-  /** Ends the shared JVM, which otherwise ends with this one. */
-  synchronized void close() {
-    if (shared != null) {
-      shared.retire();
-    }
+  private WorkerProcess start() throws IOException {
+    started.removeIf(worker -> !worker.isAlive());
+    WorkerProcess worker = WorkerProcess.start(command);
+    started.add(worker);
+    return worker;
+  }
+
+  /** Kills all worker JVMs. It takes no lock, because a task may be blocked by one of them. */
+  void close() {
+    started.forEach(WorkerProcess::kill);
   }
 }

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -20,6 +21,9 @@ import java.util.function.BooleanSupplier;
 /** An executor's side of one worker JVM; see {@link WorkerLines}. Any thread may call it. */
 final class WorkerProcess {
   private static final long POLL_MILLIS = 100;
+
+  /** The exit codes after SIGHUP, SIGINT, SIGKILL and SIGTERM, which come from outside the JVM. */
+  private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143);
 
   private final Process process;
   private final BufferedReader output;
@@ -83,7 +87,8 @@ final class WorkerProcess {
         try {
           return reply.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-          if (ended) {
+          // A child process of the worker may keep its output open.
+          if (ended || !isAlive()) {
             return reply.getNow(lost());
           }
         }
@@ -94,6 +99,8 @@ final class WorkerProcess {
       throw new IllegalStateException(e);
     } finally {
       if (open.remove(id) != null && !reply.isDone()) {
+        // The abandoned run may never end.
+        retired = true;
         input.println(id);
       }
       endIfRetiredAndIdle();
@@ -103,7 +110,9 @@ final class WorkerProcess {
 
   private Tasks.Reply lost() {
     int code = process.onExit().join().exitValue();
-    return new Tasks.Reply(Tasks.Status.JVM_LOST, "its JVM ended with exit code " + code);
+    return KILLED.contains(code)
+        ? new Tasks.Reply(Tasks.Status.EXECUTOR_LOST, "its JVM was killed (exit code " + code + ")")
+        : new Tasks.Reply(Tasks.Status.JVM_LOST, "its JVM ended with exit code " + code);
   }
 
   private void readAnswers() {
@@ -147,12 +156,22 @@ final class WorkerProcess {
   }
 
   boolean isRetired() {
-    return retired;
+    return retired || !isAlive();
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** Ends even a JVM that no longer reads its input. */
+  void kill() {
+    // The method of Process would also close the stream that another thread reads.
+    process.toHandle().destroyForcibly();
   }
 
   private void endIfRetiredAndIdle() {
     if (retired && open.isEmpty()) {
-      input.close();
+      kill();
     }
   }
 }

@@ -53,6 +53,7 @@ class ClusterCommandsTest {
   private int failAfter = Integer.MAX_VALUE;
 
   private int interruptAfter = Integer.MAX_VALUE;
+  private boolean failsToClose;
   private final AtomicInteger requests = new AtomicInteger();
 
   @BeforeEach
@@ -99,9 +100,10 @@ class ClusterCommandsTest {
 
   @Test
   void aTimeLimitCountsConsecutiveSeeds() throws IOException {
-    JsonNode campaign = onCluster(command("fuzz", Mode.SOUND, "--time=1s")).campaign();
+    JsonNode campaign = onCluster(command("fuzz", Mode.SOUND, "--time=2s")).campaign();
 
     assertThat(campaign.at("/end").asString()).isEqualTo("time-up");
+    assertThat(campaign.at("/seeds/passed").asLong()).isPositive();
     assertThat(campaign.at("/notes").toString()).doesNotContain("consecutive");
   }
 
@@ -110,16 +112,17 @@ class ClusterCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          LOOPING  | hang  | never returned
-          EXITING  | hang  | called System.exit
-          HOARDING | crash | ran out of memory
-          HALTING  | crash | its JVM ended with exit code 9
+          LOOPING  | 2s | hang  | never returned
+          EXITING  | 2s | hang  | called System.exit
+          HOARDING | 1m | crash | ran out of memory
+          HALTING  | 1m | crash | its JVM ended with exit code 9
           """)
-  void aFatalSeedIsReportedAndAllOthersAreCounted(Mode mode, String kind, String message)
-      throws IOException {
+  void aFatalSeedIsReportedAndAllOthersAreCounted(
+      Mode mode, String hangAfter, String kind, String message) throws IOException {
     List<String> fatal = fragileSeeds(SEEDS);
 
-    Output output = onCluster(command("fuzz", mode, "--seeds=" + SEEDS, "--hang-after=2s"));
+    Output output =
+        onCluster(command("fuzz", mode, "--seeds=" + SEEDS, "--hang-after=" + hangAfter));
 
     JsonNode campaign = output.campaign();
     assertThat(campaign.at("/findings").valueStream().map(each -> each.at("/name").asString()))
@@ -130,6 +133,28 @@ class ClusterCommandsTest {
     assertThat(campaign.at("/again").asString()).contains("--seeds 1.." + SEEDS);
     assertThat(output.err()).contains(message);
     assertThat(output.code()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"fuzz", "sweep"})
+  void aLeakThatNoSingleSeedRepeatsGivesNoPass(String name) throws IOException {
+    assertThat(fragileSeeds(2 * SEEDS)).hasSizeGreaterThan(1);
+
+    Output output = onCluster(command(name, Mode.LEAKING, "--seeds=" + 2 * SEEDS));
+
+    assertThat(name.equals("fuzz") ? output.campaign().at("/doubts").toString() : output.err())
+        .contains("ran out of memory", "did not recur");
+    assertThat(output.code()).isEqualTo(70);
+  }
+
+  @Test
+  void aClusterThatCannotBeClosedGetsOneLine() throws IOException {
+    failsToClose = true;
+
+    Output output = onCluster(command("fuzz", Mode.SOUND, "--seeds=1"));
+
+    assertThat(output.err()).endsWith("cannot stop" + System.lineSeparator());
+    assertThat(output.code()).isEqualTo(70);
   }
 
   @Test
@@ -214,10 +239,9 @@ class ClusterCommandsTest {
 
   private Output onCluster(List<String> command) throws IOException {
     Path scratch = Files.createTempDirectory(folder, "cluster");
-    try (ThreadTasks tasks = new ThreadTasks(scratch.resolve("data"))) {
-      return run(environment ->
-          Driver.execute(tasks, scratch, environment, command.toArray(String[]::new)));
-    }
+    ThreadTasks tasks = new ThreadTasks(scratch.resolve("data"));
+    return run(environment ->
+        Driver.executeAndClose(tasks, scratch, environment, command.toArray(String[]::new)));
   }
 
   private Output onOneMachine(List<String> command) {
@@ -318,6 +342,9 @@ class ClusterCommandsTest {
     public void close() {
       threads.close();
       workers.close();
+      if (failsToClose) {
+        throw new IllegalStateException("cannot stop");
+      }
     }
   }
 }

@@ -26,6 +26,7 @@ public final class FragileProtocol implements Protocol<FragileProtocol.Config> {
   static final String PAUSE_PORT = "fragile.pausePort";
 
   private static final AtomicInteger SET_UPS = new AtomicInteger();
+  private static final AtomicInteger LEAKS = new AtomicInteger();
 
   public enum Mode {
     SOUND,
@@ -34,6 +35,7 @@ public final class FragileProtocol implements Protocol<FragileProtocol.Config> {
     EXITING,
     HOARDING,
     HALTING,
+    LEAKING,
     ALWAYS_EXITING
   }
 
@@ -127,6 +129,11 @@ public final class FragileProtocol implements Protocol<FragileProtocol.Config> {
         case EXITING, ALWAYS_EXITING -> System.exit(0);
         case HOARDING -> throw new OutOfMemoryError("for the test");
         case HALTING -> Runtime.getRuntime().halt(9);
+        case LEAKING -> {
+          if (LEAKS.incrementAndGet() > 1) {
+            throw new OutOfMemoryError("after an earlier seed");
+          }
+        }
       }
     }
 

@@ -21,6 +21,9 @@ public final class SparkBenchmark {
   private static final Pattern HEAP = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
   private static final int RANGES = 400;
 
+  /** What spark-submit gives a driver. */
+  private static final String DEFAULT_OPTIONS = "-Xmx1g";
+
   /** The length of a range in a long campaign. */
   private static final double RANGE_SECONDS = 10;
 
@@ -68,7 +71,7 @@ public final class SparkBenchmark {
     local.addAll(command);
     local.add("--jobs=2");
     List<Long> alone = wallMillis(new ProcessBuilder(local).directory(folder.toFile()));
-    List<Long> cluster = wallMillis(submit("", command));
+    List<Long> cluster = wallMillis(submit(DEFAULT_OPTIONS, command));
     System.out.printf(Locale.ROOT, "--jobs 2:    %s ms for %d seeds each%n", alone, seeds);
     System.out.printf(Locale.ROOT, "two workers: %s ms%n", cluster);
     System.out.printf(
@@ -80,7 +83,7 @@ public final class SparkBenchmark {
   /** Runs four campaigns in ranges of one tiny seed, and measures the CPU time of the third. */
   private void overhead() throws Exception {
     List<String> command = campaigns(TINY, RANGES, "first", "second", "third", "fourth");
-    Process driver = submit(" -Dfaultline.spark.maxRangeSize=1", command).start();
+    Process driver = start(DEFAULT_OPTIONS + " -Dfaultline.spark.maxRangeSize=1", command);
     awaitLine(driver, "progress: second:");
     printHeap(driver, RANGES + " ranges");
     awaitLine(driver, "progress: third:");
@@ -96,6 +99,10 @@ public final class SparkBenchmark {
         "CPU time for each range: %.1f ms in the driver, %.1f ms in the executor and its worker%n",
         inDriver / 1e6 / RANGES,
         (inAll - inDriver) / 1e6 / RANGES);
+    System.out.printf(
+        Locale.ROOT,
+        "assuming ranges of %.0f s, no failing seeds, no network delay, and the same cost for each range on any cluster:%n",
+        RANGE_SECONDS);
     for (int cores : new int[] {100, 1_000}) {
       double rangesPerSecond = cores / RANGE_SECONDS;
       System.out.printf(
@@ -108,10 +115,16 @@ public final class SparkBenchmark {
     }
   }
 
-  private static void awaitLine(Process driver, String text) {
-    if (driver.errorReader().lines().noneMatch(line -> line.contains(text))) {
-      throw new IllegalStateException("the driver ended before it printed '" + text + "'");
+  /** Passes on the driver's log up to a line with this text. */
+  private static void awaitLine(Process driver, String text) throws IOException {
+    BufferedReader log = driver.errorReader();
+    for (String line = log.readLine(); line != null; line = log.readLine()) {
+      System.err.println(line);
+      if (line.contains(text)) {
+        return;
+      }
     }
+    throw new IllegalStateException("the driver ended before it printed '" + text + "'");
   }
 
   private static long cpuNanos(Stream<ProcessHandle> processes) {
@@ -123,7 +136,7 @@ public final class SparkBenchmark {
 
   /** Prints the driver's live heap at each line of progress. */
   private void memory(long seeds) throws Exception {
-    Process driver = submit("", campaigns(TINY, seeds, "tiny")).start();
+    Process driver = start(LocalSpark.QUICK, campaigns(TINY, seeds, "tiny"));
     BufferedReader log = driver.errorReader();
     for (String line = log.readLine(); line != null; line = log.readLine()) {
       Matcher progress = PROGRESS.matcher(line);
@@ -159,11 +172,14 @@ public final class SparkBenchmark {
     return command;
   }
 
-  /** Spark's own JVMs share the two cores with the seeds here, so they use only the C1 compiler. */
+  /** Discards the report, which would block the driver once it has filled the pipe. */
+  private Process start(String driverOptions, List<String> command) throws IOException {
+    return submit(driverOptions, command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+  }
+
   private ProcessBuilder submit(String driverOptions, List<String> command) throws IOException {
-    List<String> settings = List.of("spark.executor.extraJavaOptions=" + LocalSpark.QUICK);
     return LocalSpark.submit(
-        LocalSpark.JDK, folder, spark.url(), LocalSpark.QUICK + driverOptions, settings, command);
+        LocalSpark.JDK, folder, spark.url(), driverOptions, List.of(), command);
   }
 
   private static List<Long> wallMillis(ProcessBuilder command) throws IOException {

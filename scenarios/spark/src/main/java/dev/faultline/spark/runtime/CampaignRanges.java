@@ -71,6 +71,14 @@ final class CampaignRanges implements Iterator<RangeResult>, RangeScheduler.Job,
   /** Runs the campaign. */
   Cluster.Campaign merge() {
     FuzzResult result = FuzzCampaign.merge(withoutLimits(seeds, true), () -> this, listener);
+    // After the last failure that counts, the cause may be among the seeds that were cancelled.
+    if (failuresLeft() > 0) {
+      scheduler
+          .unexplained()
+          .map(
+              first -> first.trouble().describe(seeds.first() + first.position(), Optional.empty()))
+          .ifPresent(fatal::add);
+    }
     return new Cluster.Campaign(result, List.copyOf(fatal));
   }
 

@@ -29,15 +29,25 @@ public final class Driver {
     CliEnvironment environment =
         CliEnvironment.ofProcess(Version.current().toString(), interruption, false);
     System.setOut(System.err);
-    int code;
-    try (tasks) {
-      code = execute(tasks, folder, environment, arguments);
-    }
-    interruption.exit(code);
+    interruption.exit(executeAndClose(tasks, folder, environment, arguments));
   }
 
-  /** Runs a command and returns its exit code. */
-  public static int execute(
+  /**
+   * Runs a command and returns its exit code. If it threw, Spark would exit with 1, as for a
+   * violation.
+   */
+  public static int executeAndClose(
+      Tasks tasks, Path folder, CliEnvironment environment, String... arguments) {
+    try (tasks) {
+      return execute(tasks, folder, environment, arguments);
+    } catch (Throwable thrown) {
+      environment.complain(
+          "faultline: the driver failed: " + thrown.toString().lines().findFirst().orElse(""));
+      return ExitCode.INTERNAL_ERROR;
+    }
+  }
+
+  private static int execute(
       Tasks tasks, Path folder, CliEnvironment environment, String... arguments) {
     if (arguments.length == 0 || !COMMANDS.contains(arguments[0])) {
       String got = arguments.length == 0 ? "nothing" : "'" + arguments[0] + "'";

@@ -1,5 +1,6 @@
 package dev.faultline.spark.runtime;
 
+import dev.faultline.campaign.Hang;
 import dev.faultline.spark.shared.Tasks;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * and returns their outcomes in order. It holds a bounded number of ranges.
  *
  * <p>A range that is lost with its JVM is halved, and the halves run in JVMs of their own. A single
- * seed is fatal if it is lost twice with nothing else running beside it, so a machine that fails
- * for another reason blames no seed.
+ * seed is fatal if it loses its own JVM twice, or its executor twice while no other range runs, so
+ * a machine that fails for another reason blames no seed.
  */
 final class RangeScheduler implements AutoCloseable {
   /** After this many fatal seeds no later one is run, because each takes seconds to confirm. */
@@ -98,6 +99,12 @@ final class RangeScheduler implements AutoCloseable {
   private long undivided;
   private boolean isRepeating;
 
+  /** The earliest trouble that arose in a JVM which had run other seeds. */
+  private Optional<Fatal> unconfirmed = Optional.empty();
+
+  private long returned;
+  private boolean hasReturnedFatal;
+
   /**
    * @param count the number of positions
    * @param time after which no further range is made
@@ -125,7 +132,8 @@ final class RangeScheduler implements AutoCloseable {
         }
         Outcome first = held.firstEntry().getValue().outcome;
         if (first != null) {
-          held.pollFirstEntry();
+          returned = held.pollFirstEntry().getValue().range.end();
+          hasReturnedFatal |= first instanceof Fatal;
           isRepeating = false;
           return Optional.of(first);
         }
@@ -144,6 +152,15 @@ final class RangeScheduler implements AutoCloseable {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the first trouble among the outcomes so far that did not recur in a new JVM, unless a
+   * fatal seed may have caused it. It rules out a pass, because one machine would have ended there.
+   */
+  Optional<Fatal> unexplained() {
+    return unconfirmed.filter(
+        first -> first.position() < returned && !hasReturnedFatal && !job.isCancelled());
   }
 
   /** Cancels all ranges, and continues with this one, which begins where the last outcome did. */
@@ -218,7 +235,10 @@ final class RangeScheduler implements AutoCloseable {
   private void receive(Attempt attempt, Tasks.Reply reply) throws IOException {
     switch (reply.status()) {
       case ANSWERED -> answered(attempt, Answer.parse(reply.text()));
-      case JVM_LOST -> lost(attempt, reply.text(), Isolation.OWN_JVM);
+      case JVM_LOST -> {
+        suspect(attempt.range.end() - 1, "was the last of a range that was lost: " + reply.text());
+        lost(attempt, reply.text(), Isolation.OWN_JVM);
+      }
       case EXECUTOR_LOST -> lost(attempt, reply.text(), Isolation.EXCLUSIVE);
       case FAILED -> throw new IOException(reply.text());
     }
@@ -240,13 +260,22 @@ final class RangeScheduler implements AutoCloseable {
     Range seed = new Range(range.from() + trouble.offset(), 1);
     add(new Range(range.from(), trouble.offset()), Isolation.SHARED_JVM, 0);
     add(new Range(seed.end(), range.end() - seed.end()), Isolation.SHARED_JVM, 0);
-    // The watchdog observes the hung thread itself, but any seed may have filled a shared heap.
+    // Another seed may have filled the heap, or may hold the lock that this one waits for.
+    boolean isOwnFault = trouble.hang().filter(at -> at.cause() != Hang.Cause.WAITS).isPresent();
     boolean wasAlone = range.size() == 1 && attempt.isolation != Isolation.SHARED_JVM;
-    if (trouble.hang().isPresent() || wasAlone) {
+    if (isOwnFault || wasAlone) {
       blame(seed, trouble);
     } else {
+      suspect(seed.from(), trouble.what());
       job.lost(seed, "it " + trouble.what());
       add(seed, Isolation.OWN_JVM, 0);
+    }
+  }
+
+  private void suspect(long position, String what) {
+    if (unconfirmed.isEmpty() || position < unconfirmed.get().position()) {
+      String doubt = what + "; this did not recur in a new JVM, so look for static state or a leak";
+      unconfirmed = Optional.of(new Fatal(position, Answer.Trouble.of(0, doubt, false)));
     }
   }
 
@@ -265,7 +294,8 @@ final class RangeScheduler implements AutoCloseable {
     } else if (attempt.losses + 1 < LOSSES_TO_BLAME) {
       add(range, attempt.isolation, attempt.losses + 1);
     } else {
-      // A cluster may also lose executors repeatedly because their memory limit is too low.
+      // A cluster may also kill JVMs and executors repeatedly because their memory limit is too
+      // low.
       boolean isViolation = conclusive == Isolation.OWN_JVM;
       blame(range, Answer.Trouble.of(0, "ran alone twice, and each time " + reason, isViolation));
     }

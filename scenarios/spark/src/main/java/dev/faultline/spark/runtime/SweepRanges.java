@@ -34,6 +34,7 @@ record SweepRanges(
           return Optional.of(e);
         }
         if (outcome.isEmpty()) {
+          scheduler.unexplained().ifPresent(first -> report(first, listener));
           return Optional.empty();
         }
         if (outcome.get() instanceof RangeScheduler.Fatal seed) {

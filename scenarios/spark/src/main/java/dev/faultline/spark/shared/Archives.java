@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -38,7 +39,8 @@ public final class Archives {
           }
           Files.createDirectories(target.getParent());
           try (InputStream bytes = zip.getInputStream(entry)) {
-            Files.copy(bytes, target);
+            // An earlier attempt may have ended halfway.
+            Files.copy(bytes, target, StandardCopyOption.REPLACE_EXISTING);
           }
         }
       }

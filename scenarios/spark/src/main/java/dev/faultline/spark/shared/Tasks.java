@@ -22,9 +22,9 @@ public interface Tasks extends AutoCloseable {
   /** How a request ended. */
   enum Status {
     ANSWERED,
-    /** The worker JVM ended without an answer. */
+    /** The worker JVM ended by itself without an answer. */
     JVM_LOST,
-    /** The executor ended, on each of the cluster's attempts at this request or a nearby one. */
+    /** The worker JVM was killed, or the executor of this request or a nearby one ended. */
     EXECUTOR_LOST,
     /** The cluster cannot run requests. */
     FAILED

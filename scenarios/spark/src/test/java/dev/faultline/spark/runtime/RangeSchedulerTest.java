@@ -3,6 +3,8 @@ package dev.faultline.spark.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.RangeResult;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.spark.runtime.RangeScheduler.Done;
@@ -71,6 +73,7 @@ class RangeSchedulerTest {
     assertThat(fatal).extracting(Fatal::position).containsExactly(3_000L, 3_001L);
     assertThat(fatal).allMatch(each -> each.trouble().isViolation() == isViolation);
     assertThat(reportedLost).hasSizeBetween(1, 2);
+    assertThat(scheduler.unexplained()).isEmpty();
   }
 
   @Test
@@ -87,6 +90,7 @@ class RangeSchedulerTest {
 
     assertThat(drainFrom(0)).isEmpty();
     assertThat(wasAlone).isTrue();
+    assertThat(scheduler.unexplained().orElseThrow().trouble().what()).contains("it died");
   }
 
   @Test
@@ -100,6 +104,7 @@ class RangeSchedulerTest {
         };
 
     assertThat(drainFrom(0)).isEmpty();
+    assertThat(scheduler.unexplained()).isEmpty();
   }
 
   @Test
@@ -115,6 +120,23 @@ class RangeSchedulerTest {
 
     assertThat(drainFrom(0)).isEmpty();
     assertThat(reportedLost).containsExactly(new Range(3_000, 1));
+    assertThat(scheduler.unexplained()).map(Fatal::position).contains(3_000L);
+  }
+
+  @Test
+  void aSeedThatWaitsIsBlamedOnlyIfItAlsoWaitsInItsOwnJvm() throws IOException {
+    RangeResult.HangSite site =
+        new RangeResult.HangSite(Hang.Code.HANDLER, Hang.Cause.WAITS, 0, 0, "");
+    cluster =
+        request -> {
+          long waiting = request.has(1_000) && !request.hasOwnJvm() ? 1_000 : 3_000;
+          return request.has(waiting)
+              ? answer(Answer.of(Answer.Trouble.hang(waiting - request.range().from(), site)))
+              : ANSWER;
+        };
+
+    assertThat(drainFrom(0)).extracting(Fatal::position).containsExactly(3_000L);
+    assertThat(scheduler.unexplained()).isEmpty();
   }
 
   @Test
