@@ -83,6 +83,7 @@ class ScoreCommandTest {
   private static List<String> timeless(String json) {
     return json.lines()
         .filter(line -> !line.contains("wallMillis") && !line.contains("\"command\""))
+        .filter(line -> !line.contains("puSeconds"))
         .toList();
   }
 
@@ -103,6 +104,7 @@ class ScoreCommandTest {
     assertThat(answer.code()).isEqualTo(ExitCode.AS_EXPECTED);
     assertThat(answer.out())
         .contains("**1 of 1 flaws are found in each of 1 campaigns within 10 seeds")
+        .containsPattern("Half of the flaws are found within \\d+\\.\\d{3} s of CPU time")
         .doesNotContain("Under special conditions", "false alarms |");
   }
 

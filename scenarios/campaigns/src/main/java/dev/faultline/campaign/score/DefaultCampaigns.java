@@ -3,15 +3,18 @@ package dev.faultline.campaign.score;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
+import dev.faultline.campaign.shrink.ProcessorTime;
 import dev.faultline.execution.Progress;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Flaw;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +35,7 @@ public final class DefaultCampaigns {
 
   private final DefaultPlan plan;
   private final BiFunction<Scenario, Long, Scenario> swarm;
+  private final SeedRunner runner;
   private final CampaignRunner campaigns;
   private final BooleanSupplier interruption;
 
@@ -48,6 +52,7 @@ public final class DefaultCampaigns {
       BooleanSupplier interruption) {
     this.plan = plan;
     this.swarm = swarm;
+    this.runner = runner;
     this.campaigns = new CampaignRunner(runner, interruption);
     this.interruption = interruption;
   }
@@ -73,22 +78,23 @@ public final class DefaultCampaigns {
   }
 
   private List<Supplier<BaselineRuns>> batches() {
+    LongFunction<Scenario> correct = seed -> draw(plan.ordinary().scenario(), seed);
     List<Supplier<BaselineRuns>> batches = new ArrayList<>();
     for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
       for (int done = 0; done < plan.seeds(); done += BATCH_SIZE) {
         long first = plan.firstSeed(campaign) + done;
         int seeds = Math.min(BATCH_SIZE, plan.seeds() - done);
-        batches.add(() -> BaselineRuns.of(plan.protocol(), this::draw, first, seeds));
+        batches.add(() -> BaselineRuns.of(plan.protocol(), correct, first, seeds));
       }
     }
     return batches;
   }
 
-  private Scenario draw(long seed) {
+  private Scenario draw(Scenario base, long seed) {
     if (interruption.getAsBoolean()) {
       throw new CancellationException();
     }
-    return swarm.apply(plan.ordinary().scenario(), seed);
+    return swarm.apply(base, seed);
   }
 
   /** Merges each {@code ofCampaign} consecutive batches into the result of one campaign. */
@@ -131,7 +137,20 @@ public final class DefaultCampaigns {
         new Hunt(seeds, hunt.caught(), hunt.events(), hunt.wallNanos()),
         differing.size(),
         hunt.seeds() + more,
-        Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0));
+        Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0),
+        hunt.isCaught() ? OptionalLong.of(cpuNanos(flawed, first, seeds)) : OptionalLong.empty());
+  }
+
+  /**
+   * Measures the CPU time of a campaign's first seeds. The search skipped the seeds that the flaw
+   * does not change, but a user's campaign runs them too.
+   */
+  private long cpuNanos(Scenario flawed, long first, int seeds) {
+    long began = ProcessorTime.ofThread();
+    for (int i = 0; i < seeds; i++) {
+      runner.run(draw(flawed, first + i));
+    }
+    return ProcessorTime.ofThread() - began;
   }
 
   /** Groups results by flaw. They must be in the order of the tasks of {@link #encounters}. */

@@ -1,5 +1,7 @@
 package dev.faultline.campaign.score;
 
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,6 +14,7 @@ final class DefaultFuzzScoreJson {
     root.put("seedsPerCampaign", score.plan().seeds());
     root.put("found", score.found());
     root.put("medianSeeds", score.medianSeeds());
+    root.put("medianCpuSeconds", seconds(score.medianCpuNanos()));
     ScoreJson.write(score.correct(), root.putObject("correct"));
     ArrayNode flaws = root.putArray("flaws");
     score.tallies().forEach(tally -> flaw(tally, flaws.addObject()));
@@ -20,12 +23,18 @@ final class DefaultFuzzScoreJson {
   private static void flaw(DefaultTally tally, ObjectNode flaw) {
     flaw.put("flaw", tally.flaw().id());
     flaw.put("median", tally.hunts().seedsAt(0.5));
+    flaw.put("medianCpuSeconds", seconds(tally.cpuNanos()));
     ArrayNode campaigns = flaw.putArray("hunts");
     for (Encounter encounter : tally.encounters()) {
       ScoreJson.write(encounter.hunt(), campaigns.addObject())
           .put("differing", encounter.differing())
           .put("tried", encounter.tried())
-          .put("failed", encounter.failed());
+          .put("failed", encounter.failed())
+          .put("cpuSeconds", seconds(encounter.cpuNanos()));
     }
+  }
+
+  private static @Nullable Double seconds(OptionalLong nanos) {
+    return nanos.isPresent() ? nanos.getAsLong() / 1e9 : null;
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.campaign.score;
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.run.SeedRun;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /** Formats as Markdown how quickly {@code fuzz} with default settings finds each flaw. */
 final class DefaultFuzzScoreTable {
@@ -46,15 +47,21 @@ final class DefaultFuzzScoreTable {
             + " seeds, half of the flaws within "
             + seeds(score.medianSeeds())
             + ".**");
+    score
+        .medianCpuNanos()
+        .ifPresent(nanos ->
+            text.paragraph(
+                "Half of the flaws are found within " + seconds(nanos) + " of CPU time."));
   }
 
   private void flaws() {
     text.paragraph(
         "*Matters*: the share of seeds in which the flawed rule decides otherwise than the",
         "correct one, or acts. *Caught*: how many of those runs fail. Then seeds until the first",
-        "failure.");
-    text.row("flaw", "matters", "caught", "median", "least", "most", "missed", "found by");
-    text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "---");
+        "failure. *CPU*: the median CPU time to generate and run these seeds, without garbage",
+        "collection and JIT compilation. All seeds are generated; none runs the scenario as written.");
+    text.row("flaw", "matters", "caught", "median", "least", "most", "missed", "CPU", "found by");
+    text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "--:", "---");
     score.tallies().forEach(this::flaw);
     text.line("");
     plan.flaws().forEach(flaw -> text.line("- " + flaw.id() + ": " + flaw.about()));
@@ -64,6 +71,7 @@ final class DefaultFuzzScoreTable {
   private void flaw(DefaultTally flaw) {
     Tally hunts = flaw.hunts();
     int missed = hunts.hunts().size() - hunts.caught();
+    OptionalLong cpu = flaw.cpuNanos();
     text.row(
         flaw.flaw().id(),
         percent(flaw.differs(score.correct().total())),
@@ -72,7 +80,12 @@ final class DefaultFuzzScoreTable {
         seeds(hunts.seedsAt(0)),
         seeds(hunts.seedsAt(1)),
         missed == 0 ? "" : Integer.toString(missed),
+        cpu.isPresent() ? seconds(cpu.getAsLong()) : "",
         hunts.foundBy());
+  }
+
+  private static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
   private static String percent(double share) {

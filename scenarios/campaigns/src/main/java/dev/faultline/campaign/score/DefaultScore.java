@@ -4,6 +4,7 @@ import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.simulation.Flaw;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -44,5 +45,10 @@ public record DefaultScore(
     List<Integer> medians =
         tallies.stream().map(tally -> tally.hunts().seedsAt(0.5)).sorted().toList();
     return medians.isEmpty() ? 0 : medians.get((medians.size() - 1) / 2);
+  }
+
+  /** Like {@link #medianSeeds}, for CPU time; empty if most flaws were missed. */
+  OptionalLong medianCpuNanos() {
+    return DefaultTally.median(tallies.stream().map(DefaultTally::cpuNanos).toList());
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.campaign.score;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.simulation.Flaw;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 
 /**
@@ -28,6 +29,20 @@ public record DefaultTally(Flaw flaw, List<Encounter> encounters) {
   /** Returns the share of failures among the runs that the flaw changes; 0 if there are none. */
   double fails() {
     return (double) sum(Encounter::failed) / Math.max(1, sum(Encounter::tried));
+  }
+
+  /** Returns the median CPU time until the flaw is found; empty if most campaigns missed it. */
+  OptionalLong cpuNanos() {
+    return median(encounters.stream().map(Encounter::cpuNanos).toList());
+  }
+
+  /** Returns the lower median, where an empty value counts as greater than all others. */
+  static OptionalLong median(List<OptionalLong> values) {
+    return values.stream()
+        .flatMapToLong(OptionalLong::stream)
+        .sorted()
+        .skip(Math.max(0, values.size() - 1) / 2)
+        .findFirst();
   }
 
   private long sum(ToIntFunction<Encounter> count) {

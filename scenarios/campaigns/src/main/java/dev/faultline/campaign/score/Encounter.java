@@ -1,5 +1,7 @@
 package dev.faultline.campaign.score;
 
+import java.util.OptionalLong;
+
 /**
  * The result of one campaign with default settings that searched for one flaw.
  *
@@ -8,5 +10,12 @@ package dev.faultline.campaign.score;
  * @param differing the number of seeds whose run the flaw changes
  * @param tried how many of the changed seeds were run with the flaw
  * @param failed how many of these runs failed
+ * @param cpuNanos the CPU time to generate and run all seeds up to the first failure; empty if no
+ *     seed failed
  */
-public record Encounter(Hunt hunt, int differing, int tried, int failed) {}
+public record Encounter(Hunt hunt, int differing, int tried, int failed, OptionalLong cpuNanos) {
+  /** Creates a result without a CPU time. */
+  public Encounter(Hunt hunt, int differing, int tried, int failed) {
+    this(hunt, differing, tried, failed, OptionalLong.empty());
+  }
+}

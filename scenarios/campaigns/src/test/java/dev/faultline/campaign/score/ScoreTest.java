@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -167,8 +168,9 @@ class ScoreTest {
             "    ./faultline fuzz raft/any --set system.flaw=R01",
             "**1 of 2 flaws are found in each of 2 campaigns within 100 seeds, half of the flaws"
                 + " within 7.**",
-            "| R01 | 30 % | 25 % | 7 | 7 | 30 |  | a 1×, b 1× |",
-            "| R04 | 0.5 % | 0 % | > 100 | > 100 | > 100 | 2 |  |",
+            "| R01 | 30 % | 25 % | 7 | 7 | 30 |  | 0.042 s | a 1×, b 1× |",
+            "| R04 | 0.5 % | 0 % | > 100 | > 100 | > 100 | 2 |  |  |",
+            "Half of the flaws are found within 0.042 s of CPU time.",
             "The correct protocol: 200 seeds, 0 false alarms, 0 undecided, 1 idle.",
             "Some of these seeds were used for tuning, so the figures are optimistic.",
             "| R01 | 20 | 8 to 40 | 60 |  | 20 ms | 3 ms | 21, 34 | a 4× |",
@@ -191,6 +193,16 @@ class ScoreTest {
     assertThat(first().isWanting(flaw -> flaw.equals(R01))).isTrue();
   }
 
+  @Test
+  void aMissCountsAsTheLongestCpuTime() {
+    OptionalLong missed = OptionalLong.empty();
+
+    assertThat(DefaultTally.median(List.of(missed, OptionalLong.of(9), OptionalLong.of(2))))
+        .hasValue(9);
+    assertThat(DefaultTally.median(List.of(missed, OptionalLong.of(2), missed))).isEmpty();
+    assertThat(DefaultTally.median(List.of())).isEmpty();
+  }
+
   private static DefaultScore first() {
     DefaultPlan plan =
         new DefaultPlan(
@@ -205,8 +217,8 @@ class ScoreTest {
         new DefaultTally(
             R01,
             List.of(
-                new Encounter(caught(30, "a"), 40, 10, 2),
-                new Encounter(caught(7, "b"), 20, 10, 3)));
+                new Encounter(caught(30, "a"), 40, 10, 2, OptionalLong.of(1_500_000_000)),
+                new Encounter(caught(7, "b"), 20, 10, 3, OptionalLong.of(42_000_000))));
     DefaultTally never =
         new DefaultTally(
             R04, List.of(new Encounter(missed(), 0, 0, 0), new Encounter(missed(), 1, 1, 0)));
