@@ -23,8 +23,14 @@ import java.util.TreeMap;
 final class RandomVariationPass implements ShrinkPass {
   private static final long RANDOM_KEY = Hash.of("redraw");
 
-  /** The fewest variations that the pass tries. A scenario with a higher cost gets more. */
+  /** The variations that are tried after each significant gain. A higher cost adds more. */
   private static final long MIN_TRIALS = 1_500;
+
+  /** The variations per call once shrinking has stopped gaining, or the scenario is small. */
+  private static final long BRIEF_TRIALS = 150;
+
+  /** A gain is significant if it lowers the cost below this share of its value at the last one. */
+  private static final double SIGNIFICANT_GAIN = 0.8;
 
   private static final long LATEST_BEGIN = Duration.ofMillis(600).toNanos();
   private static final long SHORTEST_GAP = Duration.ofMillis(10).toNanos();
@@ -41,6 +47,8 @@ final class RandomVariationPass implements ShrinkPass {
   private final CandidateSettingsGenerator environments;
   private final ScenarioCostFunction cost;
   private long trial;
+  private long costAtLastGain = Long.MAX_VALUE;
+  private long trialAtLastGain;
 
   /** Creates the pass; {@code trial} numbers the first variation and seeds its random draws. */
   RandomVariationPass(SettingsShrinker settings, ScenarioCostFunction cost, long trial) {
@@ -52,7 +60,13 @@ final class RandomVariationPass implements ShrinkPass {
   @Override
   public ScenarioWithResult shrink(ScenarioWithResult sample, CandidateRunner runner) {
     long points = cost.of(sample);
-    long trials = Math.min(MAX_TRIALS, MIN_TRIALS + points / 2);
+    if (points < SIGNIFICANT_GAIN * costAtLastGain) {
+      costAtLastGain = points;
+      trialAtLastGain = trial;
+    }
+    long allowed =
+        points <= Shrinker.TARGET_COST ? 0 : Math.min(MAX_TRIALS, MIN_TRIALS + points / 2);
+    long trials = Math.max(BRIEF_TRIALS, allowed - (trial - trialAtLastGain));
     return find(sample, trials, points, runner).orElse(sample);
   }
 

@@ -24,8 +24,8 @@ import java.util.stream.LongStream;
  * <p>The result depends only on the scenario and the run limit, unless the time runs out.
  */
 public final class Shrinker {
-  /** The cost at or below which the thorough search is skipped: a short run, one or two lines. */
-  private static final long TARGET_COST = 400;
+  /** The cost at or below which thorough searches are skipped: a short run, one or two lines. */
+  static final long TARGET_COST = 400;
 
   /**
    * The approximate maximum number of chunks into which the lists of faults and operations are

@@ -63,6 +63,14 @@ class ShrinkerTest {
   }
 
   @Test
+  void randomVariationsStopWhenTheyNoLongerGain() {
+    Minimal minimal = Failing.shrink(Failing.library("raft/flaw-r13-match-set-back"));
+
+    assertThat(minimal.end()).isEqualTo(Minimal.End.SMALLEST);
+    assertThat(minimal.runs()).isLessThan(5_000);
+  }
+
+  @Test
   void fewRunsGiveALargerResultAndSaySo() {
     Shrinker hasty = new Shrinker(Failing.PROTOCOLS, "9.9", new Effort(10, Duration.ofMinutes(10)));
     Minimal minimal = hasty.shrink(Failing.library("raft/flaw-r13-match-set-back")).orElseThrow();
