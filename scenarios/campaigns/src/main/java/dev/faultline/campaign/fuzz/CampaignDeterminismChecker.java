@@ -16,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks determinism by repeating a sample of a campaign's runs in this JVM and in a second one,
@@ -51,38 +53,79 @@ public final class CampaignDeterminismChecker {
   }
 
   /**
-   * Repeats the sample and compares the fingerprints.
+   * Starts repeating the sample in the second JVM, so that this JVM can do other work meanwhile.
    *
    * @param sample in the order in which it is run here
-   * @return the first difference, if any
-   * @throws IOException when there is no second JVM, or files cannot be written
    */
-  Optional<NondeterministicSeed> check(List<SampledRun> sample, Progress progress)
-      throws IOException {
-    Path temporary = Files.createTempDirectory("faultline-canary-");
-    try {
-      ProgressAggregator shares = new ProgressAggregator(progress, 3);
-      List<String> files = write(sample, temporary);
-      try (Canary canary = Canary.start(fingerprintArguments, files)) {
-        List<String> here = new ArrayList<>();
+  Pending start(List<SampledRun> sample) {
+    return new Pending(sample);
+  }
+
+  /** A check whose second JVM has been started. */
+  final class Pending implements AutoCloseable {
+    private final List<SampledRun> sample;
+    private final List<String> files = new ArrayList<>();
+    private @Nullable Path folder;
+    private @Nullable Canary canary;
+    private @Nullable IOException startFailure;
+
+    private Pending(List<SampledRun> sample) {
+      this.sample = sample;
+      try {
+        folder = Files.createTempDirectory("faultline-canary-");
         for (SampledRun run : sample) {
-          here.add(Canary.fingerprint(execution(run.scenario())));
-          shares.of(0).at((double) here.size() / sample.size());
+          Path file = folder.resolve(files.size() + ".yaml");
+          files.add(file.toString());
+          Files.writeString(
+              file, new ScenarioWriter(protocols).print(run.scenario(), Optional.empty()));
         }
-        List<String> there = canary.fingerprints(shares.of(1));
-        for (int i = 0; i < sample.size(); i++) {
-          if (!here.get(i).equals(there.get(i))) {
-            String message = "ran differently in a second JVM";
-            return Optional.of(report(sample.get(i).scenario(), message, Path.of(files.get(i))));
-          }
+        canary = Canary.start(fingerprintArguments, files);
+      } catch (IOException e) {
+        startFailure = e;
+      }
+    }
+
+    /**
+     * Repeats the sample in this JVM and compares the fingerprints.
+     *
+     * @return the first difference, if any
+     * @throws IOException when there is no second JVM, or files cannot be written
+     */
+    Optional<NondeterministicSeed> finish(Progress progress) throws IOException {
+      if (canary == null) {
+        throw Objects.requireNonNull(startFailure);
+      }
+      ProgressAggregator shares = new ProgressAggregator(progress, 3);
+      List<String> here = new ArrayList<>();
+      for (SampledRun run : sample) {
+        here.add(Canary.fingerprint(execution(run.scenario())));
+        shares.of(0).at((double) here.size() / sample.size());
+      }
+      List<String> there = canary.fingerprints(shares.of(1));
+      for (int i = 0; i < sample.size(); i++) {
+        if (!here.get(i).equals(there.get(i))) {
+          String message = "ran differently in a second JVM";
+          return Optional.of(report(sample.get(i).scenario(), message, Path.of(files.get(i))));
         }
       }
       return checkCampaign(sample, files, shares.of(2));
-    } finally {
-      for (int i = 0; i < sample.size(); i++) {
-        Files.deleteIfExists(temporary.resolve(i + ".yaml"));
+    }
+
+    /** Stops the second JVM and deletes its files. */
+    @Override
+    public void close() throws IOException {
+      try {
+        if (canary != null) {
+          canary.close();
+        }
+      } finally {
+        for (String file : files) {
+          Files.deleteIfExists(Path.of(file));
+        }
+        if (folder != null) {
+          Files.delete(folder);
+        }
       }
-      Files.delete(temporary);
     }
   }
 
@@ -98,17 +141,6 @@ public final class CampaignDeterminismChecker {
       }
     }
     return Optional.empty();
-  }
-
-  private List<String> write(List<SampledRun> sample, Path place) throws IOException {
-    List<String> files = new ArrayList<>();
-    for (SampledRun run : sample) {
-      Path file = place.resolve(files.size() + ".yaml");
-      Files.writeString(
-          file, new ScenarioWriter(protocols).print(run.scenario(), Optional.empty()));
-      files.add(file.toString());
-    }
-    return files;
   }
 
   private Execution execution(Scenario scenario) {

@@ -10,8 +10,8 @@ import dev.faultline.campaign.RangeMerger;
 import dev.faultline.campaign.RangeMerger.Merged;
 import dev.faultline.campaign.RangeResult;
 import dev.faultline.campaign.RangeRunner;
-import dev.faultline.campaign.SampledRun;
 import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.fuzz.CampaignDeterminismChecker.Pending;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.SeedBypassStrategy;
 import dev.faultline.campaign.search.Strategy;
@@ -113,12 +113,21 @@ public final class FuzzCampaign {
     corpus.run(plan.corpus(), plan.settings());
     Merged merged = searchPhase.get();
     CampaignResult search = merged.result();
-    List<FuzzFailure> failures = shrink(search);
-    Optional<NondeterministicSeed> nondeterminism =
-        merged.unreproduced().stream()
-            .findFirst()
-            .map(this::reportUnreproduced)
-            .or(() -> search.endedNormally() ? runCanary(search.sample()) : Optional.empty());
+    boolean compares = merged.unreproduced().isEmpty() && search.endedNormally();
+    Optional<Pending> canary =
+        plan.canary().filter(each -> compares).map(each -> each.start(search.sample()));
+    List<FuzzFailure> failures;
+    Optional<NondeterministicSeed> nondeterminism;
+    try {
+      failures = shrink(search);
+      nondeterminism =
+          merged.unreproduced().stream()
+              .findFirst()
+              .map(this::reportUnreproduced)
+              .or(() -> canary.flatMap(this::finishCanary));
+    } finally {
+      canary.ifPresent(this::closeCanary);
+    }
     CampaignVerdict verdict = verdict(search, corpus, nondeterminism);
     boolean worked =
         nondeterminism.isEmpty()
@@ -262,17 +271,13 @@ public final class FuzzCampaign {
     return failures;
   }
 
-  private Optional<NondeterministicSeed> runCanary(List<SampledRun> sample) {
-    Optional<CampaignDeterminismChecker> canary = plan.canary();
-    if (canary.isEmpty()) {
-      return Optional.empty();
-    }
+  private Optional<NondeterministicSeed> finishCanary(Pending canary) {
     if (listener.isCancelled()) {
       listener.note(NOT_COMPARED);
       return Optional.empty();
     }
     try (ProgressMonitor.Task task = listener.startTask("comparing")) {
-      Optional<NondeterministicSeed> found = canary.get().check(sample, task);
+      Optional<NondeterministicSeed> found = canary.finish(task);
       if (found.isPresent()) {
         listener.nondeterminism(found.get());
       }
@@ -286,6 +291,14 @@ public final class FuzzCampaign {
         listener.canaryFailed(e);
       }
       return Optional.empty();
+    }
+  }
+
+  private void closeCanary(Pending canary) {
+    try {
+      canary.close();
+    } catch (IOException e) {
+      listener.note("the canary's temporary files were not deleted: " + e.getMessage());
     }
   }
 
