@@ -181,7 +181,7 @@ class ShardedFuzzTest extends Sharding {
     assertThat(merged.err()).contains("shard 1/2 ended early");
     assertThat(campaign.at("/seeds/run").asInt()).isBetween(30, 59);
     assertThat(campaign.at("/notes").toString()).contains("not consecutive");
-    assertThat(campaign.at("/plan/as written").asString()).startsWith("every 20th seed");
+    assertThat(campaign.at("/plan/as written").asString()).startsWith("every 50th seed");
     assertThat(campaign.at("/again").asString()).contains("--seeds 1..60");
     assertThat(merged.code()).isEqualTo(2);
   }

@@ -29,6 +29,7 @@ import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Healing;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,6 +84,12 @@ final class ScenarioGenerator {
     EnvironmentGenerator world = new EnvironmentGenerator(fuzz, pace);
     if (!pinned.includes(Kept.WORKLOAD)) {
       draft.workload = service.map(each -> workload(each, draft));
+      if (!pinned.duration() && fuzz.duration().isEmpty()) {
+        Optional<Rate> rate = draft.workload.flatMap(WorkloadSettings::rate);
+        draft.duration = RunLengthLimiter.limit(draft.duration, rate, pace, luck.at("length"));
+        // The number of keys can depend on the duration.
+        draft.workload = service.map(each -> workload(each, draft));
+      }
       draft.operations = List.of();
     }
     Deployment<?> deployment = protocols.deploy(draft.system);

@@ -17,9 +17,9 @@ import java.util.Optional;
 public final class UnmodifiedSeedSelector {
   /**
    * One seed in this many runs the scenario as written. The share is small because a hand-written
-   * scenario often runs ten times as long as a generated one.
+   * scenario often has thirty times as many events as a generated one.
    */
-  static final int ONE_IN = 20;
+  static final int ONE_IN = 50;
 
   private UnmodifiedSeedSelector() {}
 

@@ -66,6 +66,32 @@ class SwarmTest {
     return kinds;
   }
 
+  @Test
+  void mostRunsHaveFewOperationsAndSomeHaveMany() throws IOException {
+    List<Double> operations =
+        swarmOf(FIVE + "fuzz: { rate: 500/s, config: { electionTimeout: 150ms..300ms } }\n")
+            .stream()
+            .map(each -> each.duration().toMillis() * 0.5)
+            .toList();
+
+    // At least eight timeouts of 300 ms, and otherwise at most 1 600 operations.
+    assertThat(operations).allMatch(count -> count >= 1_200);
+    assertThat(operations).filteredOn(count -> count <= 1_600).hasSizeBetween(160, 190);
+    assertThat(operations).filteredOn(count -> count >= 3_000).hasSizeBetween(10, 40);
+  }
+
+  @Test
+  void aDurationThatTheScenarioAsksForIsNeverShortened() throws IOException {
+    String busy = FIVE + "duration: 40s\nfuzz: { rate: 500/s, ";
+
+    assertThat(swarmOf(busy + "duration: 40s }\n"))
+        .extracting(Scenario::duration)
+        .containsOnly(Duration.ofSeconds(40));
+    assertThat(swarmOf(busy + "keep: [faults] }\n"))
+        .extracting(Scenario::duration)
+        .containsOnly(Duration.ofSeconds(40));
+  }
+
   /** Nobody can be cut off from it. */
   @Test
   void aServerMayBeAlone() throws IOException {

@@ -54,14 +54,14 @@ class CampaignDrawsTest {
   }
 
   @Test
-  void theFirstSeedAndEveryTwentiethRunTheScenarioAsWritten() {
+  void theFirstSeedAndEveryFiftiethRunTheScenarioAsWritten() {
     Scenario base = load(PAUSES);
     assertThat(
-            LongStream.rangeClosed(-20, 45)
+            LongStream.rangeClosed(-50, 105)
                 .filter(seed -> SWARM.scenario(base, seed).faults().equals(base.faults())))
-        .containsExactly(-19L, 1L, 21L, 41L);
-    Scenario own = SWARM.scenario(base, 21);
-    assertThat(own.seed()).isEqualTo(21);
+        .containsExactly(-49L, 1L, 51L, 101L);
+    Scenario own = SWARM.scenario(base, 51);
+    assertThat(own.seed()).isEqualTo(51);
     assertThat(own.workload()).isEqualTo(base.workload());
     assertThat(own.system()).isEqualTo(base.system());
     assertThat(own.thresholds()).isEmpty();
@@ -69,15 +69,15 @@ class CampaignDrawsTest {
 
   @Test
   void thePlanSaysWhatIsKeptDrawnAndNotJudged() {
-    Map<String, String> plan = CampaignPlan.of(load(PAUSES), PROTOCOLS, 1, 41);
-    assertThat(plan.get("as written")).startsWith("3 seeds, every 20th from 1, run");
+    Map<String, String> plan = CampaignPlan.of(load(PAUSES), PROTOCOLS, 1, 101);
+    assertThat(plan.get("as written")).startsWith("3 seeds, every 50th from 1, run");
     assertThat(plan.get("drawn")).contains("workload (hold), faults");
     assertThat(plan.get("judged")).startsWith("the rules of redlock; not availability");
-    assertThat(CampaignPlan.of(load(PAUSES), PROTOCOLS, 2, 19).get("as written"))
-        .startsWith("none of these seeds; seed 21");
+    assertThat(CampaignPlan.of(load(PAUSES), PROTOCOLS, 2, 49).get("as written"))
+        .startsWith("none of these seeds; seed 51");
 
     Scenario keeping = load(PAUSES + "fuzz: { keep: [workload, faults, checks] }");
-    assertThat(CampaignPlan.of(keeping, PROTOCOLS, 1, 41))
+    assertThat(CampaignPlan.of(keeping, PROTOCOLS, 1, 101))
         .doesNotContainKey("as written")
         .containsEntry("kept", "workload, faults")
         .containsEntry("judged", "the rules of redlock, availability");
