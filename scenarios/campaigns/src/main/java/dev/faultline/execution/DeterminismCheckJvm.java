@@ -29,8 +29,6 @@ public final class DeterminismCheckJvm implements AutoCloseable {
           "-XX:+UnlockExperimentalVMOptions",
           "-XX:hashCode=3",
           "-XX:+UseParallelGC",
-          // The runs end before C2 would pay off.
-          "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
           "-Xlog:disable",
           "-Duser.language=tr",

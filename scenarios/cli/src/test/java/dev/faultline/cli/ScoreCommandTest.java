@@ -104,7 +104,9 @@ class ScoreCommandTest {
     assertThat(answer.code()).isEqualTo(ExitCode.AS_EXPECTED);
     assertThat(answer.out())
         .contains("**1 of 1 flaws are found in each of 1 campaigns within 10 seeds")
-        .containsPattern("Half of the flaws are found within \\d+\\.\\d{3} s of CPU time")
+        .containsPattern(
+            "Half of the flaws are found within \\d+\\.\\d{3} s of one thread's CPU time")
+        .doesNotContain("within 0.000 s")
         .doesNotContain("Under special conditions", "false alarms |");
   }
 

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +66,7 @@ public final class CampaignDeterminismChecker {
     private final List<String> files = new ArrayList<>();
     private @Nullable Path folder;
     private @Nullable Canary canary;
-    private @Nullable IOException startFailure;
+    private @Nullable Exception startFailure;
 
     private Pending(List<SampledRun> sample) {
       this.sample = sample;
@@ -80,7 +79,8 @@ public final class CampaignDeterminismChecker {
               file, new ScenarioWriter(protocols).print(run.scenario(), Optional.empty()));
         }
         canary = Canary.start(fingerprintArguments, files);
-      } catch (IOException e) {
+      } catch (IOException | RuntimeException e) {
+        // Reported by finish, after the campaign has stored its failures.
         startFailure = e;
       }
     }
@@ -93,7 +93,7 @@ public final class CampaignDeterminismChecker {
      */
     Optional<NondeterministicSeed> finish(Progress progress) throws IOException {
       if (canary == null) {
-        throw Objects.requireNonNull(startFailure);
+        throw startFailure instanceof IOException io ? io : new IOException(startFailure);
       }
       ProgressAggregator shares = new ProgressAggregator(progress, 3);
       List<String> here = new ArrayList<>();

@@ -113,7 +113,7 @@ public final class FuzzCampaign {
     corpus.run(plan.corpus(), plan.settings());
     Merged merged = searchPhase.get();
     CampaignResult search = merged.result();
-    boolean compares = merged.unreproduced().isEmpty() && search.endedNormally();
+    boolean compares = merged.unreproduced().isEmpty() && search.endedNormally() && !search.sample().isEmpty();
     Optional<Pending> canary =
         plan.canary().filter(each -> compares).map(each -> each.start(search.sample()));
     List<FuzzFailure> failures;
@@ -166,7 +166,7 @@ public final class FuzzCampaign {
     long skipped = merged.span() - merged.result().counts().total();
     if (skipped > 0) {
       listener.note(
-          "the seeds are not consecutive: shards that ended early left out "
+          "the seeds are not consecutive: ranges that ended early left out "
               + skipped
               + " of the first "
               + merged.span());

@@ -51,7 +51,9 @@ final class DefaultFuzzScoreTable {
         .medianCpuNanos()
         .ifPresent(nanos ->
             text.paragraph(
-                "Half of the flaws are found within " + seconds(nanos) + " of CPU time."));
+                "Half of the flaws are found within "
+                    + seconds(nanos)
+                    + " of one thread's CPU time, in a warm JVM."));
   }
 
   private void flaws() {

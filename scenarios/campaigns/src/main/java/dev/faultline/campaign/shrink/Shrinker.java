@@ -127,7 +127,7 @@ public final class Shrinker {
     if (scenario.found().isEmpty()) {
       return 0;
     }
-    // Without the semantics, so that a failure of the first release shrinks as it did there.
+    // Without the semantics, which files of the first release do not state.
     String text = new ScenarioWriter(protocols).printWithFormerKeys(scenario);
     return Hash.of(text.replaceFirst("(?m)^semantics: .*\\n", ""));
   }

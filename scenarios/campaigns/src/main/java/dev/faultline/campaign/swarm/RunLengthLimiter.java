@@ -1,11 +1,16 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.Luck;
-import dev.faultline.values.Rate;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.ScenarioDraft;
+import dev.faultline.values.RecordShape;
+import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shortens generated runs that would have many events. Most bugs show early in a run, so several
@@ -27,20 +32,48 @@ final class RunLengthLimiter {
 
   private RunLengthLimiter() {}
 
-  /**
-   * Returns the length of a run, which is at most the drawn one.
-   *
-   * @param rate the rate of operations, if there is a workload
-   * @param ranges scaled to the longest timeout of the run's own configuration
-   */
-  static Duration limit(Duration drawn, Optional<Rate> rate, DefaultFuzzRanges ranges, Luck luck) {
+  /** Returns the length of a run with this system and workload, which is at most the drawn one. */
+  static Duration limit(ScenarioDraft draft, FuzzSection fuzz, Luck luck) {
     if (luck.at("full").chance(FULL_LENGTH_PROBABILITY)) {
-      return drawn;
+      return draft.duration;
     }
+    Record config = draft.system.config();
+    double timeout = DefaultFuzzRanges.of(config).timeScaleNanos();
     double operationsPerTimeout =
-        rate.map(each -> ranges.timeScaleNanos() / each.meanNanos()).orElse(0.0);
+        draft
+            .workload
+            .flatMap(WorkloadSettings::rate)
+            .map(rate -> timeout / rate.meanNanos())
+            .orElse(0.0);
     double work = luck.at("work").magnitude(MIN_WORK, MAX_WORK);
-    double timeouts = Math.max(MIN_TIMEOUTS, work / (operationsPerTimeout + WORK_PER_TIMEOUT));
-    return Collections.min(List.of(drawn, ranges.times(timeouts)));
+    double affordable = timeout * work / (operationsPerTimeout + WORK_PER_TIMEOUT);
+    // The time scale is capped, and ignores nested settings and the clients' timeout.
+    double clients =
+        fuzz.timeout().isPresent()
+            ? longestNanos(draft.workload.map(WorkloadSettings::timeout))
+            : 0;
+    double longest = Math.max(timeout, Math.max(longestNanos(config), clients));
+    double length = Math.max(affordable, MIN_TIMEOUTS * longest);
+    return length < draft.duration.toNanos()
+        ? Collections.min(List.of(draft.duration, ValueRangeSampler.duration(length)))
+        : draft.duration;
+  }
+
+  /** Returns the longest duration anywhere in a setting; 0 if it has none. */
+  private static double longestNanos(@Nullable Object setting) {
+    return switch (setting) {
+      case Duration duration -> duration.getSeconds() * 1e9 + duration.getNano();
+      case Optional<?> given -> longestNanos(given.orElse(null));
+      case List<?> list ->
+          list.stream().mapToDouble(RunLengthLimiter::longestNanos).max().orElse(0);
+      case Record section -> {
+        RecordShape shape = RecordShape.of(section.getClass());
+        yield IntStream.range(0, shape.size())
+            .mapToDouble(i -> longestNanos(shape.read(section, i)))
+            .max()
+            .orElse(0);
+      }
+      case null, default -> 0;
+    };
   }
 }

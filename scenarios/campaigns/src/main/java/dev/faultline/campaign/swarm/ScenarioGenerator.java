@@ -29,7 +29,6 @@ import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Healing;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,9 +83,9 @@ final class ScenarioGenerator {
     EnvironmentGenerator world = new EnvironmentGenerator(fuzz, pace);
     if (!pinned.includes(Kept.WORKLOAD)) {
       draft.workload = service.map(each -> workload(each, draft));
-      if (!pinned.duration() && fuzz.duration().isEmpty()) {
-        Optional<Rate> rate = draft.workload.flatMap(WorkloadSettings::rate);
-        draft.duration = RunLengthLimiter.limit(draft.duration, rate, pace, luck.at("length"));
+      // Kept gates may need windows of some length, and weigh the start more in a short run.
+      if (!pinned.duration() && !pinned.includes(Kept.CHECKS) && fuzz.duration().isEmpty()) {
+        draft.duration = RunLengthLimiter.limit(draft, fuzz, luck.at("length"));
         // The number of keys can depend on the duration.
         draft.workload = service.map(each -> workload(each, draft));
       }

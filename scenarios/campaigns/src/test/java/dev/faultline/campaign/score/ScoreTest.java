@@ -170,7 +170,7 @@ class ScoreTest {
                 + " within 7.**",
             "| R01 | 30 % | 25 % | 7 | 7 | 30 |  | 0.042 s | a 1×, b 1× |",
             "| R04 | 0.5 % | 0 % | > 100 | > 100 | > 100 | 2 |  |  |",
-            "Half of the flaws are found within 0.042 s of CPU time.",
+            "Half of the flaws are found within 0.042 s of one thread's CPU time, in a warm JVM.",
             "The correct protocol: 200 seeds, 0 false alarms, 0 undecided, 1 idle.",
             "Some of these seeds were used for tuning, so the figures are optimistic.",
             "| R01 | 20 | 8 to 40 | 60 |  | 20 ms | 3 ms | 21, 34 | a 4× |",

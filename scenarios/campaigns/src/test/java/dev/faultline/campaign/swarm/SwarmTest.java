@@ -81,12 +81,18 @@ class SwarmTest {
   }
 
   @Test
-  void aDurationThatTheScenarioAsksForIsNeverShortened() throws IOException {
+  void aRunThatItsSettingsNeedIsNotShortened() throws IOException {
     String busy = FIVE + "duration: 40s\nfuzz: { rate: 500/s, ";
 
     assertThat(swarmOf(busy + "duration: 40s }\n"))
         .extracting(Scenario::duration)
         .containsOnly(Duration.ofSeconds(40));
+    assertThat(swarmOf(busy + "keep: [checks] }\n"))
+        .allMatch(each -> each.duration().toSeconds() >= 6);
+    assertThat(swarmOf(busy + "timeout: 5s }\n"))
+        .allMatch(each -> each.duration().toSeconds() >= 6);
+    assertThat(swarmOf(busy + "config: { electionTimeout: 10s..20s } }\n"))
+        .allMatch(each -> each.duration().toSeconds() >= 6);
     assertThat(swarmOf(busy + "keep: [faults] }\n"))
         .extracting(Scenario::duration)
         .containsOnly(Duration.ofSeconds(40));
