@@ -49,7 +49,7 @@ public final class Latencies {
     if (histogram != null) {
       histogram.recordValue(nanos);
     } else if (count == MAX_LISTED || nanos < 0) {
-      histogram().recordValue(nanos); // which rejects a negative value
+      stopListing().recordValue(nanos); // which rejects a negative value
     } else {
       if (count == listed.length) {
         listed = Arrays.copyOf(listed, Math.max(16, 2 * listed.length));
@@ -62,7 +62,7 @@ public final class Latencies {
   }
 
   public void addAll(Latencies others) {
-    histogram().add(others.histogram());
+    stopListing().add(others.histogram());
     count += others.count;
     sum += others.sum;
     max = Math.max(max, others.max);
@@ -111,17 +111,23 @@ public final class Latencies {
     return total;
   }
 
-  /** Builds the histogram on first use; synchronized, as several threads may read one result. */
-  private synchronized Histogram histogram() {
-    if (histogram == null) {
-      Histogram built = new Histogram(Math.max(2, max), significantDigits);
-      built.setAutoResize(true);
-      for (int i = 0; i < count; i++) {
-        built.recordValue(listed[i]);
-      }
-      histogram = built;
-      listed = NONE;
+  /** Returns the histogram, or a temporary one: reads change nothing, so threads can share them. */
+  private Histogram histogram() {
+    if (histogram != null) {
+      return histogram;
     }
+    Histogram built = new Histogram(Math.max(2, max), significantDigits);
+    built.setAutoResize(true);
+    for (int i = 0; i < count; i++) {
+      built.recordValue(listed[i]);
+    }
+    return built;
+  }
+
+  /** Moves the listed latencies to the histogram, and returns it. */
+  private Histogram stopListing() {
+    histogram = histogram();
+    listed = NONE;
     return histogram;
   }
 

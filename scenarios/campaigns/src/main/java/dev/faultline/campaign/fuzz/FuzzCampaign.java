@@ -113,7 +113,8 @@ public final class FuzzCampaign {
     corpus.run(plan.corpus(), plan.settings());
     Merged merged = searchPhase.get();
     CampaignResult search = merged.result();
-    boolean compares = merged.unreproduced().isEmpty() && search.endedNormally() && !search.sample().isEmpty();
+    boolean compares =
+        merged.unreproduced().isEmpty() && search.endedNormally() && !search.sample().isEmpty();
     Optional<Pending> canary =
         plan.canary().filter(each -> compares).map(each -> each.start(search.sample()));
     List<FuzzFailure> failures;
