@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 @Tag("system")
 class ScoresTest {
-  /** Beside the 200 seeds of the default campaign, which the correct protocol runs too. */
+  /** Beside the 300 seeds of the default campaign, which the correct protocol runs too. */
   private static final String FULL = "--clean-seeds 100";
 
   /** Half of the clean seeds are then drawn in the circumstances that single flaws need. */

@@ -41,7 +41,7 @@ public record ScoreRequest(
   private static final int MAX_SEEDS = 2000;
   private static final int SHORT_CAMPAIGNS = 3;
   private static final int SHORT_CLEAN_SEEDS = 1000;
-  private static final int SHORT_DEFAULT_SEEDS = 200;
+  private static final int SHORT_DEFAULT_SEEDS = 300;
 
   public ScoreRequest {
     flaws = List.copyOf(flaws);

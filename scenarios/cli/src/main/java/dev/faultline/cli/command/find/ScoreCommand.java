@@ -96,7 +96,7 @@ public final class ScoreCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "N",
       description =
-          "the maximum number of seeds per campaign (default: 2000; --short: 200 in the default campaign)")
+          "the maximum number of seeds per campaign (default: 2000; --short: 300 in the default campaign)")
   private @Nullable Integer seeds;
 
   @Option(
