@@ -163,7 +163,30 @@ faultline_forget_profiles() {
   fi
 }
 
-# Sets faultline_options for the command $1, and for the training of the class cache. -Xlog:disable: a
+# Succeeds unless the arguments ask for a time limit or for 10 000 seeds or more.
+faultline_is_short() {
+  faultline_value=
+  for faultline_word; do
+    case $faultline_value=$faultline_word in
+      *=--time | *=--time=* | *=--seeds=*[0-9][0-9][0-9][0-9][0-9]* | --seeds=*[0-9][0-9][0-9][0-9][0-9]*) return 1 ;;
+    esac
+    faultline_value=$faultline_word
+  done
+}
+
+# Adapts the JVM to a campaign or to shrinking. $@: the command and its arguments.
+faultline_tune_campaign() {
+  # Seeds retain little. By default the young generation would grow to gigabytes, to save 1 % of the time.
+  faultline_options="$faultline_options -XX:GCTimeRatio=9"
+  # JIT compilation is most of the cost of a short campaign. With little inlining, and no speculation that the
+  # next seed's settings refute, it takes a third less CPU time; the compiled code is a third slower.
+  if [ "$1" != score ] && faultline_is_short "$@"; then
+    faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=500 -XX:FreqInlineSize=60"
+    faultline_options="$faultline_options -XX:MaxInlineLevel=6 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0"
+  fi
+}
+
+# Sets faultline_options for the command line $@, and for the training of the class cache. -Xlog:disable: a
 # mismatched cache is silently ignored.
 faultline_set_options() {
   faultline_options="-XX:-UsePerfData -Xlog:disable --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true"
@@ -179,6 +202,8 @@ faultline_set_options() {
       if [ "$1" = sweep ] && faultline_cores=$(getconf _NPROCESSORS_ONLN 2>/dev/null); then
         faultline_options="$faultline_options -XX:MaxNewSize=$((48 * faultline_cores))m"
         faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120"
+      else
+        faultline_tune_campaign "$@"
       fi
       ;;
     *)

@@ -6,6 +6,7 @@ import dev.faultline.distribution.Installation.Done;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,6 +127,25 @@ class LauncherTest {
     }
     assertThat(optionsOf(here, "run")).contains("TieredStopAtLevel=1").contains("UseSerialGC");
     assertThat(here.withCache().faultline("fuzz", "raft/calm", "--seeds", "2").exit()).isZero();
+  }
+
+  @Test
+  void onlyShortCampaignsGetLessInlining() throws Exception {
+    Installation here = Installation.in(folder.resolve("here"));
+    String inlining = "-XX:MaxInlineLevel=6";
+    for (String command :
+        List.of("shrink a", "fuzz a", "fuzz a --seeds 9999 --base-seed 1234567 --shrink-time 1m")) {
+      assertThat(optionsOf(here, command)).contains(inlining, "-XX:GCTimeRatio=9");
+    }
+    for (String command :
+        List.of(
+            "score",
+            "fuzz a --time 1h",
+            "fuzz --time=1h a",
+            "fuzz a --seeds 10000",
+            "fuzz a --seeds=1..50000")) {
+      assertThat(optionsOf(here, command)).doesNotContain(inlining).contains("-XX:GCTimeRatio=9");
+    }
   }
 
   @Test

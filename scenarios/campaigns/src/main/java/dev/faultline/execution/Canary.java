@@ -13,6 +13,9 @@ import java.util.List;
  * fingerprints of the two JVMs differ.
  */
 public final class Canary implements AutoCloseable {
+  /** A sample of generated runs is usually done before the C2 compiler would pay off. */
+  private static final List<String> JVM_OPTIONS = List.of("-XX:TieredStopAtLevel=1");
+
   private final DeterminismCheckJvm second;
   private final int runs;
 
@@ -32,7 +35,7 @@ public final class Canary implements AutoCloseable {
   public static Canary start(List<String> program, List<String> files) throws IOException {
     List<String> arguments = new ArrayList<>(program);
     arguments.addAll(files.reversed());
-    return new Canary(DeterminismCheckJvm.start(arguments), files.size());
+    return new Canary(DeterminismCheckJvm.start(JVM_OPTIONS, arguments), files.size());
   }
 
   /** Runs the scenario, and returns its fingerprint, including message contents, as text. */

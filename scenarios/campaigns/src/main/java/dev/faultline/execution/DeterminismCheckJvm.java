@@ -55,10 +55,17 @@ public final class DeterminismCheckJvm implements AutoCloseable {
 
   /** Starts the program in a second JVM with these command-line arguments. */
   static DeterminismCheckJvm start(List<String> arguments) throws IOException {
+    return start(List.of(), arguments);
+  }
+
+  /** Like {@link #start(List)}, with further options for the JVM. */
+  static DeterminismCheckJvm start(List<String> options, List<String> arguments)
+      throws IOException {
     Path errors = Files.createTempFile("faultline-second-jvm-", ".txt");
     List<String> command = new ArrayList<>();
     command.add(System.getProperty("java.home") + File.separator + "bin" + File.separator + "java");
     command.addAll(OTHER_SETTINGS);
+    command.addAll(options);
     command.addAll(Agent.options());
     command.add("-Xmx" + otherHeapMegabytes() + "m");
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN));
@@ -68,8 +75,7 @@ public final class DeterminismCheckJvm implements AutoCloseable {
       VARIABLES_WITH_OPTIONS.forEach(each ->
           builder
               .environment()
-              .computeIfPresent(
-                  each, (name, options) -> COLLECTOR.matcher(options).replaceAll("")));
+              .computeIfPresent(each, (name, value) -> COLLECTOR.matcher(value).replaceAll("")));
       Process process = builder.start();
       return new DeterminismCheckJvm(process, errors);
     } catch (IOException e) {

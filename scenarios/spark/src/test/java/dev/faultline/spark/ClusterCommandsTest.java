@@ -160,6 +160,7 @@ class ClusterCommandsTest {
   @Test
   void aCampaignEndsAfterTenFatalSeeds() throws IOException {
     List<String> command = command("fuzz", Mode.ALWAYS_EXITING, "--seeds=1000000");
+    command.remove("--no-canary");
 
     Output output = onCluster(command);
 
