@@ -163,14 +163,18 @@ faultline_forget_profiles() {
   fi
 }
 
-# Succeeds unless the arguments ask for a time limit or for 10 000 seeds or more.
+# Succeeds unless the arguments ask for a time limit, or --seeds has a number of five digits or more.
 faultline_is_short() {
+  case " $* " in
+    *" --time "* | *" --time="*) return 1 ;;
+  esac
   faultline_value=
   for faultline_word; do
-    case $faultline_value=$faultline_word in
-      *=--time | *=--time=* | *=--seeds=*[0-9][0-9][0-9][0-9][0-9]* | --seeds=*[0-9][0-9][0-9][0-9][0-9]*) return 1 ;;
+    case $faultline_value$faultline_word in
+      --seeds=*[0-9][0-9][0-9][0-9][0-9]*) return 1 ;;
     esac
-    faultline_value=$faultline_word
+    faultline_value=
+    [ "$faultline_word" != --seeds ] || faultline_value=--seeds=
   done
 }
 

@@ -60,7 +60,8 @@ final class UnfinishedOperationAgeLimits {
 
   /** Returns the waiting time from which an operation counts as overdue: far longer than normal. */
   long overdue() {
-    return Math.max(LONG_WAIT, Math.max(2 * firstQuarter.percentile(99), lowerBound()));
+    long p99 = firstQuarter.max() == 0 ? 0 : firstQuarter.percentile(99);
+    return Math.max(LONG_WAIT, Math.max(2 * p99, lowerBound()));
   }
 
   private long typicalLimit() {

@@ -134,7 +134,7 @@ class LauncherTest {
     Installation here = Installation.in(folder.resolve("here"));
     String inlining = "-XX:MaxInlineLevel=6";
     for (String command :
-        List.of("shrink a", "fuzz a", "fuzz a --seeds 9999 --base-seed 1234567 --shrink-time 1m")) {
+        List.of("shrink a", "fuzz a", "fuzz a --seeds=9999 --base-seed=1234567 --shrink-time 1m")) {
       assertThat(optionsOf(here, command)).contains(inlining, "-XX:GCTimeRatio=9");
     }
     for (String command :
