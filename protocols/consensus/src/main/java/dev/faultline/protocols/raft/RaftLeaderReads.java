@@ -20,6 +20,8 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
   private final Answers<RaftMessage> answers;
 
   private long lastTermWithReads;
+  private long examinedTerm;
+  private long examinedTermAtCommit;
 
   sealed interface Read {
     record OfClient(ClientRequest request) implements Read {}
@@ -54,6 +56,15 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
       case Read.OfOperator operator -> rules.knowsCommitted(termAtCommit, state.term());
       case Read.OfFollower follower -> rules.mayTellIndex(termAtCommit, state.term());
     };
+  }
+
+  @Override
+  protected boolean readinessMayHaveChanged() {
+    long termAtCommit = log.termAt(state.commitIndex());
+    boolean changed = termAtCommit != examinedTermAtCommit || state.term() != examinedTerm;
+    examinedTermAtCommit = termAtCommit;
+    examinedTerm = state.term();
+    return changed;
   }
 
   @Override

@@ -17,6 +17,9 @@ public abstract class LeaderReads<R> {
   private final List<R> inRound = new ArrayList<>();
   private long round;
 
+  /** How many of the first waiting reads were not ready when they were last examined. */
+  private int blocked;
+
   public interface Leadership extends Lease.Confirmation {
     /** Returns whether the leader holds a valid lease; always false if leases are disabled. */
     boolean holdsLease();
@@ -43,6 +46,14 @@ public abstract class LeaderReads<R> {
 
   /** Returns whether the leader is up to date enough to serve this read. */
   protected boolean isReady(R read) {
+    return true;
+  }
+
+  /**
+   * Returns whether {@link #isReady(Object)} may answer differently than at the previous call. If
+   * not, waiting reads are not examined again, which would take quadratic time on a stalled leader.
+   */
+  protected boolean readinessMayHaveChanged() {
     return true;
   }
 
@@ -86,7 +97,9 @@ public abstract class LeaderReads<R> {
    * reads.
    */
   private boolean takeReady() {
-    waiting.removeIf(read -> isReady(read) && inRound.add(read));
+    int first = readinessMayHaveChanged() ? 0 : blocked;
+    waiting.subList(first, waiting.size()).removeIf(read -> isReady(read) && inRound.add(read));
+    blocked = waiting.size();
     return !inRound.isEmpty();
   }
 
@@ -107,5 +120,6 @@ public abstract class LeaderReads<R> {
     waiting.forEach(this::refuse);
     inRound.clear();
     waiting.clear();
+    blocked = 0;
   }
 }
