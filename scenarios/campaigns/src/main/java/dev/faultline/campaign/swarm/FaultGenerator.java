@@ -17,13 +17,19 @@ import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws the faults of a scenario: which kinds occur, how often, and for how long. */
-record FaultGenerator(Scene scene, EnvironmentGenerator world, DefaultFuzzRanges usual) {
+/**
+ * Draws the faults of a scenario: which kinds occur, how often, and for how long.
+ *
+ * @param load the rate of the workload, if it has one
+ */
+record FaultGenerator(
+    Scene scene, Optional<Rate> load, EnvironmentGenerator world, DefaultFuzzRanges usual) {
   /** Each seed picks one of these as the probability with which a fault kind is enabled. */
   private static final List<Double> KIND_PROBABILITIES =
       List.of(0.0, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.5);
@@ -148,7 +154,8 @@ record FaultGenerator(Scene scene, EnvironmentGenerator world, DefaultFuzzRanges
   }
 
   private Fault repeated(FaultKind kind, String id, Duration from, Luck luck) {
-    FaultScheduleGenerator timing = new FaultScheduleGenerator(scene, usual, from, kind, luck);
+    FaultScheduleGenerator timing =
+        new FaultScheduleGenerator(scene, load, usual, from, kind, luck);
     Schedule schedule = timing.schedule();
     Effect effect =
         kind.traits()

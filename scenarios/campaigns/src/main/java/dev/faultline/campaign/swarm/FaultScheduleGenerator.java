@@ -41,12 +41,14 @@ final class FaultScheduleGenerator {
 
   /**
    * The upper limit on the number of restarts that one recurring fault causes, multiplied by the
-   * run's length in nanoseconds: 100 restarts in a run of 50 s. Longer runs get fewer restarts,
-   * because each restart replays a log that grows with the run.
+   * run's number of operations. Each restart replays a log that grows with them.
    */
-  private static final double MAX_REPLAY_COST = 5e12;
+  private static final double MAX_REPLAY_COST = 250_000;
 
-  private static final int MIN_RESTART_LIMIT = 50;
+  /** The rate that is assumed at least, because a log can also grow without operations. */
+  private static final double MIN_OPERATIONS_PER_SECOND = 50;
+
+  private static final int MIN_RESTART_LIMIT = 25;
 
   private static final Set<FaultKind> RESTARTING =
       Set.of(FaultKind.CRASH, FaultKind.KILL, FaultKind.STOP, FaultKind.UPGRADE);
@@ -56,17 +58,33 @@ final class FaultScheduleGenerator {
   private final Duration from;
   private final Luck luck;
   private final boolean brief;
-  private final boolean restarts;
+  private final double maxInjections;
 
-  /** Creates the generator for one recurring fault, which starts no earlier than {@code from}. */
+  /**
+   * Creates the generator for one recurring fault, which starts no earlier than {@code from}.
+   *
+   * @param load the rate of the workload, if it has one
+   */
   FaultScheduleGenerator(
-      Scene scene, DefaultFuzzRanges usual, Duration from, FaultKind kind, Luck luck) {
+      Scene scene,
+      Optional<Rate> load,
+      DefaultFuzzRanges usual,
+      Duration from,
+      FaultKind kind,
+      Luck luck) {
     this.scene = scene;
     this.usual = usual;
     this.from = from;
     this.luck = luck;
     this.brief = luck.at("brief").chance(kind.traits().brief());
-    this.restarts = RESTARTING.contains(kind);
+    this.maxInjections =
+        RESTARTING.contains(kind) ? maxRestarts(scene.duration(), load) : MAX_INJECTIONS;
+  }
+
+  private static double maxRestarts(Duration length, Optional<Rate> load) {
+    double perSecond = Math.max(MIN_OPERATIONS_PER_SECOND, load.map(Rate::perSecond).orElse(0.0));
+    double operations = perSecond * length.toNanos() / 1e9;
+    return Math.clamp(MAX_REPLAY_COST / operations, MIN_RESTART_LIMIT, MAX_INJECTIONS);
   }
 
   DurationRange lasts() {
@@ -118,11 +136,7 @@ final class FaultScheduleGenerator {
   }
 
   private double minInterval() {
-    double length = (double) scene.duration().toNanos();
-    return length
-        / (restarts
-            ? Math.clamp(MAX_REPLAY_COST / length, MIN_RESTART_LIMIT, MAX_INJECTIONS)
-            : MAX_INJECTIONS);
+    return scene.duration().toNanos() / maxInjections;
   }
 
   private Duration stability() {

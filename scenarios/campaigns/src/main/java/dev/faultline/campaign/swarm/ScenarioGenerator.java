@@ -29,6 +29,7 @@ import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Healing;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -217,8 +218,9 @@ final class ScenarioGenerator {
       ScenarioDraft draft, EnvironmentGenerator world, Deployment<?> deployment) {
     Scene scene = scene(draft, deployment);
     boolean upgradable = draft.system.upgrade().isPresent();
+    Optional<Rate> load = draft.workload.flatMap(WorkloadSettings::rate);
     FaultGenerator draw =
-        new FaultGenerator(scene, world, DefaultFuzzRanges.of(draft.system.config()));
+        new FaultGenerator(scene, load, world, DefaultFuzzRanges.of(draft.system.config()));
     List<Fault> faults = new ArrayList<>();
     List<FaultKind> kinds = kinds(deployment, upgradable);
     if (draft.recovery == Healing.CORE) {

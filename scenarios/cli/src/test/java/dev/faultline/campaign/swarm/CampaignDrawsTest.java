@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a campaign keeps of its scenario, and what it draws although the scenario omits it. */
 class CampaignDrawsTest {
@@ -105,9 +107,10 @@ class CampaignDrawsTest {
         override, "it", () -> load(PAUSES), load(PAUSES, override), SWARM);
   }
 
-  @Test
-  void longRunsRestartServersLessOftenThanOtherFaultsStrike() {
-    Scenario base = load("system: { protocol: raft }\nfuzz: { duration: 50s }");
+  @ParameterizedTest
+  @CsvSource({"10/s, 500", "100/s, 1000", "1000/s, 2000"})
+  void largeRunsRestartServersLessOftenThanOtherFaultsStrike(String rate, long gapMillis) {
+    Scenario base = load("system: { protocol: raft }\nfuzz: { duration: 50s, rate: " + rate + " }");
     Map<Boolean, Optional<Duration>> shortest =
         LongStream.rangeClosed(1, 300)
             .mapToObj(seed -> SWARM.draw(base, seed))
@@ -122,7 +125,7 @@ class CampaignDrawsTest {
                         rule -> ((FaultRule.Each) rule.schedule()).stability(),
                         Collectors.minBy(Comparator.<Duration>naturalOrder()))));
 
-    assertThat(shortest.get(true)).contains(Duration.ofMillis(500));
+    assertThat(shortest.get(true)).contains(Duration.ofMillis(gapMillis));
     assertThat(shortest.get(false).orElseThrow()).isLessThan(Duration.ofMillis(200));
   }
 
