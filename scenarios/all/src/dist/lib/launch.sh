@@ -163,6 +163,15 @@ faultline_forget_profiles() {
   fi
 }
 
+# Lets `run` start a child JVM with the C2 compiler once it has read a long scenario. Not with the user's own
+# JVM options: an agent or a debugger's port may work only once.
+faultline_offer_long_run() {
+  if [ -z "${FAULTLINE_JAVA_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}" ]; then
+    faultline_value=-XX:TieredStopAtLevel=4,-XX:+IgnoreUnrecognizedVMOptions,-XX:+UnlockDiagnosticVMOptions
+    faultline_options="$faultline_options -Dfaultline.longRunOptions=$faultline_value,-XX:-AOTReplayTraining"
+  fi
+}
+
 # Succeeds unless the arguments ask for a time limit, or --seeds has a number of five digits or more.
 faultline_is_short() {
   case " $* " in
@@ -211,14 +220,14 @@ faultline_set_options() {
       fi
       ;;
     *)
-      # A single run uses one thread and needs fast startup. It ends before the C2 compiler pays off:
-      # a minute takes half the time without it, an hour of virtual time a fifth more. Comparisons and
-      # the short trials of `tolerates` also end before it pays off.
+      # A single run uses one thread and needs fast startup. It usually ends before the C2 compiler
+      # pays off, as do comparisons and the short trials of `tolerates`.
       faultline_collector=-XX:+UseSerialGC
       case "${FAULTLINE_JAVA_OPTS:-}" in
         *-XX:TieredStopAtLevel=4*) faultline_forget_profiles ;; # the user knows that the run is long
         *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1" ;;
       esac
+      faultline_offer_long_run
       ;;
   esac
   case "${FAULTLINE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in

@@ -159,6 +159,48 @@ class LauncherTest {
         .contains("-XX:-AOTReplayTraining");
   }
 
+  @Test
+  void longRunGetsTheSecondCompilerUnlessTheUserSetJvmOptions() throws Exception {
+    Installation here = Installation.in(folder.resolve("here"));
+
+    assertThat(optionsOf(here, "run")).contains("longRunOptions=-XX:TieredStopAtLevel=4,");
+    assertThat(optionsOf(here.with("JAVA_TOOL_OPTIONS", "-Xmx1g"), "run"))
+        .doesNotContain("longRunOptions");
+  }
+
+  @Test
+  void onlyALongRunFromAFileMovesToAChildJvm() throws Exception {
+    // With this option, the child JVM announces itself.
+    String child = "Runtime Environment";
+    Installation here =
+        Installation.in(folder.resolve("here"))
+            .with("FAULTLINE_JAVA_OPTS", "-Dfaultline.longRunOptions=-Xss2m,-showversion");
+    Files.writeString(here.home().resolve("latency.csv"), "latency_ms\n1\n2\n");
+    Files.writeString(
+        here.home().resolve("my run.yaml"),
+        """
+        duration: 2500s
+        system: { protocol: raft, nodes: 3, flaw: R24 }
+        network: { latency: { empirical: { file: %s } } }
+        workload: { clients: 4, rate: 100/s }
+        """
+            .replace("%s", here.home().resolve("latency.csv").toString()));
+
+    Done delegated = here.faultline("run", "my run.yaml", "--no-files");
+    assertThat(delegated.output())
+        .containsOnlyOnce(child)
+        .containsOnlyOnce("latency.csv")
+        .containsOnlyOnce("VIOLATION");
+    assertThat(delegated.exit()).isEqualTo(1);
+
+    assertThat(here.faultline("run", "my run.yaml", "--no-files", "--set=duration=2499s").output())
+        .contains("VIOLATION")
+        .doesNotContain(child);
+    assertThat(here.script("cat 'my run.yaml' | ./faultline run /dev/stdin --no-files").output())
+        .contains("VIOLATION")
+        .doesNotContain(child);
+  }
+
   private static String optionsOf(Installation here, String command) throws Exception {
     return here.script(
             "java_major=25; faultline_set_options " + command + "; echo \"$faultline_options\"")

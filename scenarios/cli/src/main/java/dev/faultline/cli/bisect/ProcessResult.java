@@ -1,5 +1,6 @@
 package dev.faultline.cli.bisect;
 
+import dev.faultline.cli.support.ChildProcessKiller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** The scenario that a command's options select, with its file and the available protocols. */
 public final class ScenarioSource {
@@ -22,8 +23,9 @@ public final class ScenarioSource {
     this.environment = environment;
     this.protocols = options.classPath().protocols();
     this.file = environment.findScenario(options.scenario());
-    Scenario loaded =
-        new ScenarioLoader(protocols, environment::remark).load(file, options.overrides());
+    // The parent JVM has printed the same notes.
+    Consumer<String> notes = LongRunJvm.isChild() ? note -> {} : environment::remark;
+    Scenario loaded = new ScenarioLoader(protocols, notes).load(file, options.overrides());
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
     this.drawn = options.swarm() && !UnmodifiedSeedSelector.includes(seeded, seeded.seed());
     this.scenario = options.swarm() ? new Swarm(protocols).scenario(seeded, seeded.seed()) : seeded;

@@ -6,6 +6,7 @@ import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.LongRunJvm;
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
@@ -87,6 +88,11 @@ public final class RunCommand implements Callable<Integer> {
   public Integer call() {
     checkOptions();
     ScenarioSource source = new ScenarioSource(environment, options);
+    List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
+    return LongRunJvm.delegate(source, arguments).orElseGet(() -> run(source));
+  }
+
+  private int run(ScenarioSource source) {
     Execution execution = source.execution(keepGoing);
     CompletedRun run;
     try {

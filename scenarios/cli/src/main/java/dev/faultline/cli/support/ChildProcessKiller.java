@@ -1,10 +1,10 @@
-package dev.faultline.cli.bisect;
+package dev.faultline.cli.support;
 
 /**
  * Kills a child process and its descendants when this JVM exits. Ctrl-C reaches them anyway, but
  * other signals do not.
  */
-final class ChildProcessKiller {
+public final class ChildProcessKiller {
   private final Thread hook;
 
   private ChildProcessKiller(Thread hook) {
@@ -15,7 +15,7 @@ final class ChildProcessKiller {
    * Installs a shutdown hook that kills the process. A process started during shutdown is cleanup
    * work, and is not killed.
    */
-  static ChildProcessKiller on(Process process) {
+  public static ChildProcessKiller on(Process process) {
     Thread hook = new Thread(() -> end(process));
     try {
       Runtime.getRuntime().addShutdownHook(hook);
@@ -31,7 +31,7 @@ final class ChildProcessKiller {
   }
 
   /** Removes the shutdown hook once the process has ended. */
-  void cancel() {
+  public void cancel() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException ending) {

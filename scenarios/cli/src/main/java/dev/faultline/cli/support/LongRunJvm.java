@@ -1,0 +1,86 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.execution.DeterminismCheckJvm;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.workload.WorkloadSettings;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Delegates a long run to a child JVM with the optimizing compiler (C2).
+ *
+ * <p>The launcher starts {@code run} with C1 only, which is faster for short runs. It cannot tell
+ * the length of a run, and a running JVM cannot enable C2.
+ */
+public final class LongRunJvm {
+  /** The launcher's JVM options for a long run, separated by commas. Without it none is started. */
+  private static final String OPTIONS = "faultline.longRunOptions";
+
+  private static final String CHILD = "faultline.longRun";
+
+  /** The number of operations at which C2 recovers its own cost and that of the second start. */
+  private static final double MIN_OPERATIONS = 250_000;
+
+  private LongRunJvm() {}
+
+  /** Returns whether this JVM was started by {@link #delegate}. */
+  static boolean isChild() {
+    return Boolean.getBoolean(CHILD);
+  }
+
+  /**
+   * Runs the command in a child JVM with this process's streams, if that pays off.
+   *
+   * @return the command's exit code, or empty if the caller must run the command itself
+   */
+  public static OptionalInt delegate(ScenarioSource source, List<String> arguments) {
+    String options = System.getProperty(OPTIONS);
+    if (options == null
+        || isChild()
+        || !isLong(source.scenario())
+        || !isReadableAgain(source.file())) {
+      return OptionalInt.empty();
+    }
+    Process child;
+    try {
+      child = new ProcessBuilder(command(options, arguments)).inheritIO().start();
+    } catch (IOException e) {
+      // This JVM gives the same result, only later.
+      return OptionalInt.empty();
+    }
+    ChildProcessKiller killer = ChildProcessKiller.on(child);
+    int code = child.onExit().join().exitValue();
+    killer.cancel();
+    return OptionalInt.of(code);
+  }
+
+  private static boolean isLong(Scenario scenario) {
+    return scenario
+        .workload()
+        .flatMap(WorkloadSettings::rate)
+        .filter(rate -> scenario.duration().toNanos() / rate.meanNanos() >= MIN_OPERATIONS)
+        .isPresent();
+  }
+
+  /** A pipe has been consumed, and a name such as /dev/fd/3 is valid only in this process. */
+  private static boolean isReadableAgain(Path file) {
+    return Files.isRegularFile(file) && !file.startsWith("/dev") && !file.startsWith("/proc");
+  }
+
+  private static List<String> command(String options, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    // Of two values for one option, the JVM takes the later.
+    command.addAll(List.of(options.split(",")));
+    command.add("-D" + CHILD + "=true");
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), DeterminismCheckJvm.MAIN));
+    command.addAll(arguments);
+    return command;
+  }
+}
