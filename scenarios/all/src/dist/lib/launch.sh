@@ -164,12 +164,16 @@ faultline_forget_profiles() {
 }
 
 # Lets `run` start a child JVM with the C2 compiler once it has read a long scenario. Not with the user's own
-# JVM options: an agent or a debugger's port may work only once.
+# JVM options, except for memory sizes: an agent or a debugger's port may work only once.
 faultline_offer_long_run() {
-  if [ -z "${FAULTLINE_JAVA_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}" ]; then
-    faultline_value=-XX:TieredStopAtLevel=4,-XX:+IgnoreUnrecognizedVMOptions,-XX:+UnlockDiagnosticVMOptions
-    faultline_options="$faultline_options -Dfaultline.longRunOptions=$faultline_value,-XX:-AOTReplayTraining"
-  fi
+  for faultline_word in ${FAULTLINE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
+    case $faultline_word in
+      -Xmx* | -Xms* | -Xss* | -XX:MaxRAMPercentage=*) ;;
+      *) return 0 ;;
+    esac
+  done
+  faultline_value=-XX:TieredStopAtLevel=4,-XX:+IgnoreUnrecognizedVMOptions,-XX:+UnlockDiagnosticVMOptions
+  faultline_options="$faultline_options -Dfaultline.longRunOptions=$faultline_value,-XX:-AOTReplayTraining"
 }
 
 # Succeeds unless the arguments ask for a time limit, or --seeds has a number of five digits or more.

@@ -160,21 +160,24 @@ class LauncherTest {
   }
 
   @Test
-  void longRunGetsTheSecondCompilerUnlessTheUserSetJvmOptions() throws Exception {
+  void longRunGetsTheSecondCompilerUnlessTheUserSetOtherJvmOptionsThanMemorySizes()
+      throws Exception {
     Installation here = Installation.in(folder.resolve("here"));
 
-    assertThat(optionsOf(here, "run")).contains("longRunOptions=-XX:TieredStopAtLevel=4,");
-    assertThat(optionsOf(here.with("JAVA_TOOL_OPTIONS", "-Xmx1g"), "run"))
+    assertThat(optionsOf(here.with("FAULTLINE_JAVA_OPTS", "-Xmx4g"), "run"))
+        .contains("longRunOptions=-XX:TieredStopAtLevel=4,");
+    assertThat(optionsOf(here.with("JAVA_TOOL_OPTIONS", "-Xmx4g -javaagent:a.jar"), "run"))
         .doesNotContain("longRunOptions");
   }
 
   @Test
   void onlyALongRunFromAFileMovesToAChildJvm() throws Exception {
-    // With this option, the child JVM announces itself.
-    String child = "Runtime Environment";
+    String child = "-XX:TieredStopAtLevel=4";
     Installation here =
         Installation.in(folder.resolve("here"))
-            .with("FAULTLINE_JAVA_OPTS", "-Dfaultline.longRunOptions=-Xss2m,-showversion");
+            .with(
+                "FAULTLINE_JAVA_OPTS",
+                "-Dfaultline.longRunOptions=" + child + ",-XX:+PrintCommandLineFlags");
     Files.writeString(here.home().resolve("latency.csv"), "latency_ms\n1\n2\n");
     Files.writeString(
         here.home().resolve("my run.yaml"),
@@ -196,7 +199,7 @@ class LauncherTest {
     assertThat(here.faultline("run", "my run.yaml", "--no-files", "--set=duration=2499s").output())
         .contains("VIOLATION")
         .doesNotContain(child);
-    assertThat(here.script("cat 'my run.yaml' | ./faultline run /dev/stdin --no-files").output())
+    assertThat(here.script("./faultline run /dev/fd/3 --no-files 3<'my run.yaml'").output())
         .contains("VIOLATION")
         .doesNotContain(child);
   }

@@ -53,7 +53,7 @@ public final class SparkBenchmark {
       spark.startWorker();
       SparkBenchmark benchmark = new SparkBenchmark(folder, spark);
       switch (arguments[1]) {
-        case "throughput" -> benchmark.throughput(seeds.orElse(1_200L));
+        case "throughput" -> benchmark.throughput(seeds.orElse(4_000L));
         case "overhead" -> benchmark.overhead();
         case "memory" -> benchmark.memory(seeds.orElse(1_000_000L));
         default -> throw new IllegalArgumentException("expected throughput, overhead or memory");
@@ -69,7 +69,8 @@ public final class SparkBenchmark {
     List<String> command = campaigns(raft, seeds, "first", "second", "third");
     List<String> local = new ArrayList<>(List.of(LocalSpark.ROOT.resolve("faultline").toString()));
     local.addAll(command);
-    local.add("--jobs=2");
+    // With a time limit, the launcher tunes the JVM for a long campaign, like the workers.
+    local.addAll(List.of("--jobs=2", "--time=24h"));
     List<Long> alone = wallMillis(new ProcessBuilder(local).directory(folder.toFile()));
     List<Long> cluster = wallMillis(submit(DEFAULT_OPTIONS, command));
     System.out.printf(Locale.ROOT, "--jobs 2:    %s ms for %d seeds each%n", alone, seeds);

@@ -50,8 +50,9 @@ public abstract class LeaderReads<R> {
   }
 
   /**
-   * Returns whether {@link #isReady(Object)} may answer differently than at the previous call. If
-   * not, waiting reads are not examined again, which would take quadratic time on a stalled leader.
+   * Returns whether {@link #isReady(Object)} may answer differently than when this method was last
+   * called. If not, waiting reads are not examined again, which would take quadratic time on a
+   * stalled leader.
    */
   protected boolean readinessMayHaveChanged() {
     return true;

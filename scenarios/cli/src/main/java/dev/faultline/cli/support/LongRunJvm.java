@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Delegates a long run to a child JVM with the optimizing compiler (C2).
@@ -21,7 +22,11 @@ public final class LongRunJvm {
   /** The launcher's JVM options for a long run, separated by commas. Without it none is started. */
   private static final String OPTIONS = "faultline.longRunOptions";
 
-  private static final String CHILD = "faultline.longRun";
+  /** Set in the child JVM, to the process id of its parent. */
+  private static final String PARENT = "faultline.parent";
+
+  /** The exit code after SIGKILL, which is also what the kernel's OOM killer sends. */
+  private static final int KILLED = 137;
 
   /** The number of operations at which C2 recovers its own cost and that of the second start. */
   private static final double MIN_OPERATIONS = 250_000;
@@ -30,7 +35,7 @@ public final class LongRunJvm {
 
   /** Returns whether this JVM was started by {@link #delegate}. */
   static boolean isChild() {
-    return Boolean.getBoolean(CHILD);
+    return Long.getLong(PARENT) != null;
   }
 
   /**
@@ -38,12 +43,14 @@ public final class LongRunJvm {
    *
    * @return the command's exit code, or empty if the caller must run the command itself
    */
-  public static OptionalInt delegate(ScenarioSource source, List<String> arguments) {
+  public static OptionalInt delegate(
+      CliEnvironment environment, ScenarioSource source, List<String> arguments) {
+    if (isChild()) {
+      haltWithParent();
+      return OptionalInt.empty();
+    }
     String options = System.getProperty(OPTIONS);
-    if (options == null
-        || isChild()
-        || !isLong(source.scenario())
-        || !isReadableAgain(source.file())) {
+    if (options == null || !isLong(source.scenario()) || !isReadableAgain(source.file())) {
       return OptionalInt.empty();
     }
     Process child;
@@ -56,7 +63,21 @@ public final class LongRunJvm {
     ChildProcessKiller killer = ChildProcessKiller.on(child);
     int code = child.onExit().join().exitValue();
     killer.cancel();
+    if (code == KILLED) {
+      environment.complain("faultline: the JVM of the run was killed, perhaps for lack of memory");
+    }
     return OptionalInt.of(code);
+  }
+
+  /** After SIGKILL, the parent cannot end its child. */
+  private static void haltWithParent() {
+    Runnable halt = () -> Runtime.getRuntime().halt(KILLED);
+    ProcessHandle.of(Long.getLong(PARENT))
+        .ifPresentOrElse(
+            parent -> {
+              var unused = parent.onExit().thenRun(halt);
+            },
+            halt);
   }
 
   private static boolean isLong(Scenario scenario) {
@@ -69,7 +90,8 @@ public final class LongRunJvm {
 
   /** A pipe has been consumed, and a name such as /dev/fd/3 is valid only in this process. */
   private static boolean isReadableAgain(Path file) {
-    return Files.isRegularFile(file) && !file.startsWith("/dev") && !file.startsWith("/proc");
+    return Files.isRegularFile(file)
+        && Stream.of("/dev/fd", "/dev/stdin", "/proc").noneMatch(file::startsWith);
   }
 
   private static List<String> command(String options, List<String> arguments) {
@@ -78,9 +100,10 @@ public final class LongRunJvm {
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     // Of two values for one option, the JVM takes the later.
     command.addAll(List.of(options.split(",")));
-    command.add("-D" + CHILD + "=true");
+    command.add("-D" + PARENT + "=" + ProcessHandle.current().pid());
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), DeterminismCheckJvm.MAIN));
-    command.addAll(arguments);
+    // Argument files have been expanded, so a remaining @ is literal and must be escaped.
+    arguments.forEach(each -> command.add(each.startsWith("@") ? "@" + each : each));
     return command;
   }
 }

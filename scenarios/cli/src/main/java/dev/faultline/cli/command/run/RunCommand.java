@@ -89,7 +89,7 @@ public final class RunCommand implements Callable<Integer> {
     checkOptions();
     ScenarioSource source = new ScenarioSource(environment, options);
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
-    return LongRunJvm.delegate(source, arguments).orElseGet(() -> run(source));
+    return LongRunJvm.delegate(environment, source, arguments).orElseGet(() -> run(source));
   }
 
   private int run(ScenarioSource source) {
