@@ -45,7 +45,7 @@ class ScoresTest {
           Map.entry("paxos", WITH_CIRCUMSTANCES),
           Map.entry("primary-backup", WITH_CIRCUMSTANCES),
           Map.entry("raft", WITH_CIRCUMSTANCES),
-          // A clock jump breaks Redlock in one seed of 170.
+          // Few seeds have a clock jump at the moment that breaks Redlock.
           Map.entry("redlock", "--default-only --seeds 400"),
           Map.entry("three-phase-commit", WITH_CIRCUMSTANCES));
 
