@@ -313,6 +313,26 @@ class DiskDamageTest {
   }
 
   @Test
+  @DisplayName("a sync stores the record that preceded it, not one that replaced it meanwhile")
+  void replacedDuringASync() {
+    Set<String> outcomes = new TreeSet<>();
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Stage stage = new Stage();
+      Simulation simulation = stage.play(new Runs().seed(seed).disk(settings(0, false, true)));
+      Journal<String> journal = stage.context("n1").disk().journal("log");
+      journal.append("synced");
+      stage.context("n1").disk().sync(() -> {});
+      journal.truncate(0);
+      journal.append("unsynced");
+      simulation.runUntil(Duration.ofMillis(2));
+      simulation.crash(N1);
+      simulation.restart(N1);
+      outcomes.add(String.join(" ", read(stage.context("n1").disk().journal("log"))));
+    }
+    assertThat(outcomes).containsExactlyInAnyOrder("synced", "", "unsynced");
+  }
+
+  @Test
   @DisplayName("after each of many crashes, a journal shows exactly what is durable")
   void repeatedCrashes() {
     for (long seed = 0; seed < SEEDS; seed++) {

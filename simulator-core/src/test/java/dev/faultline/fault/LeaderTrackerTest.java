@@ -45,6 +45,14 @@ class LeaderTrackerTest {
   }
 
   @Test
+  void aCrashOutsideALeadershipDoesNotChangeIt() {
+    leaders.becameLeader(N1, 1, 10);
+    leaders.stepsDown(N1, 20);
+    assertThat(leaders.spans(List.of(stop("crash", N1, 5), stop("crash", N1, 40)), 100))
+        .containsExactly(new LeaderSpan(N1, 1, 10, 20));
+  }
+
+  @Test
   @DisplayName("two leaders of one term are both told")
   void twoOfOneTerm() {
     leaders.becameLeader(N1, 3, 10);

@@ -50,4 +50,14 @@ class LatenciesTest {
     assertThat(read).isEqualTo(of(5, 7_000_000_000L)).isEqualTo(merged);
     assertThat(merged.count()).isEqualTo(2);
   }
+
+  @Test
+  void clearingDiscardsTheQuantilesOfManyValues() {
+    Latencies latencies = of(new long[5_000]);
+
+    latencies.clear();
+    latencies.add(900);
+
+    assertThat(latencies.percentile(50)).isEqualTo(900);
+  }
 }

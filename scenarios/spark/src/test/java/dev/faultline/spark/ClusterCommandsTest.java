@@ -99,6 +99,13 @@ class ClusterCommandsTest {
   }
 
   @Test
+  void aFatalSeedCountsTowardsStopAfter() throws IOException {
+    List<String> command = command("fuzz", Mode.ALWAYS_EXITING, "--seeds=3", "--stop-after=1");
+
+    assertThat(onCluster(command).campaign().at("/findings")).hasSize(1);
+  }
+
+  @Test
   void aTimeLimitCountsConsecutiveSeeds() throws IOException {
     JsonNode campaign = onCluster(command("fuzz", Mode.SOUND, "--time=2s")).campaign();
 

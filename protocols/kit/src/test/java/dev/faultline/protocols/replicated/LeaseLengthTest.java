@@ -20,4 +20,14 @@ class LeaseLengthTest {
     assertThat(Lease.length(Duration.ofDays(1000).plusNanos(1), Drift.NONE))
         .isEqualTo(Duration.ofDays(1000).plusNanos(1));
   }
+
+  @Test
+  void aTimeoutOfSeveralSecondsDoesNotOverflow() {
+    for (long millis = 300; millis <= 30_000; millis += 300) {
+      Duration timeout = Duration.ofMillis(millis);
+
+      assertThat(Lease.length(timeout, Drift.NONE)).isEqualTo(timeout);
+      assertThat(Lease.length(timeout, Drift.parse("50%"))).isEqualTo(timeout.dividedBy(3));
+    }
+  }
 }

@@ -98,6 +98,17 @@ class SwarmTest {
         .containsOnly(Duration.ofSeconds(40));
   }
 
+  @Test
+  void aRunWithFewOperationsIsNotLengthened() throws IOException {
+    List<Scenario> unlimited = swarmOf(FIVE + "fuzz: { rate: 1/s, keep: [checks] }\n");
+
+    assertThat(swarmOf(FIVE + "fuzz: { rate: 1/s }\n"))
+        .zipSatisfy(
+            unlimited,
+            (limited, drawn) ->
+                assertThat(limited.duration()).isLessThanOrEqualTo(drawn.duration()));
+  }
+
   /** Nobody can be cut off from it. */
   @Test
   void aServerMayBeAlone() throws IOException {
@@ -238,6 +249,7 @@ class SwarmTest {
       fresh.add(Math.round(100 * workload.keys().count() / operations));
     }
     assertThat(fresh).allMatch(percent -> percent >= 15).anyMatch(percent -> percent >= 300);
+    assertThat(fresh).as("keys of shortened runs").allMatch(percent -> percent <= 400);
   }
 
   @Test

@@ -124,6 +124,22 @@ class RangeSchedulerTest {
   }
 
   @Test
+  void theEarliestTroubleIsUnexplainedOnceItsSeedIsCounted() throws IOException {
+    cluster =
+        request ->
+            (request.has(2) || request.has(7)) && !request.hasOwnJvm()
+                ? answer(Answer.of(Answer.Trouble.of(0, "ran out of memory", true)))
+                : ANSWER;
+
+    scheduler.next();
+    assertThat(reportedLost).contains(new Range(7, 1));
+    assertThat(scheduler.unexplained()).isEmpty();
+
+    assertThat(drainFrom(1)).isEmpty();
+    assertThat(scheduler.unexplained()).map(Fatal::position).contains(2L);
+  }
+
+  @Test
   void aSeedThatWaitsIsBlamedOnlyIfItAlsoWaitsInItsOwnJvm() throws IOException {
     RangeResult.HangSite site =
         new RangeResult.HangSite(Hang.Code.HANDLER, Hang.Cause.WAITS, 0, 0, "");
@@ -142,7 +158,7 @@ class RangeSchedulerTest {
   @Test
   void aRepeatedRangeCancelsAllOthersAndRunsAlone() throws IOException {
     while (running.isEmpty()) {
-      scheduler.next();
+      assertThat(scheduler.next()).isPresent();
     }
     int before = submitted;
 

@@ -226,6 +226,25 @@ class InvariantsTest {
     }
 
     @Test
+    void differentCommandsOfOneTerm() {
+      harness.sees("n1", new Applied(1, 1, NO_OP)).sees("n2", new Applied(1, 1, WRITE));
+      harness.finds(
+          "n1 and n2 applied different entries at 1",
+          new Applied(1, 1, NO_OP),
+          new Applied(1, 1, WRITE));
+    }
+
+    @Test
+    void sameEntriesOfALongLog() {
+      for (String node : List.of("n1", "n2")) {
+        for (int index = 1; index <= 300; index++) {
+          harness.sees(node, new Applied(index, index, NO_OP));
+        }
+      }
+      harness.findsNothing();
+    }
+
+    @Test
     void leftOut() {
       harness.sees("n1", new Applied(1, 1, NO_OP), new Applied(3, 1, NO_OP));
       harness.finds("n1 applied entry 3 after entry 1", new Applied(3, 1, NO_OP));
