@@ -59,9 +59,10 @@ final class DefaultFuzzScoreTable {
   private void flaws() {
     text.paragraph(
         "*Matters*: the share of seeds in which the flawed rule decides otherwise than the",
-        "correct one, or acts. *Caught*: how many of those runs fail. Then seeds until the first",
-        "failure. *CPU*: the median CPU time to generate and run these seeds, without garbage",
-        "collection and JIT compilation. All seeds are generated; none runs the scenario as written.");
+        "correct one, or acts. *Caught*: the share that fails in a sample of those runs. Then seeds",
+        "until the first failure. *CPU*: the median CPU time to generate and run these seeds, without",
+        "garbage collection and JIT compilation. All seeds are generated; none runs the scenario as",
+        "written. Of two middle values, a median is the lower.");
     text.row("flaw", "matters", "caught", "median", "least", "most", "missed", "CPU", "found by");
     text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "--:", "---");
     score.tallies().forEach(this::flaw);
