@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class LauncherTest {
   private static final String SCENARIO = "scenarios/library/raft/minority-partition.yaml";
+  private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
   private static final String ESCAPE = "\u001b";
 
   @TempDir private Path folder;
@@ -172,36 +173,57 @@ class LauncherTest {
 
   @Test
   void onlyALongRunFromAFileMovesToAChildJvm() throws Exception {
-    String child = "-XX:TieredStopAtLevel=4";
-    Installation here =
-        Installation.in(folder.resolve("here"))
-            .with(
-                "FAULTLINE_JAVA_OPTS",
-                "-Dfaultline.longRunOptions=" + child + ",-XX:+PrintCommandLineFlags");
-    Files.writeString(here.home().resolve("latency.csv"), "latency_ms\n1\n2\n");
-    Files.writeString(
-        here.home().resolve("my run.yaml"),
-        """
-        duration: 2500s
-        system: { protocol: raft, nodes: 3, flaw: R24 }
-        network: { latency: { empirical: { file: %s } } }
-        workload: { clients: 4, rate: 100/s }
-        """
-            .replace("%s", here.home().resolve("latency.csv").toString()));
+    Installation here = withLongRun();
 
-    Done delegated = here.faultline("run", "my run.yaml", "--no-files");
+    Done delegated = here.faultline("run", "@@my run.yaml", "--no-files");
     assertThat(delegated.output())
-        .containsOnlyOnce(child)
+        .containsOnlyOnce(BOTH_COMPILERS)
         .containsOnlyOnce("latency.csv")
         .containsOnlyOnce("VIOLATION");
     assertThat(delegated.exit()).isEqualTo(1);
 
-    assertThat(here.faultline("run", "my run.yaml", "--no-files", "--set=duration=2499s").output())
-        .contains("VIOLATION")
-        .doesNotContain(child);
-    assertThat(here.script("./faultline run /dev/fd/3 --no-files 3<'my run.yaml'").output())
-        .contains("VIOLATION")
-        .doesNotContain(child);
+    for (String command :
+        List.of(
+            "./faultline run './@my run.yaml' --set duration=2499s",
+            "cat '@my run.yaml' | ./faultline run /dev/stdin",
+            "3<'@my run.yaml' ./faultline run /dev/fd/3")) {
+      assertThat(here.script(command + " --no-files").output())
+          .as(command)
+          .contains("VIOLATION")
+          .doesNotContain(BOTH_COMPILERS);
+    }
+  }
+
+  @Test
+  void theChildJvmOfALongRunEndsWhenItsParentIsKilled() throws Exception {
+    // The first line is the child's; cat returns when the child has closed the pipe.
+    String script =
+        """
+        sh -c 'echo $$ >pid; exec ./faultline run "./@my run.yaml" --no-files --set system.flaw=none' |
+          { read -r line; echo "$line"; kill -9 "$(cat pid)"; cat; }
+        """;
+
+    assertThat(withLongRun().script(script).output())
+        .contains(BOTH_COMPILERS)
+        .doesNotContain("simulated");
+  }
+
+  /** Installs a long scenario that fails at once, and makes a child JVM print its options. */
+  private Installation withLongRun() throws IOException {
+    Installation here = Installation.in(folder.resolve("here"));
+    Path latencies = Files.writeString(here.home().resolve("latency.csv"), "latency_ms\n1\n2\n");
+    Files.writeString(
+        here.home().resolve("@my run.yaml"),
+        """
+        duration: 2500s
+        system: { protocol: raft, nodes: 3, flaw: R24 }
+        network: { latency: { empirical: { file: LATENCIES } } }
+        workload: { clients: 4, rate: 100/s }
+        """
+            .replace("LATENCIES", latencies.toString()));
+    return here.with(
+        "FAULTLINE_JAVA_OPTS",
+        "-Dfaultline.longRunOptions=" + BOTH_COMPILERS + ",-XX:+PrintCommandLineFlags");
   }
 
   private static String optionsOf(Installation here, String command) throws Exception {

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A campaign that ends between starting its canary and comparing with it leaves nothing behind. */
+@Tag("system")
 @Isolated("looks at the child processes of this JVM")
 class CanaryCleanupTest {
   private static final Protocols PROTOCOLS = Protocols.installed();

@@ -72,7 +72,7 @@ public final class LongRunJvm {
   /** After SIGKILL, the parent cannot end its child. */
   private static void haltWithParent() {
     Runnable halt = () -> Runtime.getRuntime().halt(KILLED);
-    ProcessHandle.of(Long.getLong(PARENT))
+    ProcessHandle.of(Long.getLong(PARENT, 0))
         .ifPresentOrElse(
             parent -> {
               var unused = parent.onExit().thenRun(halt);
