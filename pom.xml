@@ -119,6 +119,11 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>protocols-services</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -22,6 +22,7 @@
     <module>coordination</module>
     <module>storage</module>
     <module>balancing</module>
+    <module>services</module>
     <module>all</module>
   </modules>
 

@@ -38,5 +38,9 @@
       <groupId>dev.faultline</groupId>
       <artifactId>protocols-balancing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>protocols-services</artifactId>
+    </dependency>
   </dependencies>
 </project>

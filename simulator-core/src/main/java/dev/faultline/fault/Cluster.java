@@ -1,6 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.node.Machine;
+import dev.faultline.node.SimulatedContainer;
 import dev.faultline.order.Order;
 import dev.faultline.trace.Membership;
 import dev.faultline.values.NodeId;
@@ -42,6 +43,12 @@ public final class Cluster {
 
   private @Nullable Machine<?> administrator;
 
+  /** The nodes beside servers and clients in a system that runs containers, such as controllers. */
+  private final List<NodeId> infrastructure = new ArrayList<>();
+
+  private @Nullable Machine<?> operator;
+  private final ContainerGroups containers = new ContainerGroups();
+
   /** The nodes that have been leader, the most recently elected last. */
   private final List<NodeId> leaders = new ArrayList<>();
 
@@ -63,6 +70,69 @@ public final class Cluster {
   public void addAdministrator(Machine<?> machine) {
     add(machine);
     administrator = machine;
+  }
+
+  /** Adds a node such as a controller, which is neither a server nor a client. */
+  public void addInfrastructure(Machine<?> machine) {
+    add(machine);
+    infrastructure.add(machine.id());
+  }
+
+  /** Adds the node that executes rollouts and drains. */
+  public void addOperator(Machine<?> machine) {
+    addInfrastructure(machine);
+    operator = machine;
+  }
+
+  /** Declares a group of containers, whose members are named {@code group-1} onwards. */
+  public void addContainerGroup(NodeId group) {
+    containers.declare(group);
+  }
+
+  /** Adds a container that a host has created. It is not among {@link #all}. */
+  public void addContainer(SimulatedContainer<?> container) {
+    byName.put(container.machine().id(), container.machine());
+    containers.add(container);
+  }
+
+  ContainerGroups containers() {
+    return containers;
+  }
+
+  List<NodeId> infrastructure() {
+    return infrastructure;
+  }
+
+  /** Returns the machine that executes rollouts and drains; throws if the system has none. */
+  Machine<?> operator() {
+    if (operator == null) {
+      throw new IllegalArgumentException("the system runs no containers");
+    }
+    return operator;
+  }
+
+  /** Throws unless this names a node, a container group, or a container that may be created. */
+  public void requireKnown(NodeId name) {
+    if (!containers.covers(name)) {
+      get(name);
+    }
+  }
+
+  /** Returns false for a container that has not been created yet, or has been removed. */
+  boolean exists(NodeId name) {
+    Machine<?> machine = byName.get(name);
+    return machine == null
+        ? !containers.covers(name) || containers.isGroup(name)
+        : !(machine.container() instanceof SimulatedContainer<?> own && own.isRemoved());
+  }
+
+  /** Returns the machines of these names; a container group stands for its current members. */
+  List<Machine<?>> machines(List<NodeId> names) {
+    List<Machine<?>> found = new ArrayList<>();
+    for (NodeId name : names) {
+      found.addAll(containers.isGroup(name) ? containers.members(name) : List.of(get(name)));
+    }
+    return found;
   }
 
   private void add(Machine<?> machine) {
@@ -88,10 +158,18 @@ public final class Cluster {
   /** Returns the nodes of a group in order; throws if there is no such group. */
   List<NodeId> group(String name) {
     Group group = groups.get(name);
+    if (group == null && operator != null && containers.isGroup(NodeId.of(name))) {
+      return containers.members(NodeId.of(name)).stream().<NodeId>map(Machine::id).toList();
+    }
     if (group == null && !name.equals(Target.Group.CLIENTS)) {
       throw new IllegalArgumentException("there is no group " + name);
     }
     return group == null ? clients : group.nodes();
+  }
+
+  /** Returns whether a name is that of an infrastructure node, a container or a container group. */
+  boolean isOrchestrated(NodeId name) {
+    return infrastructure.contains(name) || containers.covers(name);
   }
 
   /** Returns whether any of these nodes is in a group with too few nodes up to make progress. */
@@ -205,7 +283,7 @@ public final class Cluster {
     return servers.stream().filter(Machine::isUp).toList();
   }
 
-  /** Returns all machines, by name. */
+  /** Returns all machines except containers, by name. */
   public Iterable<Machine<?>> all() {
     return machines.values();
   }

@@ -5,6 +5,7 @@ import dev.faultline.fault.Effects.Undo;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.MessageRule.Interference;
 import dev.faultline.node.Machine;
+import dev.faultline.order.Release;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
@@ -78,7 +79,7 @@ public sealed interface Effect {
    * @param world the operations available on the simulated world
    * @param nodes the resolved targets
    * @param whenOver called from a handler with a note on the outcome if the effect ends by itself,
-   *     which only admin commands do
+   *     which only admin commands and rollouts do
    * @return the action that ends the effect
    */
   Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver);
@@ -262,7 +263,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.each(nodes, Machine::pause, Machine::resume);
+      return world.pause(nodes);
     }
   }
 
@@ -483,6 +484,62 @@ public sealed interface Effect {
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
       return world.stop(nodes, Machine::upgrade);
+    }
+  }
+
+  /** Makes containers fail a share of their requests, while they still pass their probes. */
+  record Errors(Target target, Share share) implements Effect {
+    @Override
+    public String kind() {
+      return "errors";
+    }
+
+    @Override
+    public String label(String names) {
+      return share + " errors " + names;
+    }
+
+    @Override
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+      return world.errors(nodes, share);
+    }
+  }
+
+  /**
+   * Deploys a version of a service. The fault ends by itself once a version without defects has
+   * replaced all others; if it ends in any other way, the version is rolled back.
+   */
+  record Rollout(NodeId service, Release release) implements Effect {
+    @Override
+    public String kind() {
+      return "rollout";
+    }
+
+    @Override
+    public String label(String names) {
+      List<String> defects = release.defects();
+      return "rollout "
+          + service
+          + (defects.isEmpty() ? "" : " (" + String.join(", ", defects) + ")");
+    }
+
+    @Override
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+      return world.operate(
+          kind(), operator -> operator.rollOut(service, release, () -> whenOver.accept("")));
+    }
+  }
+
+  /** Cordons hosts and evicts their containers; the hosts are uncordoned when the fault ends. */
+  record Drain(Target target) implements Effect {
+    @Override
+    public String kind() {
+      return "drain";
+    }
+
+    @Override
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+      return world.operate(kind(), operator -> operator.drain(nodes));
     }
   }
 

@@ -5,6 +5,8 @@ import dev.faultline.engine.Engine;
 import dev.faultline.network.Network;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
+import dev.faultline.node.SimulatedContainer;
+import dev.faultline.order.Operator;
 import dev.faultline.order.Order;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
@@ -17,6 +19,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -76,16 +79,59 @@ final class Effects {
     }
   }
 
-  /** Applies {@code begin} to each machine now, and {@code end} when the fault ends. */
+  /**
+   * Applies {@code begin} to each machine now, and {@code end} when the fault ends. For a container
+   * group, this includes the containers that are created in between.
+   */
   Undo each(List<NodeId> nodes, Consumer<Machine<?>> begin, ObjLongConsumer<Machine<?>> end) {
-    nodes.forEach(node -> begin.accept(cluster.get(node)));
-    return cause -> nodes.forEach(node -> end.accept(cluster.get(node), cause));
+    List<Machine<?>> hit = cluster.machines(nodes);
+    hit.forEach(begin);
+    ContainerGroups groups = cluster.containers();
+    List<Runnable> subscriptions =
+        nodes.stream()
+            .filter(groups::isGroup)
+            .map(group -> groups.follow(group, begin.andThen(hit::add)))
+            .toList();
+    return cause -> {
+      subscriptions.forEach(Runnable::run);
+      hit.forEach(machine -> end.accept(machine, cause));
+    };
+  }
+
+  /** Pauses machines. In a container it is the process that hangs, so a restart ends the pause. */
+  Undo pause(List<NodeId> nodes) {
+    List<LongConsumer> resumptions = new ArrayList<>();
+    for (Machine<?> machine : cluster.machines(nodes)) {
+      if (machine.container() instanceof SimulatedContainer<?> container) {
+        resumptions.add(container.hang());
+      } else {
+        machine.pause();
+        resumptions.add(machine::resume);
+      }
+    }
+    return cause -> resumptions.forEach(resume -> resume.accept(cause));
+  }
+
+  /** Makes containers fail a share of their requests. */
+  Undo errors(List<NodeId> nodes, Share share) {
+    if (!nodes.stream().allMatch(cluster.containers()::covers)) {
+      return undo(cause -> {}, () -> "it hit no pod");
+    }
+    return each(
+        nodes,
+        machine -> Objects.requireNonNull(machine.container()).injectErrors(share),
+        (machine, cause) -> Objects.requireNonNull(machine.container()).endErrors(share));
+  }
+
+  /** Issues a command to the operator; {@code begin} returns the action that reverts it. */
+  Undo operate(String kind, Function<Operator, Runnable> begin) {
+    return new OperatorCommand(engine, cluster.operator(), kind, begin);
   }
 
   /** Makes a disk fault report {@code idle} unless it raised the counter {@code disturbed}. */
   Undo onDisks(
       List<NodeId> nodes, ToLongFunction<SimulatedDisk> disturbed, String idle, Undo undo) {
-    List<SimulatedDisk> disks = nodes.stream().map(node -> cluster.get(node).disk()).toList();
+    List<SimulatedDisk> disks = cluster.machines(nodes).stream().map(Machine::disk).toList();
     LongSupplier count = () -> disks.stream().mapToLong(disturbed).sum();
     long before = count.getAsLong();
     return new Undo() {
@@ -107,8 +153,8 @@ final class Effects {
   /** Damages a random fraction of the durable records on the nodes' disks. */
   Undo rot(List<NodeId> nodes, Share share) {
     boolean damaged = false;
-    for (NodeId node : nodes) {
-      damaged |= cluster.get(node).disk().rot(share);
+    for (Machine<?> machine : cluster.machines(nodes)) {
+      damaged |= machine.disk().rot(share);
     }
     String idle = damaged ? "" : "nothing was damaged";
     return undo(cause -> {}, () -> idle);
@@ -173,11 +219,21 @@ final class Effects {
 
   /** Stops nodes with the given action, and keeps them down until the returned handle is run. */
   Undo holdDown(List<NodeId> nodes, Consumer<Machine<?>> end) {
-    for (NodeId node : nodes) {
-      end.accept(cluster.get(node));
-      heldDown.merge(node, 1, Integer::sum);
-    }
-    return cause -> nodes.forEach(node -> release(node, cause));
+    return each(
+        nodes,
+        machine -> {
+          end.accept(machine);
+          heldDown.merge(machine.id(), 1, Integer::sum);
+          if (machine.container() instanceof SimulatedContainer<?> container) {
+            container.hold();
+          }
+        },
+        (machine, cause) -> {
+          if (machine.container() instanceof SimulatedContainer<?> container) {
+            container.release();
+          }
+          release(machine.id(), cause);
+        });
   }
 
   private void release(NodeId node, long cause) {
@@ -240,15 +296,17 @@ final class Effects {
   /** Sets the drift of the nodes' clocks; of several active faults, the newest one applies. */
   Undo drift(List<NodeId> nodes, Drift drift) {
     DriftEntry entry = new DriftEntry(drift);
-    for (NodeId node : nodes) {
-      Machine<?> machine = cluster.get(node);
-      drifts
-          .computeIfAbsent(
-              node, n -> new ArrayList<>(List.of(new DriftEntry(machine.clock().drift()))))
-          .add(entry);
-      machine.drift(drift);
-    }
-    return cause -> nodes.forEach(node -> endDrift(node, entry));
+    return each(
+        nodes,
+        machine -> {
+          drifts
+              .computeIfAbsent(
+                  machine.id(),
+                  n -> new ArrayList<>(List.of(new DriftEntry(machine.clock().drift()))))
+              .add(entry);
+          machine.drift(drift);
+        },
+        (machine, cause) -> endDrift(machine.id(), entry));
   }
 
   private void endDrift(NodeId node, DriftEntry entry) {

@@ -140,10 +140,13 @@ public final class FaultInjector {
 
   /** Checks that the effect's nodes and groups exist, and that the system supports the effect. */
   void requireKnown(Effect effect) {
-    effect.named().forEach(cluster::get);
+    effect.named().forEach(cluster::requireKnown);
     NodeReferences.group(effect).ifPresent(cluster::group);
     if (effect instanceof Effect.Order) {
       cluster.administrator();
+    }
+    if (effect instanceof Effect.Rollout || effect instanceof Effect.Drain) {
+      cluster.operator();
     }
     if (effect instanceof Effect.Upgrade) {
       cluster.servers().forEach(Machine::requireUpgrade);
@@ -159,6 +162,7 @@ public final class FaultInjector {
         action.effect() instanceof Effect.Pause
             || (action.effect().keepsDown() && !action.effect().kind().equals("wipe"));
     return cluster.isServer(reporter)
+            || cluster.containers().covers(reporter)
             || (stops
                 && cluster.hasGroups()
                 && cluster.group(Target.Group.CLIENTS).contains(reporter))
@@ -409,7 +413,8 @@ public final class FaultInjector {
       boolean ofMembers = nodes.stream().anyMatch(cluster.members()::contains);
       if (!cluster.isMembershipKnown()
           || (ofMembers && cluster.membersUp() < enough)
-          || cluster.isAnyGroupBelowCore(nodes)) {
+          || cluster.isAnyGroupBelowCore(nodes)
+          || nodes.stream().anyMatch(cluster::isOrchestrated)) {
         finish(each);
       }
     }

@@ -27,7 +27,7 @@ public record FaultRule(
   }
 
   /** Returns the id of the rule that generated a fault, or the fault's own id if no rule did. */
-  static String idOf(String action) {
+  public static String idOf(String action) {
     int dot = action.length() - 1;
     while (dot > 0 && action.charAt(dot) >= '0' && action.charAt(dot) <= '9') {
       dot--;

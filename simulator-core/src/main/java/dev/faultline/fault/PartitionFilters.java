@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Converts the shape of a partition into a filter for the links that it cuts. */
 record PartitionFilters(Cluster cluster) {
@@ -21,46 +23,47 @@ record PartitionFilters(Cluster cluster) {
     return switch (cut) {
       case Cut.Groups(List<List<NodeId>> groups) -> between(groups);
       case Cut.OneWay(List<NodeId> from, List<NodeId> to) -> {
-        BitSet senders = indexes(from);
-        BitSet receivers = indexes(to);
-        yield (a, b) -> senders.get(a.index()) && receivers.get(b.index());
+        NodeSet senders = set(from);
+        NodeSet receivers = set(to);
+        yield (a, b) -> senders.containsTowards(a, b) && receivers.containsTowards(b, a);
       }
       case Cut.Links(List<Cut.Link> links) -> single(links);
       case Cut.Bridge bridge -> bridge(nodes);
       case Cut.Ring ring -> ring();
       case Cut.Isolate isolate -> {
-        BitSet alone = indexes(nodes);
-        BitSet servers = indexes(serverIds());
+        NodeSet alone = set(nodes);
+        NodeSet system = set(withInfrastructure(serverIds()));
         yield (a, b) ->
-            (alone.get(a.index()) && servers.get(b.index()))
-                || (alone.get(b.index()) && servers.get(a.index()));
+            (alone.containsTowards(a, b) && system.contains(b))
+                || (alone.containsTowards(b, a) && system.contains(a));
       }
-      case Cut.Split split -> between(List.of(nodes, others(nodes)));
+      case Cut.Split split -> between(List.of(nodes, withInfrastructure(others(nodes))));
     };
   }
 
   /** Returns the links from one set of nodes to another; an empty list means all nodes. */
   LinkFilter oneWay(List<NodeId> from, List<NodeId> to) {
-    BitSet senders = indexes(from);
-    BitSet receivers = indexes(to);
+    NodeSet senders = set(from);
+    NodeSet receivers = set(to);
     boolean anySender = from.isEmpty();
     boolean anyReceiver = to.isEmpty();
     return (a, b) ->
-        (anySender || senders.get(a.index())) && (anyReceiver || receivers.get(b.index()));
+        (anySender || senders.containsTowards(a, b))
+            && (anyReceiver || receivers.containsTowards(b, a));
   }
 
   private LinkFilter between(List<List<NodeId>> groups) {
-    List<BitSet> members = groups.stream().map(this::indexes).toList();
+    List<NodeSet> members = groups.stream().map(this::set).toList();
     return (a, b) -> {
-      int groupOfA = groupOf(members, a);
-      int groupOfB = groupOf(members, b);
+      int groupOfA = groupOf(members, a, b);
+      int groupOfB = groupOf(members, b, a);
       return groupOfA >= 0 && groupOfB >= 0 && groupOfA != groupOfB;
     };
   }
 
-  private static int groupOf(List<BitSet> groups, Endpoint endpoint) {
+  private static int groupOf(List<NodeSet> groups, Endpoint endpoint, Endpoint peer) {
     for (int i = 0; i < groups.size(); i++) {
-      if (groups.get(i).get(endpoint.index())) {
+      if (groups.get(i).containsTowards(endpoint, peer)) {
         return i;
       }
     }
@@ -68,10 +71,11 @@ record PartitionFilters(Cluster cluster) {
   }
 
   private LinkFilter single(List<Cut.Link> links) {
-    List<BitSet> ends = links.stream().map(link -> indexes(List.of(link.a(), link.b()))).toList();
+    List<LinkFilter> pairs =
+        links.stream().map(link -> between(List.of(List.of(link.a()), List.of(link.b())))).toList();
     return (a, b) -> {
-      for (BitSet pair : ends) {
-        if (a != b && pair.get(a.index()) && pair.get(b.index())) {
+      for (LinkFilter pair : pairs) {
+        if (pair.covers(a, b)) {
           return true;
         }
       }
@@ -91,8 +95,8 @@ record PartitionFilters(Cluster cluster) {
     Map<NodeId, Integer> positions = new HashMap<>();
     order.forEach(server -> positions.put(server, positions.size()));
     return (a, b) -> {
-      Integer positionOfA = positions.get(a.id());
-      Integer positionOfB = positions.get(b.id());
+      Integer positionOfA = positions.get(Objects.requireNonNullElse(a.host(), a).id());
+      Integer positionOfB = positions.get(Objects.requireNonNullElse(b.host(), b).id());
       int apart =
           positionOfA == null || positionOfB == null ? 0 : Math.abs(positionOfA - positionOfB);
       return apart > 1 && apart < positions.size() - 1;
@@ -102,6 +106,14 @@ record PartitionFilters(Cluster cluster) {
   private List<NodeId> others(List<NodeId> nodes) {
     Set<NodeId> excluded = new HashSet<>(nodes);
     return serverIds().stream().filter(node -> !excluded.contains(node)).toList();
+  }
+
+  private List<NodeId> withInfrastructure(List<NodeId> servers) {
+    return Stream.concat(servers.stream(), cluster.infrastructure().stream()).toList();
+  }
+
+  private NodeSet set(List<NodeId> nodes) {
+    return new NodeSet(cluster, nodes);
   }
 
   List<NodeId> serverIds() {

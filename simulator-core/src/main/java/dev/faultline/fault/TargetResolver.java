@@ -22,7 +22,7 @@ record TargetResolver(Cluster cluster, Choices choices) {
   List<NodeId> resolve(Target target, String action, long now) {
     List<NodeId> all = cluster.members();
     return switch (target) {
-      case Target.Named(List<NodeId> nodes) -> nodes;
+      case Target.Named(List<NodeId> nodes) -> nodes.stream().filter(cluster::exists).toList();
       case Target.Leader() -> leader();
       // A trigger would already have replaced this target with the reporting node.
       case Target.Reporter() -> List.of();

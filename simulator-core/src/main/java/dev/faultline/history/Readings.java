@@ -1,5 +1,6 @@
 package dev.faultline.history;
 
+import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import java.util.Collections;
@@ -22,6 +23,7 @@ import org.apiguardian.api.API;
  * @param kinds what the service calls each kind of operation, by the name of its class
  * @param idleBandwidth whether the network has a bandwidth limit that applied to no message
  * @param ledger what is needed beside the history to classify its operations
+ * @param callGraph the figures of each service and edge, if the system consists of services
  */
 @API(status = API.Status.STABLE)
 public record Readings(
@@ -33,7 +35,8 @@ public record Readings(
     Symptoms symptoms,
     SortedMap<String, String> kinds,
     boolean idleBandwidth,
-    LedgerContext ledger) {
+    LedgerContext ledger,
+    Optional<CallGraphFigures> callGraph) {
 
   /** The measurements of a run that keeps its history, and has no warm-up and no worker threads. */
   public static final Readings NONE =
@@ -43,6 +46,30 @@ public record Readings(
     servers = List.copyOf(servers);
     groups = List.copyOf(groups);
     kinds = Collections.unmodifiableSortedMap(new TreeMap<>(kinds));
+  }
+
+  /** Creates the readings of a system without a call graph. */
+  public Readings(
+      Period period,
+      Optional<Tally> tally,
+      List<ServerLoad> servers,
+      List<ServerLoad> groups,
+      boolean severalOpen,
+      Symptoms symptoms,
+      SortedMap<String, String> kinds,
+      boolean idleBandwidth,
+      LedgerContext ledger) {
+    this(
+        period,
+        tally,
+        servers,
+        groups,
+        severalOpen,
+        symptoms,
+        kinds,
+        idleBandwidth,
+        ledger,
+        Optional.empty());
   }
 
   /** Creates the readings of a fault-free run in which no operation was interrupted. */

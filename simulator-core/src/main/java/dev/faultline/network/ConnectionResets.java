@@ -44,6 +44,17 @@ final class ConnectionResets {
     }
   }
 
+  /** Like {@link #broadcast}, but only to the nodes that have sent to a container. */
+  void resetSenders(Endpoint closed, ContainerPeers peers, long cause) {
+    for (int index : peers.takeSenders(closed).stream().toArray()) {
+      Endpoint peer = endpoints.get(index);
+      if (peer != closed && peer.listens()) {
+        long time = Math.max(arrival(closed, peer), peers.lastArrival(closed));
+        send(closed, peer, time, cause, event -> peer.disconnected(event, closed.id()));
+      }
+    }
+  }
+
   /** Sends a connection refusal to a message's sender, which must not have restarted since. */
   void refuse(Endpoint from, Endpoint to, Object origin, Object message, long cause) {
     if (from.listens()) {

@@ -3,6 +3,7 @@ package dev.faultline.network;
 import dev.faultline.engine.Event;
 import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** An end of a link: a machine that sends and receives. */
 @API(status = API.Status.STABLE)
@@ -24,6 +25,16 @@ public interface Endpoint {
 
   /** Delivers the message {@code event.subject} from the node {@code event.origin}. */
   void arrive(Event event);
+
+  /** Returns the host that runs this endpoint as a container; null for any other endpoint. */
+  default @Nullable Endpoint host() {
+    return null;
+  }
+
+  /** Returns the name of this container's group; for any other endpoint, its own name. */
+  default NodeId group() {
+    return id();
+  }
 
   /** Returns whether the machine is up but its process is not, so that connections are refused. */
   default boolean isRefusing() {

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -56,6 +57,10 @@ public final class Network implements Receiver {
   private final boolean anyFifo;
   private final ConnectionResets resets;
   private final @Nullable TcpConnections tcp;
+
+  /** Null until the first container is connected. */
+  private @Nullable ContainerPeers containerPeers;
+
   private boolean isUnobstructed;
   private long sent;
   private long lastQueuedArrival;
@@ -104,11 +109,15 @@ public final class Network implements Receiver {
   public void connect(Endpoint endpoint) {
     directory.add(endpoint.id(), endpoint);
     resets.add(endpoint);
+    if (endpoint.host() != null) {
+      containerPeers = Objects.requireNonNullElseGet(containerPeers, ContainerPeers::new);
+      containerPeers.add(endpoint);
+    }
     if (uniform == null) {
       if (endpoint.index() >= routingClasses.length) {
         routingClasses = Arrays.copyOf(routingClasses, 2 * endpoint.index() + 1);
       }
-      routingClasses[endpoint.index()] = routes.routingClass(endpoint.id());
+      routingClasses[endpoint.index()] = routes.routingClass(endpoint);
     }
   }
 
@@ -140,6 +149,8 @@ public final class Network implements Receiver {
   public void closing(Endpoint node) {
     if (tcp != null) {
       tcp.close(node, recorder.current());
+    } else if (containerPeers != null && node.host() != null && !anyFifo) {
+      resets.resetSenders(node, containerPeers, recorder.current());
     } else {
       resets.broadcast(node, recorder.current());
       blocked.heldMessages().stream()
@@ -207,9 +218,15 @@ public final class Network implements Receiver {
       lost(from.id(), to, message, "unknown", sent);
     } else if (receiver == from) {
       dispatch(from, receiver, message, engine.now(), INTACT, 0);
+    } else if (isHostAndContainer(from, receiver)) {
+      dispatch(from, receiver, message, engine.now(), INTACT, from.life());
     } else {
       transmit(from, to, receiver, message);
     }
+  }
+
+  private boolean isHostAndContainer(Endpoint one, Endpoint other) {
+    return containerPeers != null && (one.host() == other || other.host() == one);
   }
 
   /** Sends a message whose sender or receiver is an additional session of a client. */
@@ -422,6 +439,9 @@ public final class Network implements Receiver {
     event.cause = recorder.current();
     event.number = sent;
     event.code = state;
+    if (containerPeers != null) {
+      containerPeers.sent(from, to, time);
+    }
   }
 
   /** Delivers, holds or drops a message at its arrival time. */
@@ -467,7 +487,7 @@ public final class Network implements Receiver {
   /** Drops or holds a message that cannot be delivered, and returns whether it did. */
   private boolean intercept(Event event, Endpoint to) {
     Endpoint from = directory.get(origin(event));
-    if (from == null || from == to) {
+    if (from == null || from == to || isHostAndContainer(from, to)) {
       return false;
     }
     if (queues.isUnsent(event.number)) {

@@ -62,15 +62,30 @@ final class RoutingTable {
 
   /** Returns the number of the node's routing class. This is slow, so callers cache the result. */
   int routingClass(NodeId node) {
-    Locality at = distances.locality(node);
+    return routingClass(node, List.of(node));
+  }
+
+  /** A container is where its host is, and link overrides can name it, its group or its host. */
+  int routingClass(Endpoint node) {
+    return node.host() instanceof Endpoint host
+        ? routingClass(host.id(), List.of(node.id(), node.group(), host.id()))
+        : routingClass(node.id());
+  }
+
+  private int routingClass(NodeId located, List<NodeId> names) {
+    Locality at = distances.locality(located);
     RoutingClass routingClass =
         new RoutingClass(new Locality(at.region(), at.zone(), ""), new BitSet(), new BitSet());
     for (int i = 0; i < overrides.size(); i++) {
       LinkOverride each = overrides.get(i);
-      routingClass.sends().set(i, each.from().isEmpty() || each.from().contains(node));
-      routingClass.receives().set(i, each.to().isEmpty() || each.to().contains(node));
+      routingClass.sends().set(i, covers(each.from(), names));
+      routingClass.receives().set(i, covers(each.to(), names));
     }
     return numbers.computeIfAbsent(routingClass, this::add);
+  }
+
+  private static boolean covers(Set<NodeId> side, List<NodeId> names) {
+    return side.isEmpty() || names.stream().anyMatch(side::contains);
   }
 
   private int add(RoutingClass routingClass) {

@@ -39,6 +39,18 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
     this.world = world;
   }
 
+  /** Returns a context as the incarnation that it is; an embedded one is rejected. */
+  static <M> Incarnation<M> of(Context<M> context) {
+    if (context instanceof Incarnation<M> incarnation) {
+      return incarnation;
+    }
+    throw new IllegalArgumentException("expected the context of a node, got an embedded one");
+  }
+
+  Machine<M> machine() {
+    return machine;
+  }
+
   @Override
   public NodeId self() {
     return machine.id();

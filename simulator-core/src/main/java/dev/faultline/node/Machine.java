@@ -59,6 +59,12 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   private @Nullable LoadMeter meter;
 
+  /** The containers that run on this machine, if it is a host. */
+  private @Nullable HostedContainers<M> containers;
+
+  /** The container that this machine is, if it runs on a host. */
+  private @Nullable SimulatedContainer<M> container;
+
   private @Nullable Incarnation<M> current;
   private @Nullable Node<M> node;
   private long incarnations;
@@ -94,8 +100,27 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   // Lifecycle.
 
-  /** Starts a new incarnation unless one is running; on a paused machine, when the pause ends. */
+  /**
+   * Starts a new incarnation unless one is running; on a paused machine, when the pause ends. A
+   * container is only started by its host.
+   */
   public void start(long cause) {
+    if (container == null) {
+      boot(cause);
+    }
+    if (containers != null) {
+      containers.startRequested();
+    }
+  }
+
+  /** Cancels a start that waits for the end of a pause; returns false if none does. */
+  boolean cancelStart() {
+    boolean wasPending = startsAtResume;
+    startsAtResume = false;
+    return wasPending;
+  }
+
+  void boot(long cause) {
     if (current != null) {
       return;
     }
@@ -168,6 +193,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   private void terminate(Termination how) {
     startsAtResume = false;
+    if (containers != null) {
+      containers.hostEnded(how);
+    }
     Incarnation<M> ended = current;
     Node<M> program = node;
     if (ended == null) {
@@ -187,6 +215,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       tape.stopped(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
     }
     world.hooks().stopped(id);
+    if (container != null) {
+      container.processEnded();
+    }
     try {
       if (program != null) {
         program.terminated(how);
@@ -236,6 +267,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   public void pause() {
     pauses++;
     speedChanged();
+    if (containers != null) {
+      containers.forEach(Machine::pause);
+    }
   }
 
   /** Ends a pause. After the last one, the work that was queued meanwhile runs in order. */
@@ -244,10 +278,13 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     speedChanged();
     if (startsAtResume && !isPaused()) {
       startsAtResume = false;
-      start(cause);
+      boot(cause);
     }
     if (inbox != null) {
       inbox.drain();
+    }
+    if (containers != null) {
+      containers.forEach(machine -> machine.resume(cause));
     }
   }
 
@@ -483,17 +520,26 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   public void slow(double factor, long byNanos) {
     speed.slow(factor, byNanos);
     speedChanged();
+    if (containers != null) {
+      containers.slow(factor, byNanos);
+    }
   }
 
   public void endSlow(double factor, long byNanos) {
     speed.endSlow(factor, byNanos);
     speedChanged();
+    if (containers != null) {
+      containers.endSlow(factor, byNanos);
+    }
   }
 
   private void speedChanged() {
     updateIsFree();
     if (current != null) {
       current.speedChanged();
+    }
+    if (container != null) {
+      container.speedChanged();
     }
   }
 
@@ -526,6 +572,37 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (current != null) {
       current.rearmTimers();
     }
+    if (containers != null) {
+      containers.forEach(machine -> machine.drift(drift));
+    }
+  }
+
+  // Containers.
+
+  ContainerRuntime<M> containers(int cores) {
+    if (containers == null) {
+      containers = new HostedContainers<>(this, world, cores);
+    }
+    return containers;
+  }
+
+  void runIn(SimulatedContainer<M> own) {
+    container = own;
+  }
+
+  /** Returns the container that this machine is; null if it runs on no host. */
+  public @Nullable SimulatedContainer<M> container() {
+    return container;
+  }
+
+  @Override
+  public @Nullable Endpoint host() {
+    return container == null ? null : container.host();
+  }
+
+  @Override
+  public NodeId group() {
+    return container == null ? id : container.group();
   }
 
   // Accessors.

@@ -10,7 +10,10 @@ import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeNames;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
+import dev.faultline.work.CpuMeter;
 import dev.faultline.work.Period;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,10 @@ public final class World {
   private final RunningHandler handler;
   private final TypeNames names = new TypeNames();
   private final OwnThread thread;
+
+  /** The CPU meter of each container group; never iterated. */
+  private final Map<NodeId, CpuMeter> cpuMeters = new HashMap<>();
+
   private Period measured = Period.NEVER;
   private Semantics semantics = Semantics.CURRENT;
 
@@ -40,6 +47,9 @@ public final class World {
 
     /** Called when a node goes down for any reason. */
     default void stopped(NodeId node) {}
+
+    /** Called when a host has created a container, before its first start. */
+    default void created(SimulatedContainer<?> container) {}
   }
 
   /** Creates a world that does not check on which thread nodes act. */
@@ -122,6 +132,11 @@ public final class World {
 
   public Semantics semantics() {
     return semantics;
+  }
+
+  /** Returns the meter for the CPU time of a container group. */
+  public CpuMeter cpuMeter(NodeId group) {
+    return cpuMeters.computeIfAbsent(group, first -> new CpuMeter(measured));
   }
 
   Period measured() {

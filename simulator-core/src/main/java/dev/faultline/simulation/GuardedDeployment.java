@@ -119,10 +119,13 @@ public final class GuardedDeployment<M> implements Deployment<M> {
 
   /** Returns the class of the unwrapped system; with an upgrade, that of the first version. */
   public static Class<?> typeOf(Deployment<?> deployment) {
+    return unwrapped(deployment).getClass();
+  }
+
+  /** Returns the system without its guard; with an upgrade, the first version. */
+  static Deployment<?> unwrapped(Deployment<?> deployment) {
     Deployment<?> first = initial(deployment);
-    return first instanceof GuardedDeployment<?> guarded
-        ? guarded.system.getClass()
-        : first.getClass();
+    return first instanceof GuardedDeployment<?> guarded ? guarded.system : first;
   }
 
   /** Returns a class whose class loader also provides the system's services. */

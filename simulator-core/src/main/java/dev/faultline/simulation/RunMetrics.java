@@ -1,5 +1,6 @@
 package dev.faultline.simulation;
 
+import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.Cluster;
@@ -9,11 +10,13 @@ import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Saturation;
+import dev.faultline.metrics.CallGraphMeter;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.metrics.SymptomWatch;
 import dev.faultline.metrics.Tallier;
 import dev.faultline.metrics.Windows;
 import dev.faultline.network.Network;
+import dev.faultline.node.World;
 import dev.faultline.service.Services;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /** Collects the measurements of a run while it executes. */
 final class RunMetrics {
@@ -42,6 +46,9 @@ final class RunMetrics {
   private final SymptomWatch watch;
   private final Deployment<?> system;
   private final Optional<String> service;
+
+  /** Reads the figures of the call graph at the end of a run, if the system has one. */
+  private Optional<LongFunction<CallGraphFigures>> callGraph = Optional.empty();
 
   RunMetrics(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
     long end = settings.duration().toNanos();
@@ -75,6 +82,13 @@ final class RunMetrics {
 
   Period period() {
     return period;
+  }
+
+  /** Adds the figures of a system's call graph, and returns the meter that needs its facts. */
+  CallGraphMeter measureCalls(Orchestration parts, World world) {
+    CallGraphMeter meter = new CallGraphMeter(parts.graph(), parts.isMonitored(), period);
+    callGraph = Optional.of(end -> meter.figures(end, name -> world.cpuMeter(NodeId.of(name))));
+    return meter;
   }
 
   FactObserver watch() {
@@ -125,7 +139,8 @@ final class RunMetrics {
                 ? Optional.empty()
                 : Optional.of(totals.breakdown(end, firstActed, List.of())),
             closedLoops,
-            saturation(cluster)));
+            saturation(cluster)),
+        callGraph.map(figures -> figures.apply(end)));
   }
 
   private SortedMap<String, String> kinds() {

@@ -17,6 +17,7 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.ImpactReport;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
+import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
@@ -234,6 +235,11 @@ public record RunResult(
   /** Computes the {@link #impacts}, and the drops in goodput that no fault explains. */
   public ImpactReport impactReport() {
     return ImpactReport.of(ending());
+  }
+
+  /** Matches the pages with the faults; empty if the system has no monitoring. */
+  public Optional<PagingReport> paging() {
+    return PagingReport.of(ending());
   }
 
   private Ending ending() {

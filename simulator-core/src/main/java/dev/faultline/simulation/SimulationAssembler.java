@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import dev.faultline.callgraph.AlertChange;
+import dev.faultline.callgraph.Telemetry;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Judges;
 import dev.faultline.check.Violation;
@@ -7,11 +9,13 @@ import dev.faultline.engine.Engine;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.RuleExpander;
+import dev.faultline.metrics.CallGraphMeter;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
 import dev.faultline.node.Context;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
+import dev.faultline.node.SimulatedContainer;
 import dev.faultline.node.World;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
@@ -56,6 +60,7 @@ final class SimulationAssembler {
   private final RunSettings settings;
   private final FactObserver[] observers;
   private final Consumer<Fact> listener;
+  private final @Nullable CallGraphMeter calls;
 
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
@@ -104,9 +109,12 @@ final class SimulationAssembler {
     this.metrics = new RunMetrics(deployment, settings, options, faults);
     this.observers = options.observing(metrics.watch()).observers().toArray(FactObserver[]::new);
     world.measure(metrics.period());
+    Optional<Orchestration> orchestration = Orchestration.of(deployment);
+    this.calls = orchestration.map(system -> metrics.measureCalls(system, world)).orElse(null);
     contract.thread().tell(new DeterminismViolations(world, judges));
     addServers(deployment, world);
     addAdministrator(deployment, world);
+    orchestration.ifPresent(system -> addInfrastructure(deployment, system, world));
     this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
     requireKnown(settings.network().classes());
     faults.plan(settings.actions());
@@ -142,11 +150,17 @@ final class SimulationAssembler {
       if (fact instanceof Level level && cluster.get(node).isUp()) {
         gauges.on(level, reporter, node, time);
       }
+      if (calls != null && fact instanceof AlertChange change) {
+        calls.on(change, time);
+      }
       listener.accept(fact);
     }
 
     @Override
     public void onSilent(Fact fact, NodeId node, long time, long event) {
+      if (calls != null && fact instanceof Telemetry measurement) {
+        calls.on(measurement, node, time);
+      }
       int before = judges.violationCount();
       judges.on(fact, node, time, event);
       Tape tape = recorder.tape();
@@ -177,6 +191,11 @@ final class SimulationAssembler {
       if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
         workload.crashed(node);
       }
+    }
+
+    @Override
+    public void created(SimulatedContainer<?> container) {
+      cluster.addContainer(container);
     }
   }
 
@@ -212,6 +231,14 @@ final class SimulationAssembler {
       throw new IllegalArgumentException(
           "spares are of no use: the system accepts no admin commands");
     }
+  }
+
+  private <M> void addInfrastructure(Deployment<M> system, Orchestration parts, World world) {
+    for (NodeId id : parts.infrastructure()) {
+      cluster.addInfrastructure(connect(world, id, system::node, Optional.empty()));
+    }
+    cluster.addOperator(connect(world, parts.operator(), system::node, Optional.empty()));
+    parts.services().forEach(cluster::addContainerGroup);
   }
 
   private Workload addClients(WorkloadSettings load, World world) {
@@ -255,8 +282,8 @@ final class SimulationAssembler {
 
   private void requireKnown(List<LinkClass> classes) {
     for (LinkClass each : classes) {
-      each.from().forEach(cluster::get);
-      each.to().forEach(cluster::get);
+      each.from().forEach(cluster::requireKnown);
+      each.to().forEach(cluster::requireKnown);
     }
   }
 }

@@ -20,4 +20,7 @@ public @interface AsText {
 
   /** A regular expression for the string, used by editors. It must also be valid in JavaScript. */
   String pattern();
+
+  /** Whether a plain number is valid too, as in {@code 2} beside {@code 500m}. */
+  boolean allowsNumbers() default false;
 }

@@ -51,8 +51,9 @@ final class FaultCodec implements Form<Fault> {
   private final OneOfForm<Effect> effects;
   private final List<String> known;
 
-  /** Whether a system accepts admin commands, and whether {@code system.upgrade} is set. */
-  record Capabilities(String protocol, boolean adminCommands, boolean upgrade) {}
+  /** Whether a system accepts admin commands, has {@code system.upgrade} and runs containers. */
+  record Capabilities(
+      String protocol, boolean adminCommands, boolean upgrade, boolean containers) {}
 
   FaultCodec(Capabilities capabilities, VirtualTimeCodec time, Vocabulary vocabulary, Forms forms) {
     this.capabilities = capabilities;
@@ -105,6 +106,10 @@ final class FaultCodec implements Form<Fault> {
   private void rejectUnsupported(Effect effect, Value written) {
     if (effect instanceof Effect.Order && !capabilities.adminCommands()) {
       throw written.error(capabilities.protocol() + " supports no admin commands");
+    }
+    if ((effect instanceof Effect.Rollout || effect instanceof Effect.Drain)
+        && !capabilities.containers()) {
+      throw written.error(capabilities.protocol() + " runs no containers");
     }
     if (effect instanceof Effect.Upgrade && !capabilities.upgrade()) {
       throw written.error("system.upgrade does not say what servers are upgraded to");

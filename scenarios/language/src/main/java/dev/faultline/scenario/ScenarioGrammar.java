@@ -7,11 +7,13 @@ import dev.faultline.random.Chance;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.GeographyForms;
+import dev.faultline.scenario.form.OrchestratedNames;
 import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.Drift;
@@ -80,7 +82,9 @@ record ScenarioGrammar(
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
     Roster roster =
         new Roster(system.servers(), Roster.numbered("c", clients), deployment.groups());
-    GeographyForms geography = new GeographyForms(folder, roster, domains.apply(roster));
+    GeographyForms geography =
+        new GeographyForms(
+            folder, roster.with(OrchestratedNames.of(deployment)), domains.apply(roster));
     Forms forms = geography.forms();
     SystemCodec systems = new SystemCodec(protocols, forms);
     Optional<Service> service = workload.map(settings -> protocols.service(settings.service()));
@@ -97,7 +101,10 @@ record ScenarioGrammar(
         Judged.of(protocol.name(), deployment, service),
         Vocabulary.of(deployment),
         new FaultCodec.Capabilities(
-            protocol.name(), deployment.administrator().isPresent(), system.upgrade().isPresent()),
+            protocol.name(),
+            deployment.administrator().isPresent(),
+            system.upgrade().isPresent(),
+            Orchestration.of(deployment).isPresent()),
         new VirtualTimeCodec(end),
         FuzzCodec.of(config, drawn.stream().toList(), MAX_DRIFT, forms));
   }
@@ -115,7 +122,7 @@ record ScenarioGrammar(
         services,
         new Judged("", List.of(), List.of(), true, true),
         Vocabulary.ANY,
-        new FaultCodec.Capabilities("the protocol", true, true),
+        new FaultCodec.Capabilities("the protocol", true, true, true),
         new VirtualTimeCodec(Optional.empty()),
         FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, forms));
   }

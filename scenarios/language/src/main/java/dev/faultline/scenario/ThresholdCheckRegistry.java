@@ -2,6 +2,8 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.CallGraphThreshold;
+import dev.faultline.metrics.FalsePages;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
@@ -12,6 +14,7 @@ import dev.faultline.metrics.LevelThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.metrics.TimeToPage;
 import dev.faultline.scenario.form.EnumForm;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.OneOfForm;
@@ -60,6 +63,21 @@ final class ThresholdCheckRegistry {
         .or(
             "writesLost",
             WritesLost.class,
-            ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold));
+            ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold))
+        .or(
+            "service",
+            "A limit on a figure of one service of a call graph.",
+            check -> check instanceof CallGraphThreshold gate && gate.caller().isEmpty(),
+            new CallGraphThresholdCodec(false).as(gate -> gate, CallGraphThreshold.class::cast))
+        .or(
+            "edge",
+            "A limit on a figure of the calls from one service to another.",
+            check -> check instanceof CallGraphThreshold gate && gate.caller().isPresent(),
+            new CallGraphThresholdCodec(true).as(gate -> gate, CallGraphThreshold.class::cast))
+        .or("timeToPage", TimeToPage.class, TimeToPageCodec.form())
+        .or(
+            "falsePages",
+            FalsePages.class,
+            ThresholdCodecs.NUMBER.as(FalsePages::new, FalsePages::threshold));
   }
 }

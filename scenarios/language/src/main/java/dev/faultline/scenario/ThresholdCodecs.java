@@ -23,7 +23,19 @@ final class ThresholdCodecs {
           ThresholdCodecs::numberOrShare,
           Threshold::toString);
 
+  private static final Form<Threshold> SHARE =
+      threshold(
+          Unit.SHARE, "a share with a comparison such as \">= 99.9%\"", "[0-9]*\\.?[0-9]+ *%");
+
   private ThresholdCodecs() {}
+
+  static Form<Threshold> of(Unit unit) {
+    return switch (unit) {
+      case DURATION -> DURATION;
+      case NUMBER -> NUMBER;
+      case SHARE -> SHARE;
+    };
+  }
 
   /**
    * Parses a threshold on a count or a percentage of operations. It rejects decimals such as 0.99:

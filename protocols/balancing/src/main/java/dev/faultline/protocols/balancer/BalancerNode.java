@@ -21,8 +21,8 @@ public final class BalancerNode
   private final Context<BalancerMessage> context;
   private final BalancerRules rules;
   private final AttemptDispatcher dispatcher;
-  private final RetryingCaller caller;
-  private final CancellableCalls<RetryingCaller.Exchange> open;
+  private final RetryingCaller<Demand> caller;
+  private final CancellableCalls<RetryingCaller<Demand>.Exchange> open;
   private final HealthEndpoint endpoint;
   private final DuplicateFilter duplicates = new DuplicateFilter();
   private int requests;
@@ -33,7 +33,7 @@ public final class BalancerNode
     this.endpoint = route.endpoint(context.embed(Health::new));
     CallSettings calls = route.config().balancerCalls();
     this.dispatcher = new AttemptDispatcher(context, route, calls);
-    this.caller = new RetryingCaller(context, dispatcher, calls);
+    this.caller = new RetryingCaller<>(context, dispatcher.sender(), calls);
     this.open = new CancellableCalls<>(route.config());
   }
 
@@ -67,7 +67,7 @@ public final class BalancerNode
     if (endpoint.isStopping()) {
       context.send(client, call.reply(Answer.REFUSED));
     } else {
-      RetryingCaller.Exchange exchange =
+      RetryingCaller<Demand>.Exchange exchange =
           caller.exchange(
               call.demand(),
               call.nextHop(),
@@ -79,7 +79,7 @@ public final class BalancerNode
     }
   }
 
-  private void cancel(RetryingCaller.Exchange exchange) {
+  private void cancel(RetryingCaller<Demand>.Exchange exchange) {
     exchange.cancel();
     endpoint.loadChanged(--requests);
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Detects calls that the network duplicated, within one incarnation of the receiver. */
-final class DuplicateFilter {
+public final class DuplicateFilter {
   /** The window size. A call that half as many later calls overtake may count as a duplicate. */
   static final int WINDOW = 1 << 20;
 
@@ -22,20 +22,25 @@ final class DuplicateFilter {
   private @Nullable Window lastWindow;
 
   boolean isFirstCopy(NodeId from, Call call) {
+    return isFirstCopy(from, call.session(), call.sequence());
+  }
+
+  /** Returns whether a sequence number of a sender's incarnation has arrived for the first time. */
+  public boolean isFirstCopy(NodeId from, int session, long sequence) {
     if (!from.equals(lastSender)) {
       lastSender = from;
       lastWindow = windows.get(from);
     }
     Window window = lastWindow;
-    while (window != null && window.session != call.session()) {
+    while (window != null && window.session != session) {
       window = window.earlier;
     }
     if (window == null) {
-      window = new Window(call.session(), lastWindow);
+      window = new Window(session, lastWindow);
       lastWindow = window;
       windows.put(from, window);
     }
-    return window.add(call.sequence());
+    return window.add(sequence);
   }
 
   /** The received sequence numbers of one session: all below {@code base}, and a bit set above. */

@@ -6,6 +6,7 @@ import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Pick;
 import dev.faultline.protocols.balancer.policy.Policy;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,7 @@ final class HostPicker implements Pick {
   private final Policy policy;
   private final HostSet hostSet;
   private final List<Host> known;
-  private final boolean hasCycles;
-  private final int session;
+  private @Nullable Consumer<Host> onPick;
   private final Function<List<Host>, Host> policyPick = this::askPolicy;
 
   // The inputs of the current pick.
@@ -30,19 +30,16 @@ final class HostPicker implements Pick {
   private int attempt;
 
   HostPicker(
-      Context<?> context,
-      Route route,
-      Policy policy,
-      HostSet hostSet,
-      List<Host> known,
-      int session) {
+      Context<?> context, String policyName, Policy policy, HostSet hostSet, List<Host> known) {
     this.context = context;
-    this.policyName = route.policy().word();
+    this.policyName = policyName;
     this.policy = policy;
     this.hostSet = hostSet;
     this.known = known;
-    this.hasCycles = route.hasCycles();
-    this.session = session;
+  }
+
+  void onPick(Consumer<Host> listener) {
+    onPick = listener;
   }
 
   /** Picks a host for an attempt, numbered from 0; returns null if no host is eligible. */
@@ -76,8 +73,8 @@ final class HostPicker implements Pick {
   private Host askPolicy(List<Host> hosts) {
     offered = hosts;
     Host picked = requireKnown(policy.pick(this));
-    if (hasCycles) {
-      context.report(new BalancerFact.Picked(picked.id(), session));
+    if (onPick != null) {
+      onPick.accept(picked);
     }
     return picked;
   }

@@ -25,7 +25,7 @@ public final class RequestsClient
   private final Context<BalancerMessage> context;
   private final NodeId self;
   private final AttemptDispatcher dispatcher;
-  private final RetryingCaller caller;
+  private final RetryingCaller<Demand> caller;
   private final Sizes sizes;
   private long requests;
 
@@ -35,7 +35,7 @@ public final class RequestsClient
     this.sizes = route.config().bytes().orElse(Sizes.NONE);
     CallSettings calls = route.config().clientCalls();
     this.dispatcher = new AttemptDispatcher(context, route, calls);
-    this.caller = new RetryingCaller(context, dispatcher, calls);
+    this.caller = new RetryingCaller<>(context, dispatcher.sender(), calls);
   }
 
   @Override

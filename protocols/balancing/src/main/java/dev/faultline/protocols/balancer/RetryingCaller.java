@@ -13,10 +13,14 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Retries or hedges each request within one deadline, as specified in gRPC A6. */
-final class RetryingCaller {
+/**
+ * Retries or hedges each request within one deadline, as specified in gRPC A6.
+ *
+ * @param <R> a request
+ */
+public final class RetryingCaller<R> {
   private final Context<?> context;
-  private final AttemptDispatcher dispatcher;
+  private final AttemptSender<R> sender;
   private final @Nullable RetryPolicy retries;
   private final @Nullable HedgingPolicy hedging;
   private final @Nullable RetryBudget budget;
@@ -27,9 +31,9 @@ final class RetryingCaller {
   /** The number of requests that are backing off or have a retry in flight. */
   private int retrying;
 
-  RetryingCaller(Context<?> context, AttemptDispatcher dispatcher, CallSettings settings) {
+  public RetryingCaller(Context<?> context, AttemptSender<R> sender, CallSettings settings) {
     this.context = context;
-    this.dispatcher = dispatcher;
+    this.sender = sender;
     this.retries = settings.retries().orElse(null);
     this.hedging = settings.hedging().orElse(null);
     this.budget =
@@ -42,8 +46,8 @@ final class RetryingCaller {
   }
 
   /** Creates a request. Unless it is cancelled, {@code done} runs once, by the deadline. */
-  Exchange exchange(Demand demand, int firstNumber, long timeoutNanos, Consumer<Answer> done) {
-    return new Exchange(demand, firstNumber, context.nanoTime() + timeoutNanos, done);
+  public Exchange exchange(R request, int firstNumber, long timeoutNanos, Consumer<Answer> done) {
+    return new Exchange(request, firstNumber, context.nanoTime() + timeoutNanos, done);
   }
 
   /** Asks the throttle and then the budget, in that order because the budget spends a token. */
@@ -53,8 +57,8 @@ final class RetryingCaller {
   }
 
   /** One request with all its attempts from this node. It receives the result of each attempt. */
-  final class Exchange implements Consumer<Answer> {
-    private final Demand demand;
+  public final class Exchange implements Consumer<Answer> {
+    private final R request;
     private final int firstNumber;
     private final long deadlineNanos;
     private final Consumer<Answer> done;
@@ -67,15 +71,15 @@ final class RetryingCaller {
     private boolean isRetrying;
     private boolean mayHaveExecuted;
 
-    private Exchange(Demand demand, int firstNumber, long deadlineNanos, Consumer<Answer> done) {
-      this.demand = demand;
+    private Exchange(R request, int firstNumber, long deadlineNanos, Consumer<Answer> done) {
+      this.request = request;
       this.firstNumber = firstNumber;
       this.deadlineNanos = deadlineNanos;
       this.done = done;
     }
 
     /** Starts the request, which may complete before this method returns. */
-    void begin() {
+    public void begin() {
       if (leftNanos() <= 0) {
         // An attempt would time out at once and be counted against a healthy host.
         done.accept(Answer.NONE);
@@ -96,7 +100,7 @@ final class RetryingCaller {
 
     private void attempt() {
       RequestAttempt sent =
-          dispatcher.dispatch(demand, firstNumber + attempts++, leftNanos(), last, this);
+          sender.dispatch(request, firstNumber + attempts++, leftNanos(), last, this);
       if (sent == null) {
         failed(Answer.NO_HOST);
         return;
@@ -104,7 +108,7 @@ final class RetryingCaller {
       last = sent;
       openAttempts++;
       if (attempts > 1) {
-        context.report(new BalancerFact.Repeated(demand.request(), attempts));
+        sender.transport().repeated(request, attempts);
       }
       if (hedging != null && attempts < hedging.attempts()) {
         scheduleAttempt(hedging.after());
@@ -215,7 +219,7 @@ final class RetryingCaller {
           openAttempts > 0 && attempt != null;
           attempt = attempt.earlier) {
         if (attempt.isOpen()) {
-          dispatcher.cancel(attempt);
+          sender.cancel(attempt);
           openAttempts--;
         }
       }

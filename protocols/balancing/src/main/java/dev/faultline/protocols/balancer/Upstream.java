@@ -1,6 +1,5 @@
 package dev.faultline.protocols.balancer;
 
-import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
@@ -16,7 +15,7 @@ final class Upstream implements Host {
   private final int index;
   private final int weight;
   private final BalancerRules rules;
-  private final RequestStats stats;
+  private final @Nullable RequestStats stats;
 
   /** The open attempts, indexed by the low bits of their sequence numbers; grows on collision. */
   private @Nullable RequestAttempt[] open = new RequestAttempt[4];
@@ -24,12 +23,12 @@ final class Upstream implements Host {
   private long sequence;
   private int active;
 
-  Upstream(Context<?> context, NodeId id, int index, int weight, BalancerRules rules) {
+  Upstream(NodeId id, int index, int weight, BalancerRules rules, @Nullable RequestStats stats) {
     this.id = id;
     this.index = index;
     this.weight = weight;
     this.rules = rules;
-    this.stats = new RequestStats(context, id);
+    this.stats = stats;
   }
 
   RequestAttempt begin(
@@ -41,8 +40,10 @@ final class Upstream implements Host {
     }
     open[slot(sequence)] = attempt;
     active++;
-    stats.began(now);
-    stats.gauge(active, now);
+    if (stats != null) {
+      stats.began(now);
+      stats.gauge(active, now);
+    }
     return attempt;
   }
 
@@ -69,9 +70,11 @@ final class Upstream implements Host {
     if (rules.releases(status)) {
       active--;
     }
-    stats.ended(status, attempt.sentNanos, latencyNanos);
-    stats.gauge(active, now);
-    stats.reportIfPending();
+    if (stats != null) {
+      stats.ended(status, attempt.sentNanos, latencyNanos);
+      stats.gauge(active, now);
+      stats.reportIfPending();
+    }
   }
 
   private int slot(long number) {

@@ -63,13 +63,19 @@ class AttemptDispatcherTest {
 
         @Override
         public void invoke(Request request, Consumer<Outcome<Status>> done) {
-          dispatcher.dispatch(
-              new Demand(
-                  new RequestId(context.self(), 0, 1), 100_000_000, 0, Priority.NORMAL, Sizes.NONE),
-              0,
-              request.work().toNanos(),
-              null,
-              answer -> endings.add(answer.status() + " at " + millis()));
+          dispatcher
+              .sender()
+              .dispatch(
+                  new Demand(
+                      new RequestId(context.self(), 0, 1),
+                      100_000_000,
+                      0,
+                      Priority.NORMAL,
+                      Sizes.NONE),
+                  0,
+                  request.work().toNanos(),
+                  null,
+                  answer -> endings.add(answer.status() + " at " + millis()));
           done.accept(new Outcome.Ok<>(Status.OK)); // so that the next may begin
         }
 

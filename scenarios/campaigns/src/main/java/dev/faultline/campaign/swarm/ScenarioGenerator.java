@@ -27,6 +27,7 @@ import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
@@ -198,7 +199,8 @@ final class ScenarioGenerator {
         vocabulary.messages(),
         draft.duration,
         deployment.budget(),
-        placement.sites().stream().filter(site -> !site.servers().isEmpty()).toList());
+        placement.sites().stream().filter(site -> !site.servers().isEmpty()).toList(),
+        Orchestration.of(deployment).map(Orchestration::services).orElse(List.of()));
   }
 
   /** Returns the servers whose group's fault budget allows a lost disk. */

@@ -29,7 +29,10 @@ public enum FaultKind {
   DROP(MessageFaultDescriptor.DROP),
   DELAY(MessageFaultDescriptor.DELAY),
   DUPLICATE(MessageFaultDescriptor.DUPLICATE),
-  CORRUPT(MessageFaultDescriptor.CORRUPT);
+  CORRUPT(MessageFaultDescriptor.CORRUPT),
+  ROLLOUT(new RolloutDescriptor()),
+  DRAIN(new DrainDescriptor()),
+  ERRORS(new ErrorsDescriptor());
 
   @SuppressWarnings("ImmutableEnumChecker") // Descriptors are stateless records.
   private final Traits<Effect> traits;

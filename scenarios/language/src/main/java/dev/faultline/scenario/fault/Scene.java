@@ -18,6 +18,7 @@ import java.util.List;
  * @param duration the length of the fault phase
  * @param budget the faults that the system tolerates
  * @param sites the regions, zones and racks that have servers
+ * @param services the services of a system that runs containers
  */
 public record Scene(
     List<NodeId> members,
@@ -29,8 +30,11 @@ public record Scene(
     List<String> messages,
     Duration duration,
     FaultBudget budget,
-    List<Site> sites) {
+    List<Site> sites,
+    List<NodeId> services) {
+
   public Scene {
+    services = List.copyOf(services);
     members = List.copyOf(members);
     servers = List.copyOf(servers);
     clients = List.copyOf(clients);
@@ -52,5 +56,21 @@ public record Scene(
       Duration duration,
       FaultBudget budget) {
     this(members, servers, clients, groups, losable, facts, messages, duration, budget, List.of());
+  }
+
+  public Scene(
+      List<NodeId> members,
+      List<NodeId> servers,
+      List<NodeId> clients,
+      List<String> groups,
+      List<NodeId> losable,
+      List<String> facts,
+      List<String> messages,
+      Duration duration,
+      FaultBudget budget,
+      List<Site> sites) {
+    this(
+        members, servers, clients, groups, losable, facts, messages, duration, budget, sites,
+        List.of());
   }
 }

@@ -16,6 +16,7 @@ import dev.faultline.network.Placement;
 import dev.faultline.scenario.form.EnumForm;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.OrchestratedNames;
 import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
@@ -26,6 +27,7 @@ import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.scenario.tree.Tree.Sequence;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +43,22 @@ import tools.jackson.databind.node.ObjectNode;
  * @param schema the name of the definition in the JSON Schema
  */
 record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) implements Form<Target> {
+  /** The limit of {@code random} for a service, whose number of pods changes during a run. */
+  private static final int MAX_PODS = 10_000;
+
   static TargetCodec servers(Forms forms) {
+    return servers(forms, forms.roster().orchestrated());
+  }
+
+  /** Like {@link #servers}, but without services, pods and infrastructure nodes. */
+  static TargetCodec hosts(Forms forms) {
+    return servers(forms, OrchestratedNames.NONE);
+  }
+
+  private static TargetCodec servers(Forms forms, OrchestratedNames orchestrated) {
     Roster all = forms.roster();
     return new TargetCodec(
-        forms.with(new Roster(all.servers(), List.of(), all.groups())),
+        forms.with(new Roster(all.servers(), List.of(), all.groups()).with(orchestrated)),
         all.sites(),
         "ServerTarget");
   }
@@ -52,7 +66,9 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
   static TargetCodec nodes(Forms forms) {
     Roster all = forms.roster();
     return new TargetCodec(
-        forms.with(new Roster(all.servers(), all.clients(), all.groups())), all.sites(), "Target");
+        forms.with(new Roster(all.servers(), all.clients(), all.groups()).with(all.orchestrated())),
+        all.sites(),
+        "Target");
   }
 
   /** The keys of a target that is drawn at random from the running nodes. */
@@ -107,12 +123,15 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
     boolean known =
         Stream.concat(roster.servers().stream(), roster.clients().stream())
             .anyMatch(node -> node.name().equals(word));
-    if (known || word.contains("..")) {
+    if (known || word.contains("..") || roster.orchestrated().find(word).isPresent()) {
       return new Named(forms.nodes().read(value));
     }
     List<String> words =
-        Stream.concat(
-                roles().words().keySet().stream(), roster.groupsAndClients().keySet().stream())
+        Stream.of(
+                roles().words().keySet(),
+                roster.groupsAndClients().keySet(),
+                roster.orchestrated().words())
+            .flatMap(Collection::stream)
             .toList();
     throw value.unknownWord(what(), words);
   }
@@ -135,16 +154,23 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
   private Form<String> groupOrLevel() {
     Stream<String> levels = sites.stream().map(site -> site.extent().plural()).distinct();
     return EnumForm.of(
-        Stream.concat(levels, forms.roster().groupsAndClients().keySet().stream()).toList());
+        Stream.of(
+                levels,
+                forms.roster().groupsAndClients().keySet().stream(),
+                forms.roster().orchestrated().serviceNames().stream())
+            .flatMap(names -> names)
+            .toList());
   }
 
   /** Returns the number of nodes that the target can be drawn from. */
   private int candidateCount(Value value) {
     Roster roster = forms.roster();
-    return drawn(1)
-        .keys(value)
-        .read("of", sites.isEmpty() ? forms.group() : groupOrLevel())
-        .flatMap(group -> Optional.ofNullable(roster.groupsAndClients().get(group)))
+    Optional<String> of =
+        drawn(1).keys(value).read("of", sites.isEmpty() ? forms.group() : groupOrLevel());
+    if (of.filter(roster.orchestrated()::isService).isPresent()) {
+      return MAX_PODS;
+    }
+    return of.flatMap(group -> Optional.ofNullable(roster.groupsAndClients().get(group)))
         .orElse(roster.servers())
         .size();
   }

@@ -11,8 +11,10 @@ final class AsTextCodecFactory {
 
   static <T> Form<T> of(Class<T> type, AsText text) {
     Method parse = parse(type);
-    return Forms.text(
-        text.what(), text.pattern(), written -> read(parse, written, type), Object::toString);
+    Form<T> form =
+        Forms.text(
+            text.what(), text.pattern(), written -> read(parse, written, type), Object::toString);
+    return text.allowsNumbers() ? new QuantityCodec<>(form) : form;
   }
 
   private static Method parse(Class<?> type) {

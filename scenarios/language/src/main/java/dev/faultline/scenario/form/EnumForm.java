@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.values.Spelled;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,9 +21,21 @@ public record EnumForm<T>(SequencedMap<String, T> words) implements Form<T> {
   static <E extends Enum<E>> EnumForm<E> of(Class<E> type) {
     SequencedMap<String, E> words = new LinkedHashMap<>();
     for (E constant : type.getEnumConstants()) {
-      words.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), constant);
+      words.put(word(constant), constant);
     }
     return new EnumForm<>(words);
+  }
+
+  private static String word(Enum<?> constant) {
+    try {
+      Spelled spelled =
+          constant.getDeclaringClass().getField(constant.name()).getAnnotation(Spelled.class);
+      return spelled != null
+          ? spelled.value()
+          : constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    } catch (NoSuchFieldException impossible) {
+      throw new IllegalStateException("an enum constant is a field", impossible);
+    }
   }
 
   public static EnumForm<String> of(List<String> words) {

@@ -1,5 +1,6 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.tree.Tree;
@@ -12,6 +13,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Share;
+import dev.faultline.values.Shorthand;
 import dev.faultline.workload.Arrivals;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -144,7 +146,7 @@ public final class Forms {
   }
 
   private NodeCodec oneNode() {
-    return new NodeCodec(roster.servers(), roster.clients());
+    return new NodeCodec(roster.servers(), roster.clients(), roster.orchestrated());
   }
 
   /** Returns the codec for a node, a range such as {@code c1..c30}, a group, or a list of these. */
@@ -167,6 +169,14 @@ public final class Forms {
   /** Returns the codec for the name of a server group, or {@code clients}. */
   public Form<String> group() {
     return new ServerGroupCodec(roster);
+  }
+
+  /** Returns the codec for the name of a service in a system that runs containers. */
+  public Form<String> service() {
+    List<String> names = roster.orchestrated().serviceNames();
+    return names.isEmpty()
+        ? pattern("the name of a service", "^" + Target.Group.NAME + "$")
+        : EnumForm.of(names);
   }
 
   public Roster roster() {
@@ -238,6 +248,10 @@ public final class Forms {
           when map.getRawType() == SortedMap.class
               && map.getActualTypeArguments()[0] == NodeId.class ->
           new PerNodeValueCodec<>(roster.servers(), of(map.getActualTypeArguments()[1]));
+      case ParameterizedType map
+          when map.getRawType() == SortedMap.class
+              && map.getActualTypeArguments()[0] == String.class ->
+          new NamedValuesCodec<>(of(map.getActualTypeArguments()[1]));
       case Class<?> simple -> of(simple);
       default -> throw new IllegalStateException("scenarios have no form for " + type);
     };
@@ -274,7 +288,12 @@ public final class Forms {
     if (simple == null && !type.isRecord()) {
       throw new IllegalStateException("scenarios have no form for " + type);
     }
-    return simple != null ? simple : section((Class) type);
+    if (simple != null) {
+      return simple;
+    }
+    Shorthand shorthand = type.getAnnotation(Shorthand.class);
+    RecordForm<?> keys = section((Class) type);
+    return shorthand == null ? keys : new ShorthandCodec<>(keys, shorthand.value());
   }
 
   private <R extends Record> RecordForm<R> section(Class<R> type) {

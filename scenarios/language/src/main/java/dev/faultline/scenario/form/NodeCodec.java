@@ -9,11 +9,21 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for the name of one of the given servers and clients. */
-record NodeCodec(List<NodeId> servers, List<NodeId> clients) implements Form<NodeId> {
+record NodeCodec(List<NodeId> servers, List<NodeId> clients, OrchestratedNames orchestrated)
+    implements Form<NodeId> {
+
+  NodeCodec(List<NodeId> servers, List<NodeId> clients) {
+    this(servers, clients, OrchestratedNames.NONE);
+  }
+
   @Override
   public String what() {
     String kind = clients.isEmpty() ? "a server" : servers.isEmpty() ? "a client" : "a node";
-    return kind + " (" + Roster.span(servers, clients) + ")";
+    String pods =
+        orchestrated.services().isEmpty()
+            ? ""
+            : ", a service, a pod such as " + orchestrated.services().getFirst() + "-1";
+    return kind + " (" + Roster.span(servers, clients) + ")" + pods;
   }
 
   @Override
@@ -24,7 +34,8 @@ record NodeCodec(List<NodeId> servers, List<NodeId> clients) implements Form<Nod
   Optional<NodeId> find(String name) {
     return Stream.concat(servers.stream(), clients.stream())
         .filter(node -> node.name().equals(name))
-        .findFirst();
+        .findFirst()
+        .or(() -> orchestrated.find(name));
   }
 
   @Override

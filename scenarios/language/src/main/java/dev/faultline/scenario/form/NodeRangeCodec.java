@@ -29,7 +29,7 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups)
       return groups.get(text);
     }
     if (middle < 0) {
-      return List.of(node.find(text).orElseThrow(() -> value.unknownWord(what(), groups.keySet())));
+      return List.of(node.find(text).orElseThrow(() -> value.unknownWord(what(), words())));
     }
     String first = text.substring(0, middle);
     String last = text.substring(middle + TO.length());
@@ -40,6 +40,10 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups)
         .findFirst()
         .orElseThrow(
             () -> value.expected("a range within " + Roster.span(node.servers(), node.clients())));
+  }
+
+  private List<String> words() {
+    return Stream.concat(groups.keySet().stream(), node.orchestrated().words().stream()).toList();
   }
 
   /** Returns the inclusive range; empty if an end is unknown or the ends are reversed. */

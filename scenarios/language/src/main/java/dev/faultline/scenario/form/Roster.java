@@ -17,12 +17,14 @@ import java.util.stream.Stream;
  *
  * @param groups the system's server groups, then the servers of each region, zone and rack
  * @param sites the regions, zones and racks
+ * @param orchestrated the further names of a system that runs containers
  */
 public record Roster(
     List<NodeId> servers,
     List<NodeId> clients,
     SequencedMap<String, List<NodeId>> groups,
-    List<Placement.Site> sites) {
+    List<Placement.Site> sites,
+    OrchestratedNames orchestrated) {
   public Roster {
     servers = List.copyOf(servers);
     clients = List.copyOf(clients);
@@ -33,6 +35,14 @@ public record Roster(
   public Roster(
       List<NodeId> servers, List<NodeId> clients, SequencedMap<String, List<NodeId>> groups) {
     this(servers, clients, groups, List.of());
+  }
+
+  public Roster(
+      List<NodeId> servers,
+      List<NodeId> clients,
+      SequencedMap<String, List<NodeId>> groups,
+      List<Placement.Site> sites) {
+    this(servers, clients, groups, sites, OrchestratedNames.NONE);
   }
 
   public Roster(List<NodeId> servers, List<NodeId> clients) {
@@ -46,7 +56,12 @@ public record Roster(
     placed.stream()
         .filter(site -> !site.servers().isEmpty())
         .forEach(site -> all.put(site.name(), site.servers()));
-    return new Roster(servers, clients, all, placed);
+    return new Roster(servers, clients, all, placed, orchestrated);
+  }
+
+  /** Returns a copy that also has the names of a system that runs containers. */
+  public Roster with(OrchestratedNames names) {
+    return new Roster(servers, clients, groups, sites, names);
   }
 
   /** Returns the server groups, the sites including their clients, and {@code clients} if any. */

@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -10,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 record ServerGroupCodec(Roster roster) implements Form<String> {
   @Override
   public String what() {
-    String names = Words.either(roster.groupsAndClients().keySet());
+    String names = Words.either(known());
     return roster.groups().isEmpty()
         ? (names.isEmpty() ? "no group" : names) + ", for the system has no groups of servers"
         : names;
@@ -19,11 +20,17 @@ record ServerGroupCodec(Roster roster) implements Form<String> {
   @Override
   public String read(Value value) {
     String name = value.scalar(this, Kind.TEXT);
-    Set<String> known = roster.groupsAndClients().keySet();
+    Set<String> known = known();
     if (!known.contains(name)) {
       throw value.unknownWord(what(), known);
     }
     return name;
+  }
+
+  private Set<String> known() {
+    Set<String> known = new LinkedHashSet<>(roster.groupsAndClients().keySet());
+    known.addAll(roster.orchestrated().serviceNames());
+    return known;
   }
 
   @Override

@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The registry of the policies that scenarios can name: built-in ones, then custom ones. */
-final class PolicyRegistry {
+public final class PolicyRegistry {
   private final SequencedMap<String, Supplier<PolicyProvider>> byName = new LinkedHashMap<>();
 
-  PolicyRegistry(List<PolicyProvider> custom) {
+  public PolicyRegistry(List<PolicyProvider> custom) {
     List.of(StandardPolicy.values()).forEach(this::add);
     List.of(HashingPolicy.values()).forEach(policy -> byName.put(policy.word(), policy::provider));
     custom.forEach(this::add);
@@ -38,7 +38,7 @@ final class PolicyRegistry {
   }
 
   /** Returns the named provider for one deployment. */
-  PolicyProvider named(PolicyName name) {
+  public PolicyProvider named(PolicyName name) {
     Supplier<PolicyProvider> policy = byName.get(name.word());
     if (policy == null) {
       throw new UnknownWordException(

@@ -1,0 +1,46 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.protocols.balancer.policy.Host;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The hosts that one node has known in one pool, each with its open attempts. */
+public final class Upstreams {
+
+  private final NodeTable<Upstream> byId = new NodeTable<>();
+  private final List<Host> byIndex = new ArrayList<>();
+  private final BalancerRules rules;
+
+  public Upstreams(BalancerRules rules) {
+    this.rules = rules;
+  }
+
+  /** Returns the host of this name; a new one gets weight 1 and reports no request counters. */
+  public Host host(NodeId id) {
+    Upstream known = byId.get(id);
+    return known != null ? known : add(id, 1, null);
+  }
+
+  Upstream add(NodeId id, int weight, @Nullable RequestStats stats) {
+    Upstream upstream = new Upstream(id, byIndex.size(), weight, rules, stats);
+    byId.add(id, upstream);
+    byIndex.add(upstream);
+    return upstream;
+  }
+
+  @Nullable Upstream find(NodeId id) {
+    return byId.get(id);
+  }
+
+  /** Returns a live view of all hosts, by index. */
+  List<Host> all() {
+    return byIndex;
+  }
+
+  BalancerRules rules() {
+    return rules;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.faultline.protocols.services.config;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.values.About;
+import dev.faultline.values.Defaults;
+import dev.faultline.values.Require;
+import dev.faultline.values.Share;
+import dev.faultline.values.Spelled;
+import java.time.Duration;
+import java.util.Optional;
+
+/** An alerting rule with a threshold. */
+public record AlertRule(
+    @About(
+            "error-ratio: failed requests; slow-ratio: successful requests slower than slowerThan; targets-down: failed scrapes; unavailable-replicas: replicas that are not ready.")
+        Metric metric,
+    @About("What is measured: ingress, or the pods of a service.") String service,
+    @About("The share above which the condition holds.") Share above,
+    @About("The range over which a ratio of requests is computed; whole seconds.") Duration window,
+    @About("The latency above which slow-ratio counts a request.") Optional<Duration> slowerThan,
+    @Spelled("for") @About("How long the condition must hold at every evaluation before it fires.")
+        Duration pendingFor,
+    @Spelled("keep_firing_for") @About("How long it keeps firing after the condition has ended.")
+        Duration keepFiringFor,
+    @About("Only a page counts for timeToPage and falsePages.") Severity severity) {
+
+  @Defaults
+  public static final AlertRule DEFAULT =
+      new AlertRule(
+          Metric.ERROR_RATIO,
+          CallGraph.INGRESS,
+          Share.NONE,
+          Duration.ofMinutes(5),
+          Optional.empty(),
+          Duration.ZERO,
+          Duration.ZERO,
+          Severity.PAGE);
+
+  public enum Metric {
+    ERROR_RATIO,
+    SLOW_RATIO,
+    TARGETS_DOWN,
+    UNAVAILABLE_REPLICAS;
+
+    /** Returns whether it is computed from request counters over a window. */
+    public boolean isOfRequests() {
+      return this == ERROR_RATIO || this == SLOW_RATIO;
+    }
+  }
+
+  public enum Severity {
+    PAGE,
+    TICKET
+  }
+
+  public AlertRule {
+    MonitoringSpec.requireWholeSeconds("window", window);
+    Require.withinADay("for", pendingFor);
+    Require.withinADay("keep_firing_for", keepFiringFor);
+    if (above.value() == 1) {
+      throw new IllegalArgumentException("above: no share exceeds 100%");
+    }
+    if (slowerThan.isPresent() != (metric == Metric.SLOW_RATIO)) {
+      throw new IllegalArgumentException(
+          "slowerThan: the metric slow-ratio needs it, and no other metric has it");
+    }
+    if (metric == Metric.UNAVAILABLE_REPLICAS && service.equals(CallGraph.INGRESS)) {
+      throw new IllegalArgumentException(
+          "service: unavailable-replicas needs the name of a service");
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package dev.faultline.protocols.services.config;
+
+import dev.faultline.random.Distribution;
+import dev.faultline.values.About;
+import dev.faultline.values.Defaults;
+import dev.faultline.values.Share;
+import dev.faultline.values.Spelled;
+import java.time.Duration;
+import java.util.List;
+
+/** What a request to an endpoint does, in the order of these components. */
+public record EndpointSpec(
+    @About("The CPU time of a request.") Distribution cpu,
+    @About("The share of requests that fail after their CPU work.") Share errors,
+    @Spelled("wait")
+        @About("Further time in which it holds its thread but no CPU, such as for I/O.")
+        Distribution waitTime,
+    @About("The calls to other services, one after the other.") List<Step> calls) {
+
+  @Defaults
+  public static final EndpointSpec DEFAULT =
+      new EndpointSpec(
+          new Distribution.Constant(Duration.ofMillis(1)),
+          Share.NONE,
+          new Distribution.Constant(Duration.ZERO),
+          List.of());
+
+  public EndpointSpec {
+    calls = List.copyOf(calls);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.faultline.protocols.services.config;
+
+import dev.faultline.values.About;
+import dev.faultline.values.Defaults;
+import dev.faultline.values.Share;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The entry into the system. Each client of the workload acts as one ingress proxy. */
+public record IngressSpec(
+    @About(
+            "The share of requests for each service/endpoint, together 100%. If omitted, the endpoints of the services that no other calls get equal shares.")
+        SortedMap<String, Share> routes,
+    @About("The client settings for each service that the ingress calls.")
+        SortedMap<String, EdgeSettings> edges) {
+
+  private static final double TOLERANCE = 1e-6;
+
+  @Defaults
+  public static final IngressSpec DEFAULT = new IngressSpec(new TreeMap<>(), new TreeMap<>());
+
+  public IngressSpec {
+    routes = Names.copyOf("routes", routes, EndpointRef::parse);
+    edges = Collections.unmodifiableSortedMap(new TreeMap<>(edges));
+    double sum = routes.values().stream().mapToDouble(Share::value).sum();
+    if (!routes.isEmpty() && Math.abs(sum - 1) > TOLERANCE) {
+      throw new IllegalArgumentException(
+          "routes: expected shares that add up to 100%, got "
+              + BigDecimal.valueOf(Math.round(sum * 1e6), 4).stripTrailingZeros().toPlainString()
+              + "%");
+    }
+  }
+}

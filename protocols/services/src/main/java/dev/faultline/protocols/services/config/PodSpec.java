@@ -1,0 +1,64 @@
+package dev.faultline.protocols.services.config;
+
+import dev.faultline.values.About;
+import dev.faultline.values.Require;
+import dev.faultline.values.Spelled;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The settings of a service's pods. A pod has one container. */
+public record PodSpec(
+    @About("The CPU and memory of a pod.") Resources resources,
+    @About("Suspends the other probes until it succeeds; if it fails, the container is restarted.")
+        Optional<Probe> startupProbe,
+    @About("Removes a pod from the endpoints while it fails.") Optional<Probe> readinessProbe,
+    @About("Restarts a container when it fails.") Optional<Probe> livenessProbe,
+    @About("How long the preStop hook sleeps before SIGTERM is sent.") Duration preStop,
+    @About("The time from the start of a termination, including preStop, until SIGKILL.")
+        int terminationGracePeriodSeconds,
+    @About("Whether every start of a container needs the image registry.")
+        ImagePullPolicy imagePullPolicy,
+    @About("How the scheduler spreads the pods; if omitted, it prefers other hosts and zones.")
+        List<SpreadConstraint> topologySpreadConstraints,
+    @About("Required anti-affinity: at most one pod in each host or zone.")
+        Optional<TopologyKey> podAntiAffinity,
+    @About("How long a pod stays on a host that is tainted as unreachable.")
+        int tolerationSeconds) {
+
+  static final PodSpec DEFAULT =
+      new PodSpec(
+          Resources.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Duration.ZERO,
+          30,
+          ImagePullPolicy.IF_NOT_PRESENT,
+          List.of(),
+          Optional.empty(),
+          300);
+
+  public enum ImagePullPolicy {
+    @Spelled("IfNotPresent")
+    IF_NOT_PRESENT,
+    @Spelled("Always")
+    ALWAYS
+  }
+
+  public PodSpec {
+    topologySpreadConstraints = List.copyOf(topologySpreadConstraints);
+    Require.withinADay("preStop", preStop);
+    Seconds.require("terminationGracePeriodSeconds", terminationGracePeriodSeconds, 0);
+    Require.atLeast(0, "tolerationSeconds", tolerationSeconds);
+    requireOneSuccess("startupProbe", startupProbe);
+    requireOneSuccess("livenessProbe", livenessProbe);
+  }
+
+  private static void requireOneSuccess(String setting, Optional<Probe> probe) {
+    if (probe.filter(given -> given.successThreshold() != 1).isPresent()) {
+      throw new IllegalArgumentException(
+          setting + ".successThreshold: must be 1, as in Kubernetes");
+    }
+  }
+}

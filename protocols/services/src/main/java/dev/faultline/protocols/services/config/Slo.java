@@ -1,0 +1,26 @@
+package dev.faultline.protocols.services.config;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.values.About;
+import dev.faultline.values.Defaults;
+import dev.faultline.values.Share;
+import dev.faultline.values.Shorthand;
+import java.time.Duration;
+import java.util.Optional;
+
+/** A service level objective on the share of good requests. */
+@Shorthand("objective")
+public record Slo(
+    @About("The share of requests that must be good; below 100%.") Share objective,
+    @About("Where the requests are counted: ingress, or the pods of a service.") String service,
+    @About("If set, a slower request is bad too.") Optional<Duration> latency) {
+
+  @Defaults
+  public static final Slo DEFAULT = new Slo(new Share(0.999), CallGraph.INGRESS, Optional.empty());
+
+  public Slo {
+    if (objective.value() == 1) {
+      throw new IllegalArgumentException("objective: 100% leaves no error budget to burn");
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.kit.DurableServer;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.HostState;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.Routing;
+import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
+import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.ServicesMessage;
+import dev.faultline.protocols.services.ServicesMessage.Evict;
+import dev.faultline.protocols.services.ServicesMessage.RenewLease;
+import dev.faultline.protocols.services.ServicesMessage.Scope;
+import dev.faultline.protocols.services.ServicesMessage.Watch;
+import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
+import dev.faultline.protocols.services.ServicesMessage.Write;
+import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Stores the objects durably, and sends their changes to watchers once they are durable. */
+public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.Stored> {
+
+  private static final int COMPACT_EVERY = 10_000;
+
+  private final Plan plan;
+  private final ServicesRules rules;
+  private final ClusterState state;
+  private final ChangeReporter reporter;
+
+  /** The latest version of every object, including deleted pods; never iterated. */
+  private final Map<NodeId, Stored> objects = new HashMap<>();
+
+  /** The objects that have changed, by the revision of their latest change. */
+  private final NavigableMap<Long, Stored> byRevision = new TreeMap<>();
+
+  private final SequencedMap<NodeId, Watcher> watchers = new LinkedHashMap<>();
+  private final Timer flush;
+  private long revision;
+
+  /**
+   * One version of an object. Each gets a revision of its own.
+   *
+   * @param routingRevision when a pod's place among the endpoints last changed
+   */
+  record Stored(long revision, long routingRevision, ApiObject object) {}
+
+  private static final class Watcher {
+    private final Scope scope;
+
+    /** The revision of the last events that it was sent. */
+    private long sent;
+
+    /** The revision up to which no further change concerns it. */
+    private long scanned;
+
+    Watcher(Scope scope, long after) {
+      this.scope = scope;
+      this.sent = after;
+      this.scanned = after;
+    }
+  }
+
+  private record View(long revision, int watchers) {}
+
+  public ApiServer(
+      Context<ServicesMessage> context, Plan plan, InitialState initial, ServicesRules rules) {
+    super(context, COMPACT_EVERY);
+    this.plan = plan;
+    this.rules = rules;
+    this.state = new ClusterState(initial.objects());
+    this.reporter = new ChangeReporter(context, plan, state);
+    this.flush = context.timer("watch", this::flush);
+    initial.objects().forEach(object -> objects.put(object.name(), new Stored(0, 0, object)));
+  }
+
+  @Override
+  protected void recovered() {
+    reporter.reportReplicas(IntStream.range(0, plan.services().size()));
+  }
+
+  @Override
+  protected void handle(NodeId from, ServicesMessage message) {
+    switch (message) {
+      case Watch watch -> onWatch(from, watch);
+      case Write write -> onWrite(write);
+      case Evict evict -> onEvict(evict.pod());
+      case RenewLease lease -> context.send(Components.CONTROLLER_MANAGER, lease);
+      default -> {} // No other message is sent to the API server.
+    }
+  }
+
+  private void onWatch(NodeId from, Watch watch) {
+    Watcher known = watchers.get(from);
+    if (known != null && known.sent == watch.after() && flush.isRunning()) {
+      // It has missed nothing, and must not see the pending changes before their delay is over.
+      context.send(from, new WatchEvents(known.sent, known.sent, List.of()));
+      return;
+    }
+    Watcher watcher = new Watcher(watch.scope(), watch.after());
+    watchers.put(from, watcher);
+    send(from, watcher, changesFor(from, watcher));
+  }
+
+  private void onWrite(Write write) {
+    for (ApiObject object : write.objects()) {
+      Stored stored = objects.get(object.name());
+      if (stored != null && stored.revision() > write.observed()) {
+        return;
+      }
+    }
+    if (write.objects().getFirst() instanceof ServiceDeployment next) {
+      reporter.reportRolloutStep(next, write.objects(), changedPods(write.observed()));
+    }
+    store(write.objects());
+  }
+
+  private List<Pod> changedPods(long after) {
+    return byRevision.tailMap(after, false).values().stream()
+        .map(Stored::object)
+        .filter(Pod.class::isInstance)
+        .map(Pod.class::cast)
+        .toList();
+  }
+
+  /** The Eviction API, with the default {@code unhealthyPodEvictionPolicy}, IfHealthyBudget. */
+  private void onEvict(NodeId name) {
+    if (!(objects.get(name) instanceof Stored stored
+        && stored.object() instanceof Pod pod
+        && pod.isActive())) {
+      return;
+    }
+    ServicePlan service = plan.service(pod.service());
+    int replicas = state.deployment(pod.service()).replicas();
+    int desired =
+        service.spec().disruptionBudget().map(budget -> budget.desiredHealthy(replicas)).orElse(0);
+    long counted = state.pods(pod.service()).stream().filter(rules::countsForBudget).count();
+    if (!pod.status().isRunning() || counted - (pod.isHealthy() ? 1 : 0) >= desired) {
+      store(List.of(pod.terminating()));
+      if (pod.isHealthy()) {
+        int ready = state.healthyPods(pod.service());
+        context.report(new ServicesFact.PodEvicted(name, service.id(), replicas, ready));
+      }
+    }
+  }
+
+  private void store(List<ApiObject> changed) {
+    for (ApiObject object : changed) {
+      Optional<Stored> before = Optional.ofNullable(objects.get(object.name()));
+      long next = revision + 1;
+      boolean reroutes =
+          routing(object) != before.map(old -> routing(old.object())).orElse(Routing.NONE);
+      long routingRevision = reroutes ? next : before.map(Stored::routingRevision).orElse(0L);
+      log.append(new Stored(next, routingRevision, object));
+      before.ifPresent(old -> reporter.reportChange(old.object(), object, next));
+    }
+    reporter.reportReplicas(changed.stream().flatMapToInt(ApiServer::serviceOf).distinct());
+    if (!flush.isRunning()) {
+      flush.restart(plan.config().cluster().watchDelay());
+    }
+  }
+
+  private static Routing routing(ApiObject object) {
+    return object instanceof Pod pod ? pod.routing() : Routing.NONE;
+  }
+
+  static IntStream serviceOf(ApiObject object) {
+    return switch (object) {
+      case Pod pod -> IntStream.of(pod.service());
+      case ServiceDeployment deployment -> IntStream.of(deployment.service());
+      case HostState host -> IntStream.empty();
+    };
+  }
+
+  private void flush() {
+    watchers.forEach((node, watcher) -> {
+      List<ApiObject> changes = changesFor(node, watcher);
+      if (!changes.isEmpty()) {
+        send(node, watcher, changes);
+      }
+    });
+  }
+
+  private List<ApiObject> changesFor(NodeId node, Watcher watcher) {
+    List<ApiObject> changes = new ArrayList<>();
+    for (Stored stored : byRevision.tailMap(watcher.scanned, false).values()) {
+      if (watcher.scope == Scope.ALL
+          || stored.routingRevision() > watcher.scanned
+          || (stored.object() instanceof Pod pod && pod.isOn(node))) {
+        changes.add(stored.object());
+      }
+    }
+    watcher.scanned = revision;
+    return changes;
+  }
+
+  private void send(NodeId node, Watcher watcher, List<ApiObject> changes) {
+    WatchEvents events = new WatchEvents(watcher.sent, revision, changes);
+    watcher.sent = revision;
+    log.whenDurable(() -> context.send(node, events));
+  }
+
+  @Override
+  protected void apply(Stored change) {
+    Stored before = objects.put(change.object().name(), change);
+    if (before != null) {
+      byRevision.remove(before.revision());
+    }
+    byRevision.put(change.revision(), change);
+    revision = change.revision();
+    state.put(change.object());
+  }
+
+  @Override
+  protected List<Stored> snapshot() {
+    return List.copyOf(byRevision.values());
+  }
+
+  @Override
+  public Record view() {
+    return new View(revision, watchers.size());
+  }
+}

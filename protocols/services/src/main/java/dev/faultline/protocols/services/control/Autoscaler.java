@@ -1,0 +1,110 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
+import dev.faultline.protocols.services.PeriodicTimer;
+import dev.faultline.protocols.services.ServicesMessage.PodMetric;
+import dev.faultline.protocols.services.app.Application;
+import dev.faultline.protocols.services.config.AutoscalerSpec;
+import dev.faultline.protocols.services.plan.ServicePlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** The horizontal pod autoscaler of one service. */
+final class Autoscaler {
+
+  // The defaults of kube-controller-manager.
+  private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
+  private static final Duration CPU_INITIALIZATION_PERIOD = Duration.ofMinutes(5);
+  private static final Duration INITIAL_READINESS_DELAY = Duration.ofSeconds(30);
+
+  private final ControlLoop loop;
+  private final ServicePlan service;
+  private final AutoscalerSpec spec;
+  private final PodMetrics metrics;
+  private @Nullable ScalingLimiter limiter;
+
+  Autoscaler(ControlLoop loop, ServicePlan service, PodMetrics metrics) {
+    this.loop = loop;
+    this.service = service;
+    this.spec = service.spec().autoscaler().orElseThrow();
+    this.metrics = metrics;
+  }
+
+  void start() {
+    PeriodicTimer.start(loop.context(), "autoscaler", SYNC_PERIOD, this::sync);
+  }
+
+  private void sync() {
+    ServiceDeployment deployment = loop.state().deployment(service.index());
+    int current = deployment.replicas();
+    if (!loop.watch().isSynced() || current == 0) {
+      return;
+    }
+    long now = loop.context().nanoTime();
+    ScalingLimiter limits =
+        Objects.requireNonNullElseGet(limiter, () -> new ScalingLimiter(spec, current, now));
+    limiter = limits;
+    int desired = Math.clamp(current, spec.lowestReplicas(), spec.maxReplicas());
+    OptionalInt recommended = desired == current ? recommend(current) : OptionalInt.empty();
+    if (recommended.isPresent()) {
+      desired = limits.normalize(current, recommended.getAsInt(), now);
+    }
+    if (desired != current) {
+      limits.scaled(desired - current, now);
+      loop.watch().write(List.of(deployment.scaledTo(desired)));
+    }
+  }
+
+  /** Returns the highest recommendation. A metric without data prevents scaling down. */
+  private OptionalInt recommend(int current) {
+    List<OptionalInt> each = new ArrayList<>();
+    spec.cpuUtilization()
+        .map(target -> new ReplicaCalculator(target, true))
+        .ifPresent(cpu -> each.add(cpu.replicas(current, group(PodMetric.MILLICORES))));
+    spec.busyThreads()
+        .map(target -> new ReplicaCalculator(target, false))
+        .ifPresent(threads -> each.add(threads.replicas(current, group(PodMetric.BUSY_THREADS))));
+    OptionalInt highest = each.stream().flatMapToInt(OptionalInt::stream).max();
+    return each.contains(OptionalInt.empty()) && highest.orElse(0) < current
+        ? OptionalInt.empty()
+        : highest;
+  }
+
+  /** {@code groupPods}. CPU is given in percent of the request. */
+  private ReplicaCalculator.Pods group(PodMetric metric) {
+    boolean isCpu = metric == PodMetric.MILLICORES;
+    double scale = isCpu ? 100.0 / (double) service.spec().pod().resources().cpuRequest() : 1;
+    List<Double> values = new ArrayList<>();
+    int unready = 0;
+    int missing = 0;
+    for (Pod pod : loop.state().pods(service.index()).stream().filter(Pod::isActive).toList()) {
+      Optional<PodMetrics.Sample> sample = metrics.of(pod, metric);
+      if (pod.status().isRunning() && sample.isEmpty()) {
+        missing++;
+      } else if (!pod.status().isRunning() || (isCpu && isStarting(pod, sample.orElseThrow()))) {
+        unready++;
+      } else {
+        values.add(sample.orElseThrow().value() * scale);
+      }
+    }
+    return new ReplicaCalculator.Pods(values, unready, missing);
+  }
+
+  /** Returns whether a pod's CPU use may still be that of its startup. */
+  private boolean isStarting(Pod pod, PodMetrics.Sample sample) {
+    Duration age = loop.times().age(pod);
+    Duration sinceTransition = loop.times().sinceReadinessChanged(pod);
+    if (age.compareTo(CPU_INITIALIZATION_PERIOD) < 0) {
+      return !pod.status().isReady()
+          || sinceTransition.compareTo(sample.age().plus(Application.METRIC_RESOLUTION)) < 0;
+    }
+    return !pod.status().isReady()
+        && age.minus(sinceTransition).compareTo(INITIAL_READINESS_DELAY) < 0;
+  }
+}

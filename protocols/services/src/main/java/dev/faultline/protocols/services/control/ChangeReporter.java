@@ -1,0 +1,120 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.callgraph.Telemetry;
+import dev.faultline.node.Context;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.DeploymentStatus;
+import dev.faultline.protocols.services.ApiObject.HostState;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.Routing;
+import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
+import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.values.NodeId;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.stream.IntStream;
+
+/** Reports the changes that the API server stores as facts. */
+final class ChangeReporter {
+
+  private final Context<?> context;
+  private final Plan plan;
+  private final ClusterState state;
+  private final int[] unready;
+  private long totalUnready = -1;
+
+  ChangeReporter(Context<?> context, Plan plan, ClusterState state) {
+    this.context = context;
+    this.plan = plan;
+    this.state = state;
+    this.unready = new int[plan.services().size()];
+  }
+
+  void reportChange(ApiObject before, ApiObject after, long revision) {
+    switch (after) {
+      case Pod pod -> reportPod((Pod) before, pod, revision);
+      case ServiceDeployment deployment -> reportDeployment((ServiceDeployment) before, deployment);
+      case HostState(NodeId host, boolean isReady, boolean isCordoned) -> {
+        if (isReady != ((HostState) before).isReady()) {
+          context.report(
+              isReady ? new ServicesFact.HostReady(host) : new ServicesFact.HostNotReady(host));
+        }
+      }
+    }
+  }
+
+  private void reportPod(Pod before, Pod pod, long revision) {
+    if (before.host().isEmpty() && pod.host().isPresent()) {
+      context.report(new ServicesFact.PodScheduled(pod.name(), pod.host().get()));
+    }
+    if (before.isActive() && !pod.isActive()) {
+      context.report(new ServicesFact.PodTerminating(pod.name()));
+    }
+    if (before.isStandby() && !pod.isStandby()) {
+      context.report(new ServicesFact.PrimaryPromoted(pod.name()));
+    }
+    if ((before.routing() == Routing.READY) != (pod.routing() == Routing.READY)) {
+      context.report(new ServicesFact.EndpointChanged(pod.name(), pod.routing(), revision));
+    }
+  }
+
+  private void reportDeployment(ServiceDeployment before, ServiceDeployment after) {
+    int revision = after.template().revision();
+    if (before.replicas() != after.replicas()) {
+      context.report(new ServicesFact.Scaled(after.name(), before.replicas(), after.replicas()));
+    }
+    if (before.template().revision() != revision) {
+      context.report(new ServicesFact.RolloutStarted(after.name(), revision));
+    } else if (!before.isComplete() && after.isComplete()) {
+      context.report(new ServicesFact.RolloutCompleted(after.name(), revision));
+    }
+  }
+
+  /**
+   * Reports a write of the Deployment controller that is about to be stored, if it moves replicas
+   * between the versions of a rollout.
+   *
+   * @param unseen the pods that have changed since the controller's view. They count as ready,
+   *     because the controller may have seen them so
+   */
+  void reportRolloutStep(ServiceDeployment next, List<ApiObject> written, List<Pod> unseen) {
+    int service = next.service();
+    DeploymentStatus before = state.deployment(service).status();
+    if (next.isComplete() || before.scaledFor() != next.replicas() || written.size() == 1) {
+      return;
+    }
+    SequencedSet<NodeId> ready = new LinkedHashSet<>();
+    state.pods(service).stream().filter(Pod::isHealthy).forEach(pod -> ready.add(pod.name()));
+    unseen.stream().filter(pod -> pod.service() == service).forEach(pod -> ready.add(pod.name()));
+    int pods = (int) state.pods(service).stream().filter(Pod::isActive).count();
+    int created = 0;
+    int terminatedReady = 0;
+    for (ApiObject object : written) {
+      if (object instanceof Pod pod) {
+        pods += pod.isActive() ? 1 : -1;
+        created += pod.isActive() ? 1 : 0;
+        terminatedReady += ready.remove(pod.name()) ? 1 : 0;
+      }
+    }
+    context.report(
+        new ServicesFact.RolloutStepped(
+            next.name(), next.replicas(), pods, ready.size(), created, terminatedReady));
+  }
+
+  void reportReplicas(IntStream services) {
+    services.forEach(service -> {
+      int desired = state.deployment(service).replicas();
+      int ready = state.healthyPods(service);
+      unready[service] = Math.max(0, desired - ready);
+      context.report(new Telemetry.ReplicasChanged(service, desired, ready));
+    });
+    long total = IntStream.of(unready).sum();
+    if (total != totalUnready) {
+      totalUnready = total;
+      context.report(new ServicesFact.UnreadyReplicas(total));
+    }
+  }
+}

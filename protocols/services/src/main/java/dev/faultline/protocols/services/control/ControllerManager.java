@@ -1,0 +1,94 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ServicesMessage;
+import dev.faultline.protocols.services.ServicesMessage.PodUsage;
+import dev.faultline.protocols.services.ServicesMessage.Pong;
+import dev.faultline.protocols.services.ServicesMessage.RenewLease;
+import dev.faultline.protocols.services.ServicesMessage.Scope;
+import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
+import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.watch.ApiWatch;
+import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/** Runs the controllers on one cache of the cluster's state, as kube-controller-manager does. */
+public final class ControllerManager implements Node<ServicesMessage> {
+
+  private final ControlLoop loop;
+  private final DeploymentController deployments;
+  private final NodeLifecycleController nodes;
+  private final PodMetrics metrics;
+  private final List<Autoscaler> autoscalers;
+  private final List<FailoverController> databases;
+
+  private record View(long revision) {}
+
+  public ControllerManager(
+      Context<ServicesMessage> context, Plan plan, InitialState initial, ServicesRules rules) {
+    this.loop =
+        new ControlLoop(
+            context,
+            plan,
+            rules,
+            new ClusterState(initial.objects()),
+            new PodTimes(context),
+            new ApiWatch(context, Scope.ALL, this::changed));
+    this.deployments = new DeploymentController(loop);
+    this.nodes = new NodeLifecycleController(loop);
+    this.metrics = new PodMetrics(context);
+    this.autoscalers =
+        plan.services().stream()
+            .filter(service -> service.spec().autoscaler().isPresent())
+            .map(service -> new Autoscaler(loop, service, metrics))
+            .toList();
+    this.databases =
+        plan.services().stream()
+            .filter(service -> service.spec().database().isPresent())
+            .map(service -> new FailoverController(loop, service))
+            .toList();
+  }
+
+  @Override
+  public void start() {
+    loop.watch().start();
+    nodes.start();
+    autoscalers.forEach(Autoscaler::start);
+    databases.forEach(FailoverController::start);
+  }
+
+  @Override
+  public void receive(NodeId from, ServicesMessage message) {
+    switch (message) {
+      case WatchEvents events -> loop.watch().receive(events);
+      case RenewLease(NodeId host) -> nodes.leaseRenewed(host);
+      case PodUsage usage -> metrics.add(usage);
+      case Pong pong -> databases.forEach(database -> database.responded(from));
+      default -> {} // No other message is sent to the controller manager.
+    }
+  }
+
+  private void changed(List<ApiObject> objects) {
+    for (ApiObject object : objects) {
+      if (object instanceof Pod pod) {
+        loop.times().changed(loop.state().pod(pod.service(), pod.name()), pod);
+        metrics.changed(pod);
+      }
+      loop.state().put(object);
+      ApiServer.serviceOf(object).forEach(deployments::markDirty);
+    }
+    nodes.apiServerResponded();
+    deployments.reconcileDirty();
+  }
+
+  @Override
+  public Record view() {
+    return new View(loop.watch().revision());
+  }
+}

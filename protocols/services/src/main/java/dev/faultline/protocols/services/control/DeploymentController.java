@@ -1,0 +1,213 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.DeploymentStatus;
+import dev.faultline.protocols.services.ApiObject.Lifecycle;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.PodStatus;
+import dev.faultline.protocols.services.ApiObject.ReplicaSet;
+import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
+import dev.faultline.protocols.services.ApiObject.Template;
+import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The Deployment and ReplicaSet controllers. Each step resizes the ReplicaSets, and creates and
+ * deletes pods to match, in one write.
+ */
+final class DeploymentController {
+
+  private final ControlLoop loop;
+
+  /** The services to reconcile. One stays dirty until a reconciliation has nothing to write. */
+  private final BitSet dirty = new BitSet();
+
+  /** Fires when a pod has been ready for {@code minReadySeconds}. */
+  private final Alarms<Integer> availability;
+
+  private final Alarms<Integer> progressDeadlines;
+
+  /** The state of each rollout when it was last reconciled; never iterated. */
+  private final Map<Integer, Progress> progress = new HashMap<>();
+
+  private record Progress(int revision, long updated, long old, long ready) {
+    boolean isBeyond(Progress before) {
+      return revision != before.revision
+          || updated > before.updated
+          || old < before.old
+          || ready > before.ready;
+    }
+  }
+
+  DeploymentController(ControlLoop loop) {
+    this.loop = loop;
+    this.availability = new Alarms<>(loop.context(), "minReadySeconds", this::reconcile);
+    this.progressDeadlines = new Alarms<>(loop.context(), "progress deadline", this::reportStall);
+  }
+
+  /** Returns a pending pod. A database's pod starts as a standby. */
+  static Pod newPod(ServicePlan service, int number, Template template) {
+    return new Pod(
+        service.pod(number),
+        service.index(),
+        number,
+        template,
+        Optional.empty(),
+        PodStatus.PENDING,
+        Lifecycle.ACTIVE,
+        service.spec().database().isPresent());
+  }
+
+  void markDirty(int service) {
+    dirty.set(service);
+  }
+
+  void reconcileDirty() {
+    IntStream.of(dirty.stream().toArray()).forEach(this::reconcile);
+  }
+
+  private void reconcile(int index) {
+    ServicePlan service = loop.plan().service(index);
+    ServiceDeployment deployment = loop.state().deployment(index);
+    Collection<Pod> all = loop.state().pods(index);
+    List<Pod> active = all.stream().filter(Pod::isActive).toList();
+    List<ReplicaSet> sets =
+        new ReplicaSetSizer(
+                deployment,
+                service.spec().strategy(),
+                template -> countedAvailable(service, active, template))
+            .step(all.stream().anyMatch(pod -> !pod.template().equals(deployment.template())));
+    List<ApiObject> changes = new ArrayList<>();
+    int podsCreated = matchPods(service, deployment, sets, active, changes);
+    boolean isComplete =
+        sets.size() == 1
+            && changes.isEmpty()
+            && available(service, active, deployment.template()) == deployment.replicas();
+    int completed = isComplete || deployment.isComplete() ? deployment.template().revision() : -1;
+    ServiceDeployment next =
+        deployment.with(new DeploymentStatus(sets, deployment.replicas(), podsCreated, completed));
+    dirty.set(index, !changes.isEmpty() || !next.equals(deployment));
+    if (dirty.get(index)) {
+      changes.addFirst(next);
+      loop.watch().write(changes);
+    }
+    awaitAvailability(service, active);
+    trackProgress(service, deployment, active);
+  }
+
+  /** Adds the pods to create and to delete; returns the number of the latest pod. */
+  private int matchPods(
+      ServicePlan service,
+      ServiceDeployment deployment,
+      List<ReplicaSet> sets,
+      List<Pod> active,
+      List<ApiObject> changes) {
+    int number = deployment.status().podsCreated();
+    Set<Pod> kept = new HashSet<>();
+    for (ReplicaSet set : sets) {
+      List<Pod> own = active.stream().filter(pod -> pod.template().equals(set.template())).toList();
+      kept.addAll(
+          own.size() <= set.replicas()
+              ? own
+              : own.stream()
+                  .sorted(deletionOrder(service, active))
+                  .skip(own.size() - set.replicas())
+                  .toList());
+      for (int i = own.size(); i < set.replicas(); i++) {
+        changes.add(newPod(service, ++number, set.template()));
+      }
+    }
+    active.stream()
+        .filter(pod -> !kept.contains(pod))
+        .forEach(pod -> changes.add(pod.terminating()));
+    return number;
+  }
+
+  /** {@code ActivePodsWithRanks}, but a database's primary goes last. */
+  private Comparator<Pod> deletionOrder(ServicePlan service, List<Pod> active) {
+    Map<Optional<NodeId>, Long> perHost =
+        active.stream().collect(Collectors.groupingBy(Pod::host, Collectors.counting()));
+    return Comparator.comparing((Pod pod) -> pod.host().isPresent())
+        .thenComparing(pod -> pod.status().isRunning())
+        .thenComparing(pod -> pod.status().isReady())
+        .thenComparing(pod -> isAvailable(service, pod))
+        .thenComparing(pod -> !pod.isStandby())
+        .thenComparingLong(pod -> -perHost.getOrDefault(pod.host(), 0L))
+        .thenComparing(loop.times()::sinceReadinessChanged)
+        .thenComparingInt(pod -> -pod.status().restarts())
+        .thenComparingInt(pod -> -pod.number());
+  }
+
+  private int countedAvailable(ServicePlan service, List<Pod> active, Template template) {
+    int existing = (int) active.stream().filter(pod -> pod.template().equals(template)).count();
+    return loop.rules().availableForRollout(available(service, active, template), existing);
+  }
+
+  private int available(ServicePlan service, List<Pod> active, Template template) {
+    return (int)
+        active.stream()
+            .filter(pod -> pod.template().equals(template) && isAvailable(service, pod))
+            .count();
+  }
+
+  private boolean isAvailable(ServicePlan service, Pod pod) {
+    return pod.status().isReady() && !untilAvailable(service, pod).isPositive();
+  }
+
+  private Duration untilAvailable(ServicePlan service, Pod pod) {
+    return Duration.ofSeconds(service.spec().minReadySeconds())
+        .minus(loop.times().sinceReadinessChanged(pod));
+  }
+
+  private void awaitAvailability(ServicePlan service, List<Pod> active) {
+    active.stream()
+        .filter(pod -> pod.status().isReady())
+        .map(pod -> untilAvailable(service, pod))
+        .filter(Duration::isPositive)
+        .min(Comparator.naturalOrder())
+        .ifPresent(wait -> availability.set(service.index(), wait));
+  }
+
+  private void trackProgress(ServicePlan service, ServiceDeployment deployment, List<Pod> active) {
+    if (deployment.isComplete()) {
+      progress.remove(service.index());
+      progressDeadlines.cancel(service.index());
+      return;
+    }
+    long updated =
+        active.stream().filter(pod -> pod.template().equals(deployment.template())).count();
+    Progress now =
+        new Progress(
+            deployment.template().revision(),
+            updated,
+            active.size() - updated,
+            loop.state().healthyPods(service.index()));
+    Progress before = progress.put(service.index(), now);
+    if (before == null || now.isBeyond(before)) {
+      progressDeadlines.set(
+          service.index(), Duration.ofSeconds(service.spec().progressDeadlineSeconds()));
+    }
+  }
+
+  private void reportStall(int service) {
+    ServiceDeployment deployment = loop.state().deployment(service);
+    loop.context()
+        .report(
+            new ServicesFact.RolloutStalled(deployment.name(), deployment.template().revision()));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.PeriodicTimer;
+import dev.faultline.protocols.services.ServicesMessage.Ping;
+import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps one pod of a database the primary, as an operator or a managed service does. It promotes a
+ * standby when the primary has not responded for the failover time, and at once when the primary is
+ * being deleted.
+ */
+final class FailoverController {
+
+  private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
+
+  private final ControlLoop loop;
+  private final ServicePlan service;
+  private final long failoverNanos;
+
+  /** When each pod last responded; never iterated. */
+  private final Map<NodeId, Long> responses = new HashMap<>();
+
+  private final long startNanos;
+
+  FailoverController(ControlLoop loop, ServicePlan service) {
+    this.loop = loop;
+    this.service = service;
+    this.failoverNanos = service.spec().database().orElseThrow().failover().toNanos();
+    this.startNanos = loop.context().nanoTime();
+  }
+
+  void start() {
+    PeriodicTimer.start(loop.context(), "database monitor", PING_INTERVAL, this::monitor);
+  }
+
+  void responded(NodeId pod) {
+    if (loop.state().pod(service.index(), pod).isPresent()) {
+      responses.put(pod, loop.context().nanoTime());
+    }
+  }
+
+  private void monitor() {
+    Collection<Pod> pods = loop.state().pods(service.index());
+    Optional<Pod> primary = pods.stream().filter(pod -> !pod.isStandby()).findFirst();
+    if (primary.filter(pod -> pod.isActive() && silence(pod) < failoverNanos).isEmpty()) {
+      pods.stream()
+          .filter(pod -> pod.isStandby() && pod.isHealthy() && isResponding(pod))
+          .findFirst()
+          .ifPresent(standby -> promote(standby, primary));
+    }
+    pods.stream()
+        .filter(pod -> pod.status().isRunning())
+        .forEach(pod -> loop.context().send(pod.name(), new Ping()));
+  }
+
+  private void promote(Pod standby, Optional<Pod> primary) {
+    List<Pod> changes = new ArrayList<>(List.of(standby.asStandby(false)));
+    primary.ifPresent(old -> changes.add(old.asStandby(true)));
+    loop.watch().write(changes);
+  }
+
+  private boolean isResponding(Pod pod) {
+    return responses.containsKey(pod.name()) && silence(pod) < 2 * PING_INTERVAL.toNanos();
+  }
+
+  private long silence(Pod pod) {
+    return loop.context().nanoTime() - responses.getOrDefault(pod.name(), startNanos);
+  }
+}

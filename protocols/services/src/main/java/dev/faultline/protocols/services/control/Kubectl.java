@@ -1,0 +1,173 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.node.Timer;
+import dev.faultline.order.Operator;
+import dev.faultline.order.Release;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.HostState;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
+import dev.faultline.protocols.services.ApiObject.Template;
+import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ServicesMessage;
+import dev.faultline.protocols.services.ServicesMessage.Evict;
+import dev.faultline.protocols.services.ServicesMessage.Scope;
+import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.watch.ApiWatch;
+import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/**
+ * Executes the faults {@code rollout} and {@code drain}, and repeats each step until it is stored.
+ */
+public final class Kubectl implements Node<ServicesMessage>, Operator {
+
+  /** As {@code kubectl drain} after a disruption budget has refused an eviction. */
+  private static final Duration EVICTION_RETRY = Duration.ofSeconds(5);
+
+  private final Context<ServicesMessage> context;
+  private final Plan plan;
+  private final ClusterState state;
+  private final ApiWatch watch;
+  private final Timer evictions;
+
+  /** For each service that was ever rolled out: its versions that are not rolled back, in order. */
+  private final SequencedMap<Integer, List<Version>> versions = new LinkedHashMap<>();
+
+  /** For each host that was ever drained: the number of active drains. */
+  private final SequencedMap<NodeId, Integer> drains = new LinkedHashMap<>();
+
+  private int revisions;
+
+  private static final class Version {
+    private final Template template;
+    private final Runnable completed;
+    private boolean isComplete;
+
+    Version(Template template, Runnable completed) {
+      this.template = template;
+      this.completed = completed;
+    }
+  }
+
+  private record View(int rollouts, long revision) {}
+
+  public Kubectl(Context<ServicesMessage> context, Plan plan, InitialState initial) {
+    this.context = context;
+    this.plan = plan;
+    this.state = new ClusterState(initial.objects());
+    this.watch = new ApiWatch(context, Scope.ALL, this::changed);
+    this.evictions = context.timer("evict", this::evict);
+  }
+
+  @Override
+  public void start() {
+    watch.start();
+  }
+
+  @Override
+  public Runnable rollOut(NodeId service, Release release, Runnable completed) {
+    List<Version> history =
+        versions.computeIfAbsent(plan.service(service.name()).index(), first -> new ArrayList<>());
+    revisions++;
+    int image = release.restart() ? wanted(history).image() : revisions;
+    Version version = new Version(new Template(revisions, image, release), completed);
+    history.add(version);
+    reconcile();
+    return () -> {
+      if (!version.isComplete) {
+        history.remove(version);
+        reconcile();
+      }
+    };
+  }
+
+  private static Template wanted(List<Version> history) {
+    return history.isEmpty() ? Template.INITIAL : history.getLast().template;
+  }
+
+  @Override
+  public Runnable drain(List<NodeId> hosts) {
+    hosts.forEach(host -> drains.merge(host, 1, Integer::sum));
+    reconcile();
+    return () -> {
+      hosts.forEach(host -> drains.merge(host, -1, Integer::sum));
+      reconcile();
+    };
+  }
+
+  @Override
+  public void receive(NodeId from, ServicesMessage message) {
+    if (message instanceof WatchEvents events) {
+      watch.receive(events);
+    }
+  }
+
+  private void changed(List<ApiObject> objects) {
+    objects.forEach(state::put);
+    reconcile();
+    if (objects.stream()
+        .anyMatch(object -> object instanceof HostState host && isDraining(host.name()))) {
+      evict();
+    }
+  }
+
+  private void reconcile() {
+    versions.forEach(this::reconcileRollout);
+    drains.forEach((name, count) -> {
+      HostState host = state.host(name);
+      if (host.isCordoned() != count > 0) {
+        watch.write(List.of(new HostState(name, host.isReady(), count > 0)));
+      }
+    });
+    if (!evictions.isRunning() && drains.keySet().stream().anyMatch(this::isDraining)) {
+      evict();
+    }
+  }
+
+  /** A healthy version that has completed also ends the rollouts that it has superseded. */
+  private void reconcileRollout(int service, List<Version> history) {
+    ServiceDeployment deployment = state.deployment(service);
+    Template wanted = wanted(history);
+    if (!deployment.template().equals(wanted)) {
+      watch.write(List.of(deployment.with(wanted)));
+    } else if (deployment.isComplete() && wanted.release().defects().isEmpty()) {
+      for (Version version : history) {
+        if (!version.isComplete) {
+          version.isComplete = true;
+          version.completed.run();
+        }
+      }
+    }
+  }
+
+  private boolean isDraining(NodeId host) {
+    return drains.getOrDefault(host, 0) > 0 && state.host(host).isCordoned();
+  }
+
+  private void evict() {
+    List<Pod> left =
+        state
+            .pods()
+            .filter(pod -> pod.isActive() && pod.host().filter(this::isDraining).isPresent())
+            .toList();
+    left.forEach(pod -> context.send(Components.API_SERVER, new Evict(pod.name())));
+    if (!left.isEmpty()) {
+      evictions.restart(EVICTION_RETRY);
+    }
+  }
+
+  @Override
+  public Record view() {
+    return new View(revisions, watch.revision());
+  }
+}

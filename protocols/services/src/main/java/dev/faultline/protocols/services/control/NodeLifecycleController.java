@@ -1,0 +1,157 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.HostState;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.PodStatus;
+import dev.faultline.protocols.services.PeriodicTimer;
+import dev.faultline.protocols.services.watch.ApiWatch;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+
+/**
+ * Marks hosts whose lease has expired as not ready, taints them at a limited rate for each zone,
+ * and evicts their pods when these no longer tolerate the taint.
+ */
+final class NodeLifecycleController {
+
+  // The defaults of kube-controller-manager.
+  private static final Duration MONITOR_PERIOD = Duration.ofSeconds(5);
+  private static final Duration TAINT_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration SECONDARY_TAINT_INTERVAL = Duration.ofSeconds(100);
+  private static final double UNHEALTHY_ZONE_THRESHOLD = 0.55;
+  private static final int LARGE_ZONE_SIZE = 50;
+
+  /** After so long a silence, missing leases say more about the API server than about hosts. */
+  private static final Duration API_SERVER_TIMEOUT = ApiWatch.RESYNC_PERIOD.multipliedBy(3);
+
+  private final ControlLoop loop;
+  private final Context<?> context;
+  private final SequencedMap<String, Zone> zones = new LinkedHashMap<>();
+  private final SequencedMap<NodeId, Long> leases = new LinkedHashMap<>();
+
+  /** When each tainted host got its NoExecute taint; never iterated. */
+  private final Map<NodeId, Long> taints = new HashMap<>();
+
+  private long apiServerHeard;
+  private boolean wasAllDown;
+
+  private static final class Zone {
+    private final List<NodeId> hosts = new ArrayList<>();
+    private OptionalLong lastTaint = OptionalLong.empty();
+  }
+
+  NodeLifecycleController(ControlLoop loop) {
+    this.loop = loop;
+    this.context = loop.context();
+    this.apiServerHeard = context.nanoTime();
+    for (HostState host : loop.state().hosts()) {
+      String zone = PodPlacer.zoneOf(context.topology().locality(host.name()));
+      zones.computeIfAbsent(zone, name -> new Zone()).hosts.add(host.name());
+      leases.put(host.name(), context.nanoTime());
+    }
+  }
+
+  void start() {
+    PeriodicTimer.start(context, "node monitor", MONITOR_PERIOD, this::monitor);
+  }
+
+  void leaseRenewed(NodeId name) {
+    leases.put(name, context.nanoTime());
+    HostState host = loop.state().host(name);
+    if (!host.isReady()) {
+      loop.watch().write(List.of(new HostState(name, true, host.isCordoned())));
+    }
+  }
+
+  void apiServerResponded() {
+    if (isApiServerSilent()) {
+      resetLeases();
+    }
+    apiServerHeard = context.nanoTime();
+  }
+
+  private boolean isApiServerSilent() {
+    return context.nanoTime() - apiServerHeard > API_SERVER_TIMEOUT.toNanos();
+  }
+
+  private void resetLeases() {
+    leases.replaceAll((host, renewed) -> context.nanoTime());
+  }
+
+  private void monitor() {
+    if (isApiServerSilent()) {
+      return;
+    }
+    boolean isAllDown = loop.state().hosts().stream().noneMatch(HostState::isReady);
+    if (wasAllDown && !isAllDown) {
+      resetLeases();
+    }
+    wasAllDown = isAllDown;
+    leases.forEach(this::checkLease);
+    taints.keySet().removeIf(host -> isAllDown || loop.state().host(host).isReady());
+    if (!isAllDown) {
+      zones.values().forEach(this::taintNext);
+    }
+    if (!taints.isEmpty()) {
+      loop.watch()
+          .write(loop.state().pods().filter(this::mustEvict).map(Pod::terminating).toList());
+    }
+  }
+
+  private void checkLease(NodeId name, long renewed) {
+    HostState host = loop.state().host(name);
+    Duration grace = loop.plan().config().cluster().nodeMonitorGracePeriod();
+    if (host.isReady() && context.nanoTime() - renewed > grace.toNanos()) {
+      List<ApiObject> changes =
+          new ArrayList<>(List.of(new HostState(name, false, host.isCordoned())));
+      loop.state()
+          .pods()
+          .filter(pod -> pod.isOn(name) && pod.status().isReady())
+          .forEach(
+              pod -> changes.add(pod.with(new PodStatus(true, false, pod.status().restarts()))));
+      loop.watch().write(changes);
+    }
+  }
+
+  /** A partly disrupted zone is tainted slowly, or not at all; one that is all down, normally. */
+  private void taintNext(Zone zone) {
+    List<NodeId> unready =
+        zone.hosts.stream().filter(host -> !loop.state().host(host).isReady()).toList();
+    boolean isPartlyDisrupted =
+        unready.size() > 2
+            && unready.size() < zone.hosts.size()
+            && unready.size() >= UNHEALTHY_ZONE_THRESHOLD * zone.hosts.size();
+    if (isPartlyDisrupted && zone.hosts.size() <= LARGE_ZONE_SIZE) {
+      return;
+    }
+    long interval = (isPartlyDisrupted ? SECONDARY_TAINT_INTERVAL : TAINT_INTERVAL).toNanos();
+    long now = context.nanoTime();
+    if (zone.lastTaint.isEmpty() || now - zone.lastTaint.getAsLong() >= interval) {
+      unready.stream()
+          .filter(host -> !taints.containsKey(host))
+          .findFirst()
+          .ifPresent(host -> {
+            taints.put(host, now);
+            zone.lastTaint = OptionalLong.of(now);
+          });
+    }
+  }
+
+  private boolean mustEvict(Pod pod) {
+    int toleration = loop.plan().service(pod.service()).spec().pod().tolerationSeconds();
+    return pod.isActive()
+        && pod.host()
+            .map(taints::get)
+            .filter(since -> context.nanoTime() - since >= Duration.ofSeconds(toleration).toNanos())
+            .isPresent();
+  }
+}

@@ -1,0 +1,132 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.protocols.services.ApiObject.ReplicaSet;
+import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
+import dev.faultline.protocols.services.ApiObject.Template;
+import dev.faultline.protocols.services.config.Strategy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+
+/** Computes one step of the Deployment controller: the next size of each ReplicaSet. */
+final class ReplicaSetSizer {
+
+  private final ServiceDeployment deployment;
+  private final Strategy strategy;
+  private final ToIntFunction<Template> available;
+  private final int desired;
+  private final List<Template> templates = new ArrayList<>();
+  private final int[] sizes;
+
+  /** The position of the current template, which is the last. */
+  private final int newest;
+
+  /** Prepares a step; {@code available} counts the available pods of a template. */
+  ReplicaSetSizer(
+      ServiceDeployment deployment, Strategy strategy, ToIntFunction<Template> available) {
+    this.deployment = deployment;
+    this.strategy = strategy;
+    this.available = available;
+    this.desired = deployment.replicas();
+    List<ReplicaSet> sets = deployment.status().sets();
+    sets.stream().map(ReplicaSet::template).forEach(templates::add);
+    templates.remove(deployment.template());
+    templates.add(deployment.template());
+    this.sizes = new int[templates.size()];
+    this.newest = sizes.length - 1;
+    sets.forEach(set -> sizes[templates.indexOf(set.template())] = set.replicas());
+  }
+
+  /**
+   * Returns the ReplicaSets after the step.
+   *
+   * @param hasOldPods whether pods of other templates exist, even terminating ones
+   */
+  List<ReplicaSet> step(boolean hasOldPods) {
+    if (deployment.status().scaledFor() != desired) {
+      scale();
+    } else if (strategy.type() == Strategy.Type.RECREATE) {
+      Arrays.fill(sizes, 0, newest, 0);
+      sizes[newest] = hasOldPods ? sizes[newest] : desired;
+    } else if (!scaleUpNew()) {
+      scaleDownOld();
+    }
+    return IntStream.range(0, sizes.length)
+        .filter(i -> sizes[i] > 0 || i == newest)
+        .mapToObj(i -> new ReplicaSet(templates.get(i), sizes[i]))
+        .toList();
+  }
+
+  /** {@code reconcileNewReplicaSet} in {@code rolling.go}; returns whether the size changed. */
+  private boolean scaleUpNew() {
+    int before = sizes[newest];
+    int room = Math.max(0, desired + strategy.maxSurge(desired) - total());
+    sizes[newest] = Math.min(desired, before + room);
+    return sizes[newest] != before;
+  }
+
+  /** {@code reconcileOldReplicaSets}: removes unavailable old replicas, and then available ones. */
+  private void scaleDownOld() {
+    int minAvailable = desired - strategy.maxUnavailable(desired);
+    int budget = total() - minAvailable - (sizes[newest] - availableIn(newest));
+    if (budget <= 0) {
+      return;
+    }
+    for (int i = 0; i < newest; i++) {
+      int unavailable = Math.min(budget, sizes[i] - availableIn(i));
+      sizes[i] -= unavailable;
+      budget -= unavailable;
+    }
+    int surplus = IntStream.range(0, sizes.length).map(this::availableIn).sum() - minAvailable;
+    for (int i = 0; i < newest && surplus > 0; i++) {
+      int removed = Math.min(surplus, sizes[i]);
+      sizes[i] -= removed;
+      surplus -= removed;
+    }
+  }
+
+  /** {@code scale} in {@code sync.go}: during a rollout, all sets change in proportion. */
+  private void scale() {
+    List<Integer> active =
+        IntStream.range(0, sizes.length).filter(i -> sizes[i] > 0).boxed().toList();
+    if (active.size() <= 1) {
+      sizes[active.isEmpty() ? newest : active.getFirst()] = desired;
+    } else if (sizes[newest] == desired && availableIn(newest) == desired) {
+      Arrays.fill(sizes, 0, newest, 0);
+    } else {
+      scaleProportionally(active);
+    }
+  }
+
+  private void scaleProportionally(List<Integer> active) {
+    int allowed = desired == 0 ? 0 : desired + strategy.maxSurge(desired);
+    int scaledFor = deployment.status().scaledFor();
+    double ratio = (double) allowed / Math.max(1, scaledFor + strategy.maxSurge(scaledFor));
+    int left = allowed - total();
+    int direction = Integer.signum(left);
+    List<Integer> largestFirst =
+        active.stream()
+            .sorted(
+                Comparator.comparingInt((Integer i) -> -sizes[i])
+                    .thenComparingInt(i -> -direction * i))
+            .toList();
+    for (int i : largestFirst) {
+      int share = (int) Math.round(sizes[i] * ratio) - sizes[i];
+      int change = left == 0 ? 0 : direction > 0 ? Math.min(share, left) : Math.max(share, left);
+      sizes[i] += change;
+      left -= change;
+    }
+    sizes[largestFirst.getFirst()] = Math.max(0, sizes[largestFirst.getFirst()] + left);
+  }
+
+  private int availableIn(int set) {
+    return Math.min(sizes[set], available.applyAsInt(templates.get(set)));
+  }
+
+  private int total() {
+    return IntStream.of(sizes).sum();
+  }
+}

@@ -1,0 +1,77 @@
+package dev.faultline.protocols.services.invariants;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.callgraph.Telemetry;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.services.TrafficFact;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/**
+ * On every edge, each stage of a request happens at most as often as the one before it: sent,
+ * accepted, served, and seen to succeed.
+ */
+public final class RequestConservationInvariant implements Invariant {
+
+  private static final List<String> STAGES =
+      List.of("sent", "accepted", "served", "seen to succeed");
+
+  private final CallGraph graph;
+  private final long[][] counts;
+
+  public RequestConservationInvariant(CallGraph graph) {
+    this.graph = graph;
+    this.counts = new long[graph.edges().size()][STAGES.size()];
+  }
+
+  @Override
+  public String name() {
+    return "services/requests-conserved";
+  }
+
+  @Override
+  public String reason() {
+    return "A request that appears from nowhere makes every figure of its edge wrong.";
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(
+        TrafficFact.AttemptSent.class,
+        TrafficFact.RequestAccepted.class,
+        TrafficFact.RequestServed.class,
+        Telemetry.CallEnded.class);
+  }
+
+  @Override
+  public boolean mayBeIdle() {
+    return true;
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    switch (fact) {
+      case TrafficFact.AttemptSent sent -> counts[sent.edge()][0]++;
+      case TrafficFact.RequestAccepted(int edge) -> count(edge, 1, verdicts);
+      case TrafficFact.RequestServed(int edge) -> count(edge, 2, verdicts);
+      case Telemetry.CallEnded call when call.succeeded() -> count(call.edge(), 3, verdicts);
+      default -> {}
+    }
+  }
+
+  private void count(int edge, int stage, Verdicts verdicts) {
+    long[] ofEdge = counts[edge];
+    if (++ofEdge[stage] > ofEdge[stage - 1]) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "on %s, %d requests were %s, but only %d were %s",
+          graph.edges().get(edge),
+          ofEdge[stage],
+          STAGES.get(stage),
+          ofEdge[stage - 1],
+          STAGES.get(stage - 1));
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package dev.faultline.protocols.services.invariants;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.config.Strategy;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/**
+ * A rolling update creates no pod beyond its surge, and ends none that it needs to stay available.
+ */
+public record RolloutBoundsInvariant(Plan plan) implements Invariant {
+
+  @Override
+  public String name() {
+    return "services/rollout-bounds";
+  }
+
+  @Override
+  public String reason() {
+    return "maxSurge and maxUnavailable are what keeps a bad version from taking the service down.";
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(ServicesFact.RolloutStepped.class);
+  }
+
+  @Override
+  public boolean mayBeIdle() {
+    return true;
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    ServicesFact.RolloutStepped step = (ServicesFact.RolloutStepped) fact;
+    Strategy strategy = plan.service(step.service().name()).spec().strategy();
+    int maxPods = step.replicas() + strategy.maxSurge(step.replicas());
+    int minReady = step.replicas() - strategy.maxUnavailable(step.replicas());
+    if (step.created() > 0 && step.pods() > maxPods) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "the rollout of %s has %d pods, and maxSurge allows %d",
+          step.service(),
+          step.pods(),
+          maxPods);
+    }
+    if (step.terminatedReady() > 0 && step.ready() < minReady) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "the rollout of %s left %d pods ready, and maxUnavailable requires %d",
+          step.service(),
+          step.ready(),
+          minReady);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.faultline.protocols.services.kubelet;
+
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.ServicesMessage.PullImage;
+import dev.faultline.protocols.services.config.PodSpec;
+import dev.faultline.random.Distribution;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+
+/** Makes sure that the host has a pod's image, and retries with back-off until it does. */
+final class ImagePuller {
+
+  private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(30);
+
+  private final HostServices host;
+  private final NodeId pod;
+  private final HostServices.Image image;
+  private final boolean alwaysPulls;
+  private final Runnable done;
+  private final Timer timeout;
+  private final Timer download;
+  private final Timer retry;
+  private final BackOff backOff = new BackOff();
+  private long pulls;
+
+  ImagePuller(HostServices host, Pod pod, PodSpec spec, Runnable done) {
+    this.host = host;
+    this.pod = pod.name();
+    this.image = new HostServices.Image(pod.service(), pod.template().image());
+    this.alwaysPulls = spec.imagePullPolicy() == PodSpec.ImagePullPolicy.ALWAYS;
+    this.done = done;
+    this.timeout = host.context().timer("image pull timeout", this::failed);
+    this.download = host.context().timer("image pulled", this::pulled);
+    this.retry = host.context().timer("image pull back-off", this::ensure);
+    backOff.next(); // Unlike the first restart, the first retry waits.
+  }
+
+  void ensure() {
+    if (isPresent() && !alwaysPulls) {
+      done.run();
+    } else {
+      host.context().send(Components.REGISTRY, new PullImage(pod, ++pulls));
+      timeout.restart(REGISTRY_TIMEOUT);
+    }
+  }
+
+  /** Every host has the images of the versions that run at time 0. */
+  private boolean isPresent() {
+    return image.revision() == 0 || host.images().contains(image);
+  }
+
+  void available(long number) {
+    if (number == pulls && timeout.isRunning()) {
+      timeout.cancel();
+      Distribution pullTime = host.plan().config().cluster().imagePullTime();
+      download.restart(isPresent() ? 0 : pullTime.sample(host.context().random().nextLong()));
+    }
+  }
+
+  void refused(long number) {
+    if (number == pulls && timeout.isRunning()) {
+      timeout.cancel();
+      failed();
+    }
+  }
+
+  private void pulled() {
+    host.images().add(image);
+    done.run();
+  }
+
+  private void failed() {
+    host.context().report(new ServicesFact.ImagePullFailed(pod));
+    retry.restart(backOff.next());
+  }
+
+  void cancel() {
+    timeout.cancel();
+    download.cancel();
+    retry.cancel();
+  }
+}

@@ -1,0 +1,151 @@
+package dev.faultline.protocols.services.monitoring;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
+import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.Lifecycle;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ServicesMessage;
+import dev.faultline.protocols.services.ServicesMessage.Metrics;
+import dev.faultline.protocols.services.ServicesMessage.RegisterTarget;
+import dev.faultline.protocols.services.ServicesMessage.Scope;
+import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.watch.ApiWatch;
+import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** Scrapes the ingresses and the pods that some rule reads, and evaluates the rules. */
+public final class Prometheus implements Node<ServicesMessage> {
+
+  private final Context<ServicesMessage> context;
+  private final Plan plan;
+  private final MonitoringSpec spec;
+  private final ClusterState state;
+  private final ApiWatch watch;
+  private final boolean isFirstIncarnation;
+  private final List<AlertState> alerts;
+  private final Alarms<NodeId> scrapes;
+  private final Timer evaluation;
+
+  /** The jobs by the name of their service, or {@code ingress}. */
+  private final SequencedMap<String, ScrapeJob> jobs = new LinkedHashMap<>();
+
+  /** Never iterated. */
+  private final Map<NodeId, ScrapeJob> jobsByTarget = new HashMap<>();
+
+  private record View(int targets, List<String> firing) {}
+
+  public Prometheus(Context<ServicesMessage> context, Plan plan, InitialState initial) {
+    this.context = context;
+    this.plan = plan;
+    this.spec = plan.config().monitoring().orElseThrow();
+    this.state = new ClusterState(initial.objects());
+    this.watch = new ApiWatch(context, Scope.ALL, this::changed);
+    this.isFirstIncarnation = watch.isSynced();
+    this.scrapes = new Alarms<>(context, "scrape", this::scrape);
+    this.evaluation = context.timer("evaluate", this::evaluate);
+    this.alerts = Rules.of(plan).stream().map(rule -> new AlertState(context, rule, spec)).toList();
+  }
+
+  @Override
+  public void start() {
+    Duration firstEvaluation = TimerPhase.firstDelay(context, spec.evaluationInterval());
+    evaluation.restart(firstEvaluation);
+    List<Rule> rules = alerts.stream().map(AlertState::rule).toList();
+    for (Rule rule : rules) {
+      jobs.computeIfAbsent(
+          rule.service(), name -> new ScrapeJob(plan, rules, context.nanoTime(), firstEvaluation));
+    }
+    state.pods().forEach(pod -> discover(pod, isFirstIncarnation));
+    watch.start();
+  }
+
+  @Override
+  public void receive(NodeId from, ServicesMessage message) {
+    switch (message) {
+      case WatchEvents events -> watch.receive(events);
+      case RegisterTarget(boolean isInitial) ->
+          addTarget(CallGraph.INGRESS, from, isInitial && isFirstIncarnation);
+      case Metrics metrics -> {
+        if (jobsByTarget.get(from) instanceof ScrapeJob job) {
+          job.scraped(from, metrics, context.nanoTime());
+        }
+      }
+      default -> {} // No other message is sent to monitoring.
+    }
+  }
+
+  private void changed(List<ApiObject> objects) {
+    for (ApiObject object : objects) {
+      state.put(object);
+      if (object instanceof Pod pod) {
+        discover(pod, false);
+      }
+    }
+  }
+
+  /** A pod is a target from its first start until it is deleted, whether or not it is ready. */
+  private void discover(Pod pod, boolean isInitial) {
+    if (pod.lifecycle() == Lifecycle.DELETED) {
+      Optional.ofNullable(jobsByTarget.remove(pod.name())).ifPresent(job -> job.remove(pod.name()));
+      scrapes.cancel(pod.name());
+    } else if (pod.status().isRunning()) {
+      addTarget(plan.service(pod.service()).name(), pod.name(), isInitial);
+    }
+  }
+
+  private void addTarget(String jobName, NodeId target, boolean isInitial) {
+    ScrapeJob job = jobs.get(jobName);
+    if (job != null && jobsByTarget.putIfAbsent(target, job) == null) {
+      job.add(target, isInitial);
+      scrapes.set(target, TimerPhase.firstDelay(context, spec.scrapeInterval()));
+    }
+  }
+
+  private void scrape(NodeId target) {
+    scrapes.set(target, spec.scrapeInterval());
+    ScrapeJob job = Objects.requireNonNull(jobsByTarget.get(target));
+    context.send(target, job.nextScrape(target, context.nanoTime()));
+  }
+
+  private void evaluate() {
+    evaluation.restart(spec.evaluationInterval());
+    alerts.forEach(alert -> alert.evaluate(holds(alert.rule())));
+  }
+
+  private boolean holds(Rule rule) {
+    ScrapeJob job = Objects.requireNonNull(jobs.get(rule.service()));
+    long now = context.nanoTime();
+    return switch (rule.condition()) {
+      case Rule.BadRequests(List<Integer> counters, List<Duration> windows, double above) ->
+          windows.stream().allMatch(window -> job.ratio(counters, window, now) > above);
+      case Rule.TargetsDown(double above) -> job.shareDown(now) > above;
+      case Rule.UnavailableReplicas(int service, double above) -> {
+        int desired = state.deployment(service).replicas();
+        yield watch.isSynced() && desired - state.healthyPods(service) > above * desired;
+      }
+    };
+  }
+
+  @Override
+  public Record view() {
+    return new View(
+        jobsByTarget.size(),
+        alerts.stream().filter(AlertState::isFiring).map(alert -> alert.rule().name()).toList());
+  }
+}

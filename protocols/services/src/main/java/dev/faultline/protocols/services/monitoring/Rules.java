@@ -1,0 +1,75 @@
+package dev.faultline.protocols.services.monitoring;
+
+import dev.faultline.protocols.services.ServicesMessage.Metrics;
+import dev.faultline.protocols.services.config.AlertRule;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.Slo;
+import dev.faultline.protocols.services.plan.Plan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds the alerting rules from the settings. */
+final class Rules {
+
+  /** The multi-window, multi-burn-rate alerts of the SRE Workbook, chapter 5. */
+  private static final List<BurnRate> BURN_RATES =
+      List.of(
+          new BurnRate("FastBurn", 14.4, Duration.ofHours(1), Duration.ofMinutes(5), true),
+          new BurnRate("SlowBurn", 6, Duration.ofHours(6), Duration.ofMinutes(30), true),
+          new BurnRate("BudgetBurn", 1, Duration.ofDays(3), Duration.ofHours(6), false));
+
+  private record BurnRate(
+      String name, double rate, Duration longWindow, Duration shortWindow, boolean pages) {}
+
+  private Rules() {}
+
+  static List<Rule> of(Plan plan) {
+    MonitoringSpec spec = plan.config().monitoring().orElseThrow();
+    List<Rule> rules = new ArrayList<>();
+    spec.slo().ifPresent(slo -> BURN_RATES.forEach(burn -> rules.add(burnRate(plan, slo, burn))));
+    spec.alerts().forEach((name, alert) -> rules.add(threshold(plan, name, alert)));
+    return rules;
+  }
+
+  private static Rule burnRate(Plan plan, Slo slo, BurnRate burn) {
+    List<Integer> bad = new ArrayList<>(List.of(Metrics.ERRORS));
+    slo.latency().ifPresent(bound -> bad.add(slowCounter(plan, bound)));
+    return new Rule(
+        "slo/" + burn.name(),
+        slo.service(),
+        new Rule.BadRequests(
+            bad,
+            List.of(burn.longWindow(), burn.shortWindow()),
+            burn.rate() * (1 - slo.objective().value())),
+        Duration.ZERO,
+        Duration.ZERO,
+        burn.pages());
+  }
+
+  private static Rule threshold(Plan plan, String name, AlertRule alert) {
+    double above = alert.above().value();
+    List<Duration> window = List.of(alert.window());
+    Rule.Condition condition =
+        switch (alert.metric()) {
+          case ERROR_RATIO -> new Rule.BadRequests(List.of(Metrics.ERRORS), window, above);
+          case SLOW_RATIO ->
+              new Rule.BadRequests(
+                  List.of(slowCounter(plan, alert.slowerThan().orElseThrow())), window, above);
+          case TARGETS_DOWN -> new Rule.TargetsDown(above);
+          case UNAVAILABLE_REPLICAS ->
+              new Rule.UnavailableReplicas(plan.service(alert.service()).index(), above);
+        };
+    return new Rule(
+        name,
+        alert.service(),
+        condition,
+        alert.pendingFor(),
+        alert.keepFiringFor(),
+        alert.severity() == AlertRule.Severity.PAGE);
+  }
+
+  private static int slowCounter(Plan plan, Duration bound) {
+    return Metrics.FIRST_LATENCY_BOUND + plan.latencyBounds().indexOf(bound);
+  }
+}

@@ -1,0 +1,134 @@
+package dev.faultline.protocols.services.monitoring;
+
+import dev.faultline.protocols.services.ServicesMessage.Metrics;
+import dev.faultline.protocols.services.ServicesMessage.Scrape;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.values.NodeId;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The targets of one service, and the history of their counters.
+ *
+ * <p>A window that reaches back before time 0 is filled with error-free traffic at the mean rate of
+ * the targets that were there then. Otherwise a short run would page much sooner than a real
+ * system, whose windows are full.
+ */
+final class ScrapeJob {
+
+  private final long startNanos;
+  private final long intervalNanos;
+  private final long timeoutNanos;
+  private final int counters;
+  private final CounterHistory history;
+  private final SequencedMap<NodeId, ScrapeTarget> targets = new LinkedHashMap<>();
+
+  /** The sum of the initial targets' request rates, per nanosecond. */
+  private double rateBeforeStart;
+
+  private static final class ScrapeTarget {
+    private final boolean isInitial;
+    private long scrapes;
+    private long scrapedNanos;
+    private boolean isAwaited;
+    private boolean wasUp = true;
+    private long @Nullable [] sample;
+    private long sampleNanos;
+    private long requests;
+    private double rate;
+
+    ScrapeTarget(boolean isInitial) {
+      this.isInitial = isInitial;
+    }
+  }
+
+  ScrapeJob(Plan plan, List<Rule> rules, long now, Duration firstEvaluation) {
+    MonitoringSpec spec = plan.config().monitoring().orElseThrow();
+    this.startNanos = now;
+    this.intervalNanos = spec.scrapeInterval().toNanos();
+    this.timeoutNanos = spec.effectiveScrapeTimeout().toNanos();
+    this.counters = Metrics.FIRST_LATENCY_BOUND + plan.latencyBounds().size();
+    long bucket =
+        rules.stream()
+            .flatMap(rule -> rule.windows().stream())
+            .map(window -> BigInteger.valueOf(window.toNanos()))
+            .reduce(BigInteger.valueOf(spec.evaluationInterval().toNanos()), BigInteger::gcd)
+            .longValueExact();
+    long origin = now + firstEvaluation.minus(spec.evaluationInterval().multipliedBy(2)).toNanos();
+    this.history = new CounterHistory(origin, bucket, counters);
+  }
+
+  /** Adds a target. The counters of an initial one are known to be 0 at time 0. */
+  void add(NodeId name, boolean isInitial) {
+    ScrapeTarget target = new ScrapeTarget(isInitial);
+    target.sample = isInitial ? new long[counters] : null;
+    target.sampleNanos = startNanos;
+    targets.put(name, target);
+  }
+
+  void remove(NodeId name) {
+    targets.remove(name);
+  }
+
+  Scrape nextScrape(NodeId name, long now) {
+    ScrapeTarget target = Objects.requireNonNull(targets.get(name));
+    target.wasUp = !target.isAwaited;
+    target.isAwaited = true;
+    target.scrapedNanos = now;
+    return new Scrape(++target.scrapes);
+  }
+
+  /** Stores a response, unless it is late. A counter that has fallen was reset by a restart. */
+  void scraped(NodeId name, Metrics metrics, long now) {
+    ScrapeTarget target = Objects.requireNonNull(targets.get(name));
+    if (metrics.number() != target.scrapes || !target.isAwaited || hasTimedOut(target, now)) {
+      return;
+    }
+    long[] sample = metrics.counters().stream().mapToLong(Long::longValue).toArray();
+    long[] before = target.sample;
+    if (before != null) {
+      long[] increases = new long[counters];
+      Arrays.setAll(increases, i -> sample[i] >= before[i] ? sample[i] - before[i] : sample[i]);
+      history.add(target.sampleNanos, increases);
+      target.requests += increases[Metrics.TOTAL];
+    }
+    if (target.isInitial) {
+      double rate = (double) target.requests / (double) Math.max(1, now - startNanos);
+      rateBeforeStart += rate - target.rate;
+      target.rate = rate;
+    }
+    target.isAwaited = false;
+    target.wasUp = true;
+    target.sample = sample;
+    target.sampleNanos = target.scrapedNanos;
+  }
+
+  private boolean hasTimedOut(ScrapeTarget target, long now) {
+    return target.isAwaited && now - target.scrapedNanos > timeoutNanos;
+  }
+
+  /** Returns the share of the targets whose latest scrape has failed; NaN without targets. */
+  double shareDown(long now) {
+    long down =
+        targets.values().stream()
+            .filter(target -> !target.wasUp || hasTimedOut(target, now))
+            .count();
+    return (double) down / targets.size();
+  }
+
+  /** Returns the sum of some counters as a share of the requests in a window; NaN without any. */
+  double ratio(List<Integer> bad, Duration window, long now) {
+    long from = now - window.toNanos();
+    // The first sample of a window comes half an interval after its start, on average.
+    double earlier = rateBeforeStart * (double) Math.max(0, startNanos - from - intervalNanos / 2);
+    return (double) bad.stream().mapToLong(counter -> history.increaseAfter(from, counter)).sum()
+        / ((double) history.increaseAfter(from, Metrics.TOTAL) + earlier);
+  }
+}

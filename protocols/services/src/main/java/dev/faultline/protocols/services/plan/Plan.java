@@ -1,0 +1,36 @@
+package dev.faultline.protocols.services.plan;
+
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.protocols.services.config.ServicesConfig;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A validated system of services.
+ *
+ * @param services in the order of {@link CallGraph#services}
+ * @param ingressEdges the edges that leave the ingress, which its routes refer to
+ * @param routes the calls of the ingress; their probabilities add up to 1
+ * @param latencyBounds the latencies above which processes count slow requests, for alerts
+ */
+public record Plan(
+    ServicesConfig config,
+    CallGraph graph,
+    List<ServicePlan> services,
+    List<EdgePlan> ingressEdges,
+    List<CallPlan> routes,
+    List<Duration> latencyBounds) {
+
+  /** Resolves and validates the settings; throws {@link IllegalArgumentException} with a path. */
+  public static Plan of(ServicesConfig config) {
+    return new Planner(config).plan();
+  }
+
+  public ServicePlan service(int index) {
+    return services.get(index);
+  }
+
+  public ServicePlan service(String name) {
+    return services.get(graph.services().indexOf(name));
+  }
+}

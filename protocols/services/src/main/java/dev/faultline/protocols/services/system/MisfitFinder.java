@@ -1,0 +1,111 @@
+package dev.faultline.protocols.services.system;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.order.Release;
+import dev.faultline.protocols.services.config.ClusterSpec;
+import dev.faultline.protocols.services.config.Cpu;
+import dev.faultline.protocols.services.config.Memory;
+import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.Resources;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.plan.ServicePlan;
+import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the settings that do not suit the hosts, the network or the faults of a run. */
+record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
+
+  List<Misfit> all() {
+    List<Misfit> misfits = new ArrayList<>();
+    ClusterState state = new ClusterState(initial.objects());
+    for (ServicePlan service : plan.services()) {
+      long pending =
+          state.pods(service.index()).stream().filter(pod -> pod.host().isEmpty()).count();
+      if (pending > 0) {
+        misfits.add(unschedulable(service, pending));
+      }
+      if (run.placement().sites().stream().anyMatch(site -> site.name().equals(service.name()))) {
+        misfits.add(new Misfit(path(service), "a failure domain has this name too", true));
+      }
+      if (isRolledOutNeverReady(service) && service.spec().pod().readinessProbe().isEmpty()) {
+        misfits.add(
+            new Misfit(
+                path(service), "it has no readinessProbe, so neverReady has no effect", false));
+      }
+    }
+    plan.config().monitoring().ifPresent(monitoring -> addShortWindows(monitoring, misfits));
+    if (!run.network().checksums()) {
+      misfits.add(new Misfit("services", "calls need network.checksums, as TCP has them", true));
+    }
+    return misfits;
+  }
+
+  private Misfit unschedulable(ServicePlan service, long pending) {
+    ClusterSpec cluster = plan.config().cluster();
+    Resources resources = service.spec().pod().resources();
+    boolean fitsEmptyHost =
+        resources.cpuRequest() <= 1000L * cluster.hostCpu()
+            && resources.memoryRequest() <= cluster.hostMemory().bytes();
+    String hosts =
+        "cluster.hostCpu " + cluster.hostCpu() + " and hostMemory " + cluster.hostMemory();
+    if (!fitsEmptyHost) {
+      return new Misfit(
+          path(service) + ".resources",
+          "a pod requests cpu "
+              + new Cpu(resources.cpuRequest())
+              + " and memory "
+              + new Memory(resources.memoryRequest())
+              + ", which fits no host with "
+              + hosts,
+          true);
+    }
+    return new Misfit(
+        path(service) + ".replicas",
+        pending
+            + " of "
+            + service.spec().replicas()
+            + " pods fit on none of the "
+            + run.nodes().size()
+            + " hosts with "
+            + hosts
+            + ", given the other pods and the spreading rules; raise system.nodes",
+        pending == service.spec().replicas());
+  }
+
+  private boolean isRolledOutNeverReady(ServicePlan service) {
+    return InactiveSettingsFinder.effects(run)
+        .anyMatch(effect ->
+            effect instanceof Effect.Rollout(NodeId target, Release release)
+                && target.equals(service.id())
+                && release.neverReady());
+  }
+
+  private static void addShortWindows(MonitoringSpec monitoring, List<Misfit> misfits) {
+    Duration twoScrapes = monitoring.scrapeInterval().multipliedBy(2);
+    String problem =
+        "a window shorter than two scrape intervals, "
+            + Durations.format(twoScrapes)
+            + ", often has fewer than two samples and so no value";
+    monitoring
+        .alerts()
+        .forEach((name, rule) -> {
+          if (rule.metric().isOfRequests() && rule.window().compareTo(twoScrapes) < 0) {
+            misfits.add(new Misfit("monitoring.alerts." + name + ".window", problem, false));
+          }
+        });
+    if (monitoring.slo().isPresent() && twoScrapes.compareTo(Duration.ofMinutes(5)) > 0) {
+      misfits.add(new Misfit("monitoring.slo", problem, false));
+    }
+  }
+
+  private static String path(ServicePlan service) {
+    return "services." + service.name();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.faultline.protocols.services.system;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.network.Locality;
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.ServicesMessage;
+import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.app.Ingress;
+import dev.faultline.protocols.services.control.ApiServer;
+import dev.faultline.protocols.services.control.ControllerManager;
+import dev.faultline.protocols.services.control.Kubectl;
+import dev.faultline.protocols.services.control.PodPlacer;
+import dev.faultline.protocols.services.control.Scheduler;
+import dev.faultline.protocols.services.invariants.DisruptionBudgetInvariant;
+import dev.faultline.protocols.services.invariants.RemovedEndpointInvariant;
+import dev.faultline.protocols.services.invariants.RequestConservationInvariant;
+import dev.faultline.protocols.services.invariants.RolloutBoundsInvariant;
+import dev.faultline.protocols.services.kubelet.ImageRegistry;
+import dev.faultline.protocols.services.kubelet.Kubelet;
+import dev.faultline.protocols.services.monitoring.Prometheus;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Client;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The hosts, the control plane and the services of one system. */
+final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestration.Provider {
+
+  /** Limits memory: each client has a watch, and state for each pod that it calls. */
+  private static final int MAX_CLIENTS = 1000;
+
+  private final Plan plan;
+  private final List<NodeId> hosts;
+  private final ServicesRules rules;
+
+  /** The latest initial state. It is a pure function of the hosts' zones, so nodes can share it. */
+  private @Nullable Layout layout;
+
+  private record Layout(List<Locality> localities, InitialState state) {}
+
+  ServicesDeployment(Plan plan, List<NodeId> hosts, ServicesRules rules) {
+    this.plan = plan;
+    this.hosts = List.copyOf(hosts);
+    this.rules = rules;
+  }
+
+  private InitialState initialState(Function<NodeId, Locality> localityOf) {
+    List<Locality> localities = hosts.stream().map(localityOf).toList();
+    Layout known = layout;
+    if (known == null || !known.localities().equals(localities)) {
+      known = new Layout(localities, PodPlacer.initialState(plan, hosts, localityOf));
+      layout = known;
+    }
+    return known.state();
+  }
+
+  @Override
+  public Orchestration orchestration() {
+    boolean isMonitored = plan.config().monitoring().isPresent();
+    List<NodeId> infrastructure =
+        new ArrayList<>(
+            List.of(
+                Components.API_SERVER,
+                Components.SCHEDULER,
+                Components.CONTROLLER_MANAGER,
+                Components.REGISTRY));
+    if (isMonitored) {
+      infrastructure.add(Components.MONITORING);
+    }
+    return new Orchestration(infrastructure, Components.KUBECTL, plan.graph(), isMonitored);
+  }
+
+  @Override
+  public Node<ServicesMessage> node(Context<ServicesMessage> context) {
+    InitialState initial = initialState(context.topology()::locality);
+    NodeId self = context.self();
+    if (self.equals(Components.API_SERVER)) {
+      return new ApiServer(context, plan, initial, rules);
+    } else if (self.equals(Components.SCHEDULER)) {
+      return new Scheduler(context, plan, initial);
+    } else if (self.equals(Components.CONTROLLER_MANAGER)) {
+      return new ControllerManager(context, plan, initial, rules);
+    } else if (self.equals(Components.REGISTRY)) {
+      return new ImageRegistry(context);
+    } else if (self.equals(Components.MONITORING)) {
+      return new Prometheus(context, plan, initial);
+    } else if (self.equals(Components.KUBECTL)) {
+      return new Kubectl(context, plan, initial);
+    }
+    return new Kubelet(context, plan, initial, rules);
+  }
+
+  @Override
+  public Client<ServicesMessage, ?, ?> client(String service, Context<ServicesMessage> context) {
+    return new Ingress(context, plan, initialState(context.topology()::locality), rules);
+  }
+
+  @Override
+  public int mostClients() {
+    return MAX_CLIENTS;
+  }
+
+  @Override
+  public List<Invariant> invariants() {
+    return List.of(
+        new RequestConservationInvariant(plan.graph()),
+        new RemovedEndpointInvariant(),
+        new RolloutBoundsInvariant(plan),
+        new DisruptionBudgetInvariant(plan));
+  }
+
+  @Override
+  public SequencedMap<String, List<NodeId>> groups() {
+    return new LinkedHashMap<>(Map.of(ServicesProtocol.HOSTS.name(), hosts));
+  }
+
+  @Override
+  public boolean mayLead(NodeId server) {
+    return false;
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    return new MisfitFinder(plan, run, initialState(run.placement()::locality)).all();
+  }
+
+  /** Any host may fail: what that costs is the question, and the system must recover afterwards. */
+  @Override
+  public FaultBudget budget() {
+    return new FaultBudget(hosts.size(), hosts.size(), new ClockAssumption.None(), true);
+  }
+
+  @Override
+  public FaultBudget budget(String group) {
+    return budget();
+  }
+
+  @Override
+  public Recovery recovery() {
+    Optional<Duration> configured = plan.config().recoverWithin();
+    return new Recovery(
+            new Distribution.Constant(Duration.ofMillis(1)),
+            configured.orElseGet(() -> RecoveryTime.of(plan)),
+            hosts.size())
+        .provenBy(
+            configured.isPresent() ? Recovery.Proof.GOODPUT : Recovery.Proof.GOODPUT_AFTER_BACKLOG);
+  }
+}

@@ -1,0 +1,57 @@
+package dev.faultline.protocols.services.system;
+
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.services.IngressService;
+import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.config.ServicesConfig;
+import dev.faultline.protocols.services.flawed.ServicesFlaw;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Tier;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/** The protocol {@code services}: a call graph in containers, as Kubernetes runs them. */
+public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
+
+  static final Tier HOSTS = new Tier("hosts", 'h', 3, 1);
+
+  public ServicesProtocol() {
+    super(
+        ProtocolSpec.named(
+                "services",
+                "Your own architecture: services that call each other, in pods on the hosts h1 onwards, with probes, rollouts, autoscaling and alerts (after Kubernetes and Prometheus).")
+            .services(IngressService.NAME)
+            .tiers(HOSTS)
+            .flaws(ServicesFlaw.values(), ServicesFlaw::flaw, ServicesFlaw::rules));
+  }
+
+  @Override
+  public ServicesConfig defaults() {
+    return ServicesConfig.DEFAULT;
+  }
+
+  @Override
+  public boolean multiplexes() {
+    return true;
+  }
+
+  @Override
+  public void checkUpgrade(ServicesConfig config, ServicesConfig upgraded) {
+    throw new IllegalArgumentException("services has no upgrade; use the fault rollout");
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(ServicesConfig config, RunSettings run) {
+    return new InactiveSettingsFinder(config, run).all();
+  }
+
+  @Override
+  public Deployment<?> deploy(ServicesConfig config, List<NodeId> nodes, Optional<String> flaw) {
+    return new ServicesDeployment(Plan.of(config), nodes, rules(flaw, ServicesRules::new));
+  }
+}

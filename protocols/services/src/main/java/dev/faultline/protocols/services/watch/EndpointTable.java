@@ -1,0 +1,104 @@
+package dev.faultline.protocols.services.watch;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.services.ApiObject;
+import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.Routing;
+import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.plan.Plan;
+import dev.faultline.random.Sampler;
+import dev.faultline.values.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The endpoints by which one host or ingress routes, as kube-proxy programs them. A host's pods
+ * read its table, as they do the rules in its kernel. Changes apply in order, each after the
+ * propagation delay.
+ */
+public final class EndpointTable {
+
+  private final Context<?> context;
+  private final ServicesRules rules;
+  private final Sampler propagation;
+  private final Timer timer;
+  private final List<List<NodeId>> ready;
+  private final List<List<NodeId>> terminating;
+  private final Deque<Update> pending = new ArrayDeque<>();
+  private long appliedRevision;
+
+  private record Update(long dueNanos, long revision, List<Pod> pods) {}
+
+  public EndpointTable(Context<?> context, Plan plan, InitialState initial, ServicesRules rules) {
+    this.context = context;
+    this.rules = rules;
+    this.propagation = plan.config().cluster().endpointPropagation().sampler();
+    this.timer = context.timer("endpoints", this::applyDue);
+    this.ready = new ArrayList<>(initial.endpoints());
+    this.terminating = new ArrayList<>(Collections.nCopies(ready.size(), List.of()));
+  }
+
+  /**
+   * Takes the changes of a watch.
+   *
+   * @param isResync whether they bring a restarted node up to date, which then routes by them at
+   *     once
+   */
+  public void changed(List<ApiObject> objects, long revision, boolean isResync) {
+    List<Pod> pods = objects.stream().filter(Pod.class::isInstance).map(Pod.class::cast).toList();
+    if (pods.isEmpty()) {
+      return;
+    }
+    long delay = isResync ? 0 : propagation.sample(context.random().nextLong());
+    pending.add(new Update(context.nanoTime() + delay, revision, pods));
+    applyDue();
+  }
+
+  private void applyDue() {
+    long now = context.nanoTime();
+    while (!pending.isEmpty() && pending.getFirst().dueNanos() <= now) {
+      Update update = pending.removeFirst();
+      for (Pod pod : update.pods()) {
+        Routing routing = rules.routing(pod);
+        set(ready, pod, routing == Routing.READY);
+        set(terminating, pod, routing == Routing.TERMINATING);
+      }
+      appliedRevision = update.revision();
+    }
+    if (!pending.isEmpty()) {
+      timer.restart(pending.getFirst().dueNanos() - now);
+    }
+  }
+
+  private static void set(List<List<NodeId>> table, Pod pod, boolean isMember) {
+    List<NodeId> before = table.get(pod.service());
+    int position = Collections.binarySearch(before, pod.name());
+    if (isMember != position >= 0) {
+      List<NodeId> after = new ArrayList<>(before);
+      if (isMember) {
+        after.add(-position - 1, pod.name());
+      } else {
+        after.remove(position);
+      }
+      table.set(pod.service(), List.copyOf(after));
+    }
+  }
+
+  /**
+   * Returns the ready pods of a service or, if there are none, the terminating ones that still
+   * serve. The list stays the same instance until they change.
+   */
+  public List<NodeId> endpoints(int service) {
+    List<NodeId> pods = ready.get(service);
+    return pods.isEmpty() ? terminating.get(service) : pods;
+  }
+
+  /** Returns the revision by which a service is routed; 0 if it has no ready pod. */
+  public long appliedRevision(int service) {
+    return ready.get(service).isEmpty() ? 0 : appliedRevision;
+  }
+}

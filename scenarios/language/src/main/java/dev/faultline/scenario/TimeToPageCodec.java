@@ -1,0 +1,41 @@
+package dev.faultline.scenario;
+
+import dev.faultline.metrics.Threshold;
+import dev.faultline.metrics.TimeToPage;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.UnionCodec;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.About;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Codec for {@code timeToPage}: a limit for all faults, or {@code { fault: ID, within: … }}. */
+final class TimeToPageCodec {
+
+  static final String FAULT = "fault";
+
+  private record PageForFault(
+      @About("The id of a fault of the scenario.") String fault,
+      @About("The limit on the time to its first page.") Threshold within) {}
+
+  private TimeToPageCodec() {}
+
+  static Form<TimeToPage> form() {
+    Forms forms = new Forms(Path.of(""), new Roster(List.of(), List.of()));
+    return new UnionCodec<>(
+        ThresholdCodecs.DURATION.what() + ", or { fault, within }",
+        ThresholdCodecs.DURATION.as(
+            limit -> new TimeToPage(Optional.empty(), limit), TimeToPage::threshold),
+        forms
+            .record(PageForFault.class)
+            .with("within", ThresholdCodecs.DURATION)
+            .as(
+                keys -> new TimeToPage(Optional.of(keys.fault()), keys.within()),
+                gate -> new PageForFault(gate.fault().orElseThrow(), gate.threshold())),
+        value -> !(value.tree() instanceof Tree.Mapping),
+        gate -> gate.fault().isEmpty());
+  }
+}

@@ -1,0 +1,45 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Target;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Orchestration;
+import java.util.List;
+
+/** Describes the {@code drain} fault, which evicts the pods of hosts. */
+record DrainDescriptor() implements Traits<Effect.Drain> {
+
+  @Override
+  public String about() {
+    return "Cordons hosts and evicts their pods within the disruption budgets; the hosts are uncordoned when the fault ends.";
+  }
+
+  @Override
+  public Form<Effect.Drain> form(FaultForms forms) {
+    return forms.targetOnly(
+        TargetCodec.hosts(forms.all()), Effect.Drain::new, Effect.Drain::target);
+  }
+
+  @Override
+  public Effect.Drain draw(Pool pool, Luck random) {
+    return new Effect.Drain(
+        new Target.Named(List.of(random.at("host").pick(pool.scene().servers()))));
+  }
+
+  @Override
+  public long strangeness(Effect.Drain effect) {
+    return 3;
+  }
+
+  @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return Orchestration.of(system).isPresent();
+  }
+
+  @Override
+  public String whyNever(String protocol) {
+    return protocol + " runs no containers";
+  }
+}

@@ -1,0 +1,89 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Target;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.OrchestratedNames;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Orchestration;
+import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
+import java.util.List;
+
+/** Describes the {@code errors} fault, a grey failure of pods. */
+record ErrorsDescriptor() implements Traits<Effect.Errors> {
+
+  private record Errors(
+      @About("A service, or some of its pods.") Target target,
+      @About("The share of requests that fail; above 0%.") Share share) {
+    Errors {
+      if (share.isNone()) {
+        throw new IllegalArgumentException("share: expected more than 0%");
+      }
+    }
+  }
+
+  @Override
+  public String about() {
+    return "Makes pods fail a share of their requests, while they still pass their probes.";
+  }
+
+  @Override
+  public Form<Effect.Errors> form(FaultForms forms) {
+    OrchestratedNames names = forms.all().roster().orchestrated();
+    return forms
+        .all()
+        .record(Errors.class)
+        .with("target", forms.servers().as(target -> requirePods(target, names), target -> target))
+        .orElse("share", Share.ALL)
+        .as(
+            keys -> new Effect.Errors(keys.target(), keys.share()),
+            effect -> new Errors(effect.target(), effect.share()));
+  }
+
+  private static Target requirePods(Target target, OrchestratedNames names) {
+    boolean isPods =
+        switch (target) {
+          case Target.Named(List<NodeId> nodes) ->
+              nodes.stream().map(NodeId::name).allMatch(names::isServiceOrPod);
+          case Target.RandomOf(int count, String group) -> names.isService(group);
+          default -> false;
+        };
+    if (!isPods) {
+      throw new IllegalArgumentException(
+          names.services().isEmpty()
+              ? "the system runs no containers"
+              : "expected a service, its pods, or { random: 1, of: "
+                  + names.services().getFirst()
+                  + " }");
+    }
+    return target;
+  }
+
+  @Override
+  public Effect.Errors draw(Pool pool, Luck random) {
+    NodeId service = random.at("service").pick(pool.scene().services());
+    Target target =
+        random.at("whole").chance(0.5)
+            ? new Target.Named(List.of(service))
+            : new Target.RandomOf(1, service.name());
+    return new Effect.Errors(target, pool.share(random.at("share")));
+  }
+
+  @Override
+  public long strangeness(Effect.Errors effect) {
+    return 2;
+  }
+
+  @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return Orchestration.of(system).isPresent();
+  }
+
+  @Override
+  public String whyNever(String protocol) {
+    return protocol + " runs no containers";
+  }
+}

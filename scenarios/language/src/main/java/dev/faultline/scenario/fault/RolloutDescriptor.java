@@ -1,0 +1,91 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.order.Release;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Orchestration;
+import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes the {@code rollout} fault, which deploys a version of a service. */
+record RolloutDescriptor() implements Traits<Effect.Rollout> {
+
+  private record Rollout(
+      @About("The service to deploy.") NodeId target,
+      @About("Whether the image stays the same, as in kubectl rollout restart.") boolean restart,
+      @About("The share of requests that the new version fails.") Share errors,
+      @About("The factor by which the new version needs more CPU time, such as 2x.")
+          double slowdown,
+      @About("How long each process of the new version runs before it exits.")
+          Optional<Duration> crashAfter,
+      @About("Whether the new version always fails its readiness probe.") boolean neverReady) {
+
+    static Rollout of(Effect.Rollout effect) {
+      Release release = effect.release();
+      return new Rollout(
+          effect.service(),
+          release.restart(),
+          release.errors(),
+          release.slowdown(),
+          release.crashAfter(),
+          release.neverReady());
+    }
+
+    Effect.Rollout effect() {
+      return new Effect.Rollout(
+          target, new Release(restart, errors, slowdown, crashAfter, neverReady));
+    }
+  }
+
+  @Override
+  public String about() {
+    return "Deploys a new version of a service, which may have defects; it is rolled back if the fault ends before a healthy version has completed.";
+  }
+
+  @Override
+  public Form<Effect.Rollout> form(FaultForms forms) {
+    return forms
+        .all()
+        .record(Rollout.class)
+        .with("target", forms.all().service().as(NodeId::of, NodeId::name))
+        .orElse("restart", false)
+        .orElse("errors", Share.NONE)
+        .with("slowdown", Forms.FACTOR)
+        .orElse("slowdown", 1.0)
+        .orElse("neverReady", false)
+        .as(Rollout::effect, Rollout::of);
+  }
+
+  @Override
+  public Effect.Rollout draw(Pool pool, Luck random) {
+    return new Effect.Rollout(random.at("service").pick(pool.scene().services()), Release.HEALTHY);
+  }
+
+  @Override
+  public long strangeness(Effect.Rollout effect) {
+    return 2L + effect.release().defects().size();
+  }
+
+  @Override
+  public Stream<Effect.Rollout> milder(Effect.Rollout effect) {
+    return Stream.of(new Effect.Rollout(effect.service(), Release.HEALTHY))
+        .filter(healthy -> !healthy.equals(effect));
+  }
+
+  @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return Orchestration.of(system).isPresent();
+  }
+
+  @Override
+  public String whyNever(String protocol) {
+    return protocol + " runs no containers";
+  }
+}

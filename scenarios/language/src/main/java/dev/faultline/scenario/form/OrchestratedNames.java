@@ -1,0 +1,56 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Orchestration;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The names that a scenario can use beside hosts and clients in a system that runs containers: its
+ * infrastructure nodes, its services, and their pods, {@code api-1} onwards.
+ */
+public record OrchestratedNames(List<NodeId> infrastructure, List<NodeId> services) {
+
+  public static final OrchestratedNames NONE = new OrchestratedNames(List.of(), List.of());
+
+  private static final Pattern POD = Pattern.compile("(.+)-[1-9][0-9]{0,8}");
+
+  public OrchestratedNames {
+    infrastructure = List.copyOf(infrastructure);
+    services = List.copyOf(services);
+  }
+
+  public static OrchestratedNames of(Deployment<?> deployment) {
+    return Orchestration.of(deployment)
+        .map(parts -> new OrchestratedNames(parts.infrastructure(), parts.services()))
+        .orElse(NONE);
+  }
+
+  public Optional<NodeId> find(String name) {
+    boolean isKnown =
+        isServiceOrPod(name) || infrastructure.stream().anyMatch(node -> node.name().equals(name));
+    return isKnown ? Optional.of(NodeId.of(name)) : Optional.empty();
+  }
+
+  public boolean isService(String name) {
+    return services.stream().anyMatch(service -> service.name().equals(name));
+  }
+
+  public boolean isServiceOrPod(String name) {
+    Matcher pod = POD.matcher(name);
+    return isService(name) || (pod.matches() && isService(pod.group(1)));
+  }
+
+  public List<String> serviceNames() {
+    return services.stream().map(NodeId::name).toList();
+  }
+
+  /** Returns the names of the services and the infrastructure nodes, for spelling hints. */
+  public List<String> words() {
+    return Stream.concat(services.stream(), infrastructure.stream()).map(NodeId::name).toList();
+  }
+}

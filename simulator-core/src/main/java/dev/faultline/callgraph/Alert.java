@@ -1,0 +1,13 @@
+package dev.faultline.callgraph;
+
+import org.apiguardian.api.API;
+
+/**
+ * A period in which an alert fired. Times are virtual nanoseconds.
+ *
+ * @param pages whether it pages someone, as opposed to filing a ticket
+ * @param to at the latest, the end of the fault phase
+ * @param lagNanos see {@link AlertChange#lagNanos}
+ */
+@API(status = API.Status.STABLE)
+public record Alert(String name, boolean pages, long from, long to, long lagNanos) {}

@@ -1,0 +1,57 @@
+package dev.faultline.callgraph;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the parts of spans that determine the duration of a trace. As in Jaeger, it walks back from
+ * the end of the root, and always descends into the child that finished last.
+ */
+public final class CriticalPath {
+
+  /** The children of each span; never iterated. */
+  private final Map<Long, List<Span>> children = new HashMap<>();
+
+  private final List<Segment> segments = new ArrayList<>();
+
+  /** An interval in which a span itself, and none of its children, is on the critical path. */
+  public record Segment(long span, long from, long to) {}
+
+  private CriticalPath() {}
+
+  /** Returns the segments in order of time; together they cover the root span exactly. */
+  public static List<Segment> of(SampledTrace trace) {
+    CriticalPath path = new CriticalPath();
+    for (Span span : trace.spans()) {
+      path.children.computeIfAbsent(span.parent(), parent -> new ArrayList<>()).add(span);
+    }
+    path.walk(trace.root(), trace.root().start(), trace.root().end());
+    return List.copyOf(path.segments.reversed());
+  }
+
+  /** Adds the segments of a span, last first. A child is truncated to its parent's interval. */
+  private void walk(Span span, long from, long to) {
+    List<Span> lastFirst = new ArrayList<>(children.getOrDefault(span.id(), List.of()));
+    lastFirst.sort(Comparator.comparingLong(child -> -Math.min(child.end(), to)));
+    long cursor = to;
+    for (Span child : lastFirst) {
+      long start = Math.max(child.start(), from);
+      long end = Math.min(child.end(), to);
+      if (start < end && end <= cursor) {
+        add(span, end, cursor);
+        walk(child, start, end);
+        cursor = start;
+      }
+    }
+    add(span, from, cursor);
+  }
+
+  private void add(Span span, long from, long to) {
+    if (from < to) {
+      segments.add(new Segment(span.id(), from, to));
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package dev.faultline.callgraph;
+
+import dev.faultline.trace.SilentFact;
+
+/** The measurements that services report to the run. They do not affect it. */
+public sealed interface Telemetry extends SilentFact {
+
+  /**
+   * A call has ended at its caller, after all its attempts.
+   *
+   * @param edge an index of {@link CallGraph#edges}
+   * @param attempts 0 if the call failed before anything was sent
+   */
+  record CallEnded(int edge, boolean succeeded, int attempts, long latencyNanos)
+      implements Telemetry {}
+
+  /**
+   * The orchestrator's view of a service has changed.
+   *
+   * @param service an index of {@link CallGraph#services}
+   */
+  record ReplicasChanged(int service, int desired, int ready) implements Telemetry {}
+
+  /** A container of a service has been started again. */
+  record Restarted(int service) implements Telemetry {}
+
+  /**
+   * A span of a sampled request has started.
+   *
+   * @param parent 0 for the root
+   */
+  record SpanStarted(long trace, long id, long parent, Span.Kind kind, String service, String name)
+      implements Telemetry {}
+
+  /** A span has ended; {@code error} is empty if it succeeded. */
+  record SpanEnded(long trace, long id, String error) implements Telemetry {}
+}

@@ -1,0 +1,136 @@
+package dev.faultline.metrics;
+
+import dev.faultline.callgraph.Alert;
+import dev.faultline.callgraph.AlertChange;
+import dev.faultline.callgraph.CallGraph;
+import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
+import dev.faultline.callgraph.CallGraphFigures.Replicas;
+import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
+import dev.faultline.callgraph.Telemetry;
+import dev.faultline.callgraph.TraceCollector;
+import dev.faultline.values.NodeId;
+import dev.faultline.work.CpuMeter;
+import dev.faultline.work.Period;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Computes the {@link CallGraphFigures} of a run from the facts that its services report. */
+public final class CallGraphMeter {
+
+  private final CallGraph graph;
+  private final Period period;
+  private final boolean isMonitored;
+  private final List<CallCounter> edges;
+  private final List<List<Replicas>> replicas;
+  private final long[] restarts;
+  private final TraceCollector traces = new TraceCollector();
+  private final List<Alert> alerts = new ArrayList<>();
+
+  /** The position in {@link #alerts} of each alert that is firing; never iterated. */
+  private final Map<String, Integer> firing = new HashMap<>();
+
+  public CallGraphMeter(CallGraph graph, boolean isMonitored, Period period) {
+    this.graph = graph;
+    this.isMonitored = isMonitored;
+    this.period = period;
+    this.edges = graph.edges().stream().map(edge -> new CallCounter(period)).toList();
+    this.replicas =
+        graph.services().stream().<List<Replicas>>map(name -> new ArrayList<>()).toList();
+    this.restarts = new long[graph.services().size()];
+  }
+
+  public void on(Telemetry fact, NodeId node, long now) {
+    switch (fact) {
+      case Telemetry.CallEnded call -> edges.get(call.edge()).add(call, now);
+      case Telemetry.SpanStarted span -> {
+        if (span.parent() != 0 || period.contains(now)) {
+          traces.started(span, node, now);
+        }
+      }
+      case Telemetry.SpanEnded span -> traces.ended(span, now);
+      case Telemetry.Restarted(int service) -> restarts[service] += period.contains(now) ? 1 : 0;
+      case Telemetry.ReplicasChanged(int service, int desired, int ready) -> {
+        if (now < period.until()) {
+          addChange(replicas.get(service), new Replicas(now, desired, ready));
+        }
+      }
+    }
+  }
+
+  /** Keeps only the last of the changes at one instant. */
+  private static void addChange(List<Replicas> changes, Replicas next) {
+    if (!changes.isEmpty() && changes.getLast().time() == next.time()) {
+      changes.removeLast();
+    }
+    changes.add(next);
+  }
+
+  public void on(AlertChange change, long now) {
+    if (now >= period.until()) {
+      return;
+    }
+    if (change.isFiring()) {
+      // A restarted monitor may report an alert that it has never resolved.
+      if (firing.putIfAbsent(change.alert(), alerts.size()) == null) {
+        alerts.add(
+            new Alert(change.alert(), change.pages(), now, period.until(), change.lagNanos()));
+      }
+    } else if (firing.remove(change.alert()) instanceof Integer position) {
+      alerts.set(position, endedBy(alerts.get(position), now));
+    }
+  }
+
+  private static Alert endedBy(Alert alert, long time) {
+    return new Alert(
+        alert.name(), alert.pages(), alert.from(), Math.min(alert.to(), time), alert.lagNanos());
+  }
+
+  /**
+   * Returns the figures of a run that ended at {@code end}, given the CPU meter of each service.
+   */
+  public CallGraphFigures figures(long end, Function<String, CpuMeter> cpu) {
+    Map<String, CallCounter> incoming = new HashMap<>();
+    List<EdgeFigures> ofEdges = new ArrayList<>();
+    for (int i = 0; i < edges.size(); i++) {
+      CallGraph.Edge edge = graph.edges().get(i);
+      ofEdges.add(new EdgeFigures(edge, edges.get(i).stats(end)));
+      incoming.computeIfAbsent(edge.to(), name -> new CallCounter(period)).addAll(edges.get(i));
+    }
+    List<ServiceFigures> ofServices = new ArrayList<>();
+    for (int i = 0; i < restarts.length; i++) {
+      String name = graph.services().get(i);
+      IntSummaryStatistics ready = readyInPeriod(replicas.get(i));
+      ofServices.add(
+          new ServiceFigures(
+              name,
+              incoming.computeIfAbsent(name, uncalled -> new CallCounter(period)).stats(end),
+              replicas.get(i),
+              ready.getCount() == 0 ? 0 : ready.getMin(),
+              ready.getCount() == 0 ? 0 : ready.getMax(),
+              restarts[i],
+              cpu.apply(name).meanCores(end),
+              cpu.apply(name).throttledShare()));
+    }
+    List<Alert> fired = alerts.stream().map(alert -> endedBy(alert, end)).toList();
+    return new CallGraphFigures(
+        ofServices,
+        ofEdges,
+        period.window(),
+        traces.traces(),
+        isMonitored ? Optional.of(fired) : Optional.empty());
+  }
+
+  private IntSummaryStatistics readyInPeriod(List<Replicas> changes) {
+    return IntStream.range(0, changes.size())
+        .filter(i -> i + 1 == changes.size() || changes.get(i + 1).time() > period.from())
+        .map(i -> changes.get(i).ready())
+        .summaryStatistics();
+  }
+}

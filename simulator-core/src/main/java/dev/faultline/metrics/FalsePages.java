@@ -1,0 +1,48 @@
+package dev.faultline.metrics;
+
+import dev.faultline.callgraph.Alert;
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.values.About;
+import java.util.List;
+
+/** A gate on the number of pages that belong to no fault. */
+@About("A limit on the number of pages that no fault explains.")
+public record FalsePages(Threshold threshold) implements Validation {
+
+  public FalsePages {
+    threshold.require(Threshold.Unit.NUMBER);
+  }
+
+  @Override
+  public String name() {
+    return "falsePages";
+  }
+
+  @Override
+  public boolean readsHistory() {
+    return false;
+  }
+
+  @Override
+  public Judgement judge(Ending ending) {
+    return PagingReport.of(ending)
+        .map(report -> judge(report.falsePages(), ending))
+        .orElseGet(() -> ThresholdResults.undecided("the system has no monitoring"));
+  }
+
+  private Judgement judge(List<Alert> pages, Ending ending) {
+    String measured =
+        switch (pages.size()) {
+          case 0 -> "no page was false";
+          case 1 -> "1 page was false, " + describe(pages.getFirst());
+          default -> pages.size() + " pages were false, first " + describe(pages.getFirst());
+        };
+    return ThresholdResults.judgement(
+        name(), threshold.admits(pages.size()), 1, measured, threshold.toString(), ending);
+  }
+
+  private static String describe(Alert page) {
+    return page.name() + " at " + ThresholdResults.time(page.from());
+  }
+}

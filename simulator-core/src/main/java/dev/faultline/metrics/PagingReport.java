@@ -1,0 +1,73 @@
+package dev.faultline.metrics;
+
+import dev.faultline.callgraph.Alert;
+import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.check.Ending;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * Matches the pages of a run with its faults. A page belongs to a fault if it starts between the
+ * start of the fault and the end of its impact, plus the lag of the alert. A page may belong to
+ * several faults, and one that belongs to none is false.
+ *
+ * @param faults one entry for each fault that had an effect, in order
+ * @param falsePages the pages after the warm-up that belong to no fault
+ */
+@API(status = API.Status.STABLE)
+public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
+
+  public PagingReport {
+    faults = List.copyOf(faults);
+    falsePages = List.copyOf(falsePages);
+  }
+
+  /**
+   * The first page for a fault.
+   *
+   * @param page empty if nobody was paged before the end of the fault phase
+   */
+  public record FaultPage(FaultImpact impact, Optional<Alert> page) {
+
+    /** Returns the time to page; 0 if the page was already firing when the fault started. */
+    public Optional<Long> nanos() {
+      return page.map(alert -> Math.max(0, alert.from() - impact.fault().from()));
+    }
+
+    public boolean wasAlreadyFiring() {
+      return page.filter(alert -> alert.from() < impact.fault().from()).isPresent();
+    }
+  }
+
+  /** Returns the report of a run; empty if its system has no monitoring. */
+  public static Optional<PagingReport> of(Ending ending) {
+    return ending
+        .readings()
+        .callGraph()
+        .flatMap(CallGraphFigures::alerts)
+        .map(alerts -> of(FaultImpact.of(ending), alerts, ending.readings().period().from()));
+  }
+
+  static PagingReport of(List<FaultImpact> impacts, List<Alert> alerts, long warmUpEnd) {
+    List<Alert> pages = alerts.stream().filter(Alert::pages).toList();
+    return new PagingReport(
+        impacts.stream().map(impact -> new FaultPage(impact, firstPage(impact, pages))).toList(),
+        pages.stream()
+            .filter(page -> page.from() >= warmUpEnd)
+            .filter(page -> impacts.stream().noneMatch(impact -> startsFor(page, impact)))
+            .toList());
+  }
+
+  private static Optional<Alert> firstPage(FaultImpact impact, List<Alert> pages) {
+    long start = impact.fault().from();
+    return pages.stream()
+        .filter(page -> (page.from() < start && page.to() > start) || startsFor(page, impact))
+        .findFirst();
+  }
+
+  private static boolean startsFor(Alert page, FaultImpact impact) {
+    long end = Math.max(impact.fault().to(), impact.until());
+    return page.from() >= impact.fault().from() && page.from() <= end + page.lagNanos();
+  }
+}

@@ -1,0 +1,14 @@
+package dev.faultline.node;
+
+/** What the program in a container can use beside its {@link Context}. */
+public interface ContainerProcess {
+
+  /** Uses so much CPU time, concurrently with other work; {@code done} runs as a new handler. */
+  void compute(long nanos, Runnable done);
+
+  /** Ends the process after the current handler. */
+  void exit();
+
+  /** Returns the share of requests that the active {@code errors} faults make fail. */
+  double injectedErrorRate();
+}

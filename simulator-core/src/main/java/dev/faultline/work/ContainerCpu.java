@@ -1,0 +1,171 @@
+package dev.faultline.work;
+
+import dev.faultline.engine.Engine;
+import dev.faultline.engine.Event;
+import dev.faultline.engine.Receiver;
+import dev.faultline.random.Distribution;
+import dev.faultline.values.Require;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The CPU of one container. Its jobs share the cores that the host allots equally (processor
+ * sharing), and a job uses at most one. With a limit, all jobs stop when the quota of the current
+ * period is used up, and continue in the next period (CFS bandwidth control).
+ */
+public final class ContainerCpu implements Receiver {
+  /** The default of {@code cpu.cfs_period_us}, and of the kubelet. */
+  static final long PERIOD_NANOS = 100_000_000;
+
+  private final WorkHost machine;
+  private final Engine engine;
+  private final HostCpu host;
+  private final CpuLimits limits;
+  private final CpuMeter meter;
+  private final double quotaNanos;
+  private final PriorityQueue<Job> jobs = new PriorityQueue<>();
+
+  /** The work that a job would have received by {@code since} if it had always been running. */
+  private double progress;
+
+  private long since;
+  private int demand;
+  private double cores;
+  private double workPerNano;
+  private long submitted;
+  private double usedNanos;
+  private long periodEnd;
+  private double quotaLeft;
+  private boolean isThrottled;
+  private @Nullable Event next;
+
+  /** A job that is complete when {@code progress} reaches {@code finish}. */
+  private record Job(double finish, long number, long cause, Runnable done)
+      implements Comparable<Job> {
+    @Override
+    public int compareTo(Job other) {
+      return finish != other.finish
+          ? Double.compare(finish, other.finish)
+          : Long.compare(number, other.number);
+    }
+  }
+
+  /** Creates the CPU of a container; {@code phase}, any number, offsets its quota periods. */
+  public ContainerCpu(
+      WorkHost machine, Engine engine, HostCpu host, CpuLimits limits, CpuMeter meter, long phase) {
+    this.machine = machine;
+    this.engine = engine;
+    this.host = host;
+    this.limits = limits;
+    this.meter = meter;
+    this.quotaNanos =
+        limits.limitCores() < limits.parallelism()
+            ? limits.limitCores() * PERIOD_NANOS
+            : Double.POSITIVE_INFINITY;
+    this.quotaLeft = quotaNanos;
+    this.periodEnd = Math.floorMod(phase, PERIOD_NANOS);
+  }
+
+  /** Starts a job that needs so much CPU time; {@code done} runs as a handler of the container. */
+  public void run(long nanos, Runnable done) {
+    Require.atLeast(0, "the work of a job", nanos);
+    settle();
+    jobs.add(new Job(progress + (double) nanos, submitted++, machine.currentEvent(), done));
+    updateDemand();
+  }
+
+  /** Returns the CPU time that the container has used so far. */
+  public long usedNanos() {
+    return (long) (usedNanos + cores * (double) (engine.now() - since));
+  }
+
+  /** Applies a change of the machine's speed, a pause or the end of a pause. */
+  public void paceChanged() {
+    settle();
+    updateDemand();
+  }
+
+  /** Discards all jobs, because the process has ended. */
+  public void clear() {
+    settle();
+    jobs.clear();
+    updateDemand();
+  }
+
+  @Override
+  public void fire(Event event) {
+    next = null;
+    settle();
+    Job first = jobs.peek();
+    Job done = first != null && first.finish() - progress < 1 ? jobs.poll() : null;
+    updateDemand();
+    if (done != null) {
+      event.cause = done.cause();
+      machine.workDone(event, done.done());
+    }
+  }
+
+  /** Accounts for the time since the last change, during which all rates were constant. */
+  private void settle() {
+    long now = engine.now();
+    if (!jobs.isEmpty()) {
+      double elapsed = (double) (now - since);
+      progress += elapsed * workPerNano;
+      usedNanos += elapsed * cores;
+      quotaLeft -= elapsed * cores;
+      meter.add(since, now, cores, isThrottled);
+    } else {
+      progress = 0; // keeps the precision in long runs
+    }
+    since = now;
+    if (now >= periodEnd) {
+      periodEnd += ((now - periodEnd) / PERIOD_NANOS + 1) * PERIOD_NANOS;
+      quotaLeft = quotaNanos;
+    }
+  }
+
+  private void updateDemand() {
+    int before = demand;
+    isThrottled = quotaLeft < 1;
+    demand = isThrottled || machine.isPaused() ? 0 : Math.min(jobs.size(), limits.parallelism());
+    host.demandChanged(this, before);
+  }
+
+  /** Sets the cores that the container uses from now on, and schedules its next change. */
+  void allot(double allotted) {
+    settle();
+    cores = allotted;
+    workPerNano = jobs.isEmpty() ? 0 : allotted / jobs.size() / machine.slowness();
+    if (next != null) {
+      Engine.defuse(next);
+      next = null;
+    }
+    Job first = jobs.peek();
+    if (first != null && !machine.isPaused()) {
+      next = engine.schedule(since + nanosToNextChange(first), this);
+    }
+  }
+
+  /** Returns the time until the first job completes, the quota is used up or the period ends. */
+  private long nanosToNextChange(Job first) {
+    double work = first.finish() - progress;
+    double wait = work < 1 ? 0 : Math.min(work / workPerNano, (double) Distribution.MAX_NANOS);
+    if (Double.isFinite(quotaNanos)) {
+      wait = Math.min(wait, (double) (periodEnd - since));
+      wait = cores > 0 ? Math.min(wait, Math.max(0, quotaLeft) / cores) : wait;
+    }
+    return (long) Math.ceil(wait);
+  }
+
+  int demand() {
+    return demand;
+  }
+
+  double weight() {
+    return limits.weight();
+  }
+
+  double cores() {
+    return cores;
+  }
+}

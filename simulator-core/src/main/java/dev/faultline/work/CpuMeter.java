@@ -1,0 +1,32 @@
+package dev.faultline.work;
+
+/** Sums the CPU time that some containers use in the measurement period. */
+public final class CpuMeter {
+  private final Period period;
+  private double usedNanos;
+  private long runnableNanos;
+  private long throttledNanos;
+
+  public CpuMeter(Period period) {
+    this.period = period;
+  }
+
+  /** Records an interval in which a container had work to do. */
+  void add(long from, long to, double cores, boolean throttled) {
+    long nanos = period.overlap(from, to);
+    usedNanos += cores * (double) nanos;
+    runnableNanos += nanos;
+    throttledNanos += throttled ? nanos : 0;
+  }
+
+  /** Returns the mean number of cores in use, for a run that ended at the given time. */
+  public double meanCores(long end) {
+    long measured = period.overlap(0, end);
+    return measured == 0 ? 0 : usedNanos / (double) measured;
+  }
+
+  /** Returns the share of the time with work to do that the containers spent throttled. */
+  public double throttledShare() {
+    return runnableNanos == 0 ? 0 : (double) throttledNanos / (double) runnableNanos;
+  }
+}
