@@ -2,6 +2,7 @@ package dev.faultline.cli.record;
 
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
@@ -19,7 +20,25 @@ final class FaultImpactJson {
         json,
         symptoms.executedTwice().map(Symptoms.Counts::total),
         symptoms.writesLost().map(Symptoms.Counts::total));
-    JsonText.objects(json, "faults", result.impacts(), impact -> fault(json, impact));
+    TimeTo.Kind unpaged =
+        result.end() < result.duration() ? TimeTo.Kind.CUT_SHORT : TimeTo.Kind.NEVER;
+    result
+        .paging()
+        .ifPresentOrElse(
+            paging ->
+                JsonText.objects(
+                    json, "faults", paging.faults(), page -> pagedFault(json, page, unpaged)),
+            () ->
+                JsonText.objects(json, "faults", result.impacts(), impact -> fault(json, impact)));
+  }
+
+  private static void pagedFault(JsonGenerator json, FaultPage fault, TimeTo.Kind unpaged) {
+    fault(json, fault.impact());
+    String outcome = (fault.page().isPresent() ? TimeTo.Kind.MEASURED : unpaged).word();
+    json.writeStringProperty("page", fault.wasAlreadyFiring() ? "already firing" : outcome);
+    JsonText.millis(json, "pageMillis", fault.nanos());
+    json.writeName("pageAlert");
+    fault.page().ifPresentOrElse(alert -> json.writeString(alert.name()), json::writeNull);
   }
 
   private static void fault(JsonGenerator json, FaultImpact impact) {

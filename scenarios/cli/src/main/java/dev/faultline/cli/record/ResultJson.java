@@ -81,6 +81,7 @@ public final class ResultJson {
       JsonText.objects(json, "levels", result.levels(), this::gauge);
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
+    CallGraphJson.write(json, result);
     FaultImpactJson.write(json, result);
     JsonText.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
     JsonText.objects(json, "violations", result.violations(), this::violation);

@@ -60,6 +60,7 @@ public final class Summary {
     operations();
     if (!result.endedInWarmUp()) {
       rows.row("servers", ServerLoadText.of(result.readings()));
+      result.readings().callGraph().ifPresent(figures -> CallGraphTables.write(rows, figures, ink));
     }
     checks();
     if (result.readings().idleBandwidth()) {
@@ -78,6 +79,10 @@ public final class Summary {
     rows.row("places", FailureDomainRows.of(run));
     new FaultRows(rows, result, run.names()).write();
     ImpactTable.write(rows, result, run.names(), ink);
+    boolean isCutShort = result.end() < result.duration();
+    result
+        .paging()
+        .ifPresent(report -> PagingRows.write(rows, report, isCutShort, run.names(), ink));
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
   }
 

@@ -1,0 +1,61 @@
+package dev.faultline.cli.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A table with one row per item: its name on the left, then right-aligned figures. */
+final class FigureTable<T> {
+  /** The cell of a figure that was not measured. */
+  static final String NONE = "-";
+
+  static final String GAP = "  ";
+
+  private final List<T> items;
+
+  /** The columns, each starting with its heading and padded to equal width. */
+  private final List<List<String>> columns = new ArrayList<>();
+
+  FigureTable(List<T> items) {
+    this.items = items;
+  }
+
+  /** Adds a column, unless it is empty for every item. */
+  FigureTable<T> column(String heading, Function<T, String> cell) {
+    if (!items.stream().map(cell).allMatch(NONE::equals)) {
+      List<String> cells = Stream.concat(Stream.of(heading), items.stream().map(cell)).toList();
+      int width = widthOf(cells);
+      columns.add(
+          cells.stream().map(text -> GAP + " ".repeat(width - text.length()) + text).toList());
+    }
+    return this;
+  }
+
+  /** Adds the table to the rows, truncating names to the width that the figures leave. */
+  void write(Rows rows, Ink ink, String heading, Function<T, String> name) {
+    List<String> names =
+        Stream.concat(Stream.of(heading), items.stream().map(name).map(ink::legible)).toList();
+    int room = Math.max(Rows.NAME, Rows.WIDTH - GAP.length() - figures(0).length());
+    int width = Math.min(widthOf(names), room);
+    for (int row = 0; row < names.size(); row++) {
+      String line = fitted(names.get(row), width, ink.legible("…")) + figures(row);
+      rows.line(GAP.length(), row == 0 ? ink.faint(line) : line);
+    }
+  }
+
+  private String figures(int row) {
+    return columns.stream().map(column -> column.get(row)).collect(Collectors.joining());
+  }
+
+  private static String fitted(String text, int width, String ellipsis) {
+    return text.length() > width
+        ? text.substring(0, width - ellipsis.length()) + ellipsis
+        : text + " ".repeat(width - text.length());
+  }
+
+  private static int widthOf(List<String> cells) {
+    return cells.stream().mapToInt(String::length).max().orElseThrow();
+  }
+}

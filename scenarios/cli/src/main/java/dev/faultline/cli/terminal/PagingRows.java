@@ -1,0 +1,77 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.callgraph.Alert;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.metrics.PagingReport;
+import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.values.NodeNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The time to page of each fault, and the pages that no fault explains. */
+final class PagingRows {
+  private static final int SHOWN_FAULTS = 10;
+  private static final int SHOWN_FALSE_PAGES = 4;
+
+  private PagingRows() {}
+
+  /**
+   * Adds the rows.
+   *
+   * @param isCutShort whether the run stopped before the end of its fault phase
+   */
+  static void write(Rows rows, PagingReport report, boolean isCutShort, NodeNames nodes, Ink ink) {
+    List<FaultPage> all = report.faults();
+    if (!all.isEmpty()) {
+      new FigureTable<>(worst(all))
+          .column("time to page", fault -> timeToPage(fault, isCutShort))
+          .column("alert", fault -> fault.page().map(Alert::name).orElse(FigureTable.NONE))
+          .write(rows, ink, "paging", fault -> nodes.in(name(fault.impact().fault())));
+    }
+    if (all.size() > SHOWN_FAULTS) {
+      rows.row("", "the worst " + SHOWN_FAULTS + " of " + Figures.count(all.size()));
+    }
+    rows.items("false pages", falsePages(report.falsePages()));
+  }
+
+  /** Prefers faults that lost operations and never paged, then those that paged late. */
+  private static List<FaultPage> worst(List<FaultPage> all) {
+    List<FaultPage> worst =
+        all.stream()
+            .sorted(
+                Comparator.comparingLong(
+                        (FaultPage fault) -> fault.page().isEmpty() ? fault.impact().lost() : 0)
+                    .thenComparingLong(fault -> fault.nanos().orElse(-1L))
+                    .reversed())
+            .limit(SHOWN_FAULTS)
+            .toList();
+    return all.stream().filter(worst::contains).toList();
+  }
+
+  private static String name(FaultSpan fault) {
+    return Rows.pad(FigureTable.GAP + Figures.since(fault.from()), Rows.NAME)
+        + FaultRows.labelled(fault);
+  }
+
+  private static String timeToPage(FaultPage fault, boolean isCutShort) {
+    if (fault.wasAlreadyFiring()) {
+      return "already firing";
+    }
+    return fault.nanos().map(Figures::duration).orElse(isCutShort ? "not yet" : "never paged");
+  }
+
+  private static List<String> falsePages(List<Alert> pages) {
+    if (pages.isEmpty()) {
+      return List.of("none");
+    }
+    List<String> items = new ArrayList<>();
+    pages.stream()
+        .limit(SHOWN_FALSE_PAGES)
+        .forEach(page -> items.add(page.name() + " " + Figures.stretch(page.from(), page.to())));
+    if (pages.size() > SHOWN_FALSE_PAGES) {
+      items.add("and " + Figures.count(pages.size() - SHOWN_FALSE_PAGES) + " more");
+    }
+    return items;
+  }
+}
