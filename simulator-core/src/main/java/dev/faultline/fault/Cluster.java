@@ -121,9 +121,11 @@ public final class Cluster {
   /** Returns false for a container that has not been created yet, or has been removed. */
   boolean exists(NodeId name) {
     Machine<?> machine = byName.get(name);
-    return machine == null
-        ? !containers.covers(name) || containers.isGroup(name)
-        : !(machine.container() instanceof SimulatedContainer<?> own && own.isRemoved());
+    if (machine == null) {
+      return !containers.covers(name) || containers.isGroup(name);
+    }
+    SimulatedContainer<?> container = machine.container();
+    return container == null || !container.isRemoved();
   }
 
   /** Returns the machines of these names; a container group stands for its current members. */

@@ -102,7 +102,8 @@ final class Effects {
   Undo pause(List<NodeId> nodes) {
     List<LongConsumer> resumptions = new ArrayList<>();
     for (Machine<?> machine : cluster.machines(nodes)) {
-      if (machine.container() instanceof SimulatedContainer<?> container) {
+      SimulatedContainer<?> container = machine.container();
+      if (container != null) {
         resumptions.add(container.hang());
       } else {
         machine.pause();
@@ -224,12 +225,14 @@ final class Effects {
         machine -> {
           end.accept(machine);
           heldDown.merge(machine.id(), 1, Integer::sum);
-          if (machine.container() instanceof SimulatedContainer<?> container) {
+          SimulatedContainer<?> container = machine.container();
+          if (container != null) {
             container.hold();
           }
         },
         (machine, cause) -> {
-          if (machine.container() instanceof SimulatedContainer<?> container) {
+          SimulatedContainer<?> container = machine.container();
+          if (container != null) {
             container.release();
           }
           release(machine.id(), cause);

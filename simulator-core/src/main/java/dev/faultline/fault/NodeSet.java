@@ -27,7 +27,7 @@ final class NodeSet {
 
   boolean contains(Endpoint node) {
     Endpoint host = node.host();
-    return host == null ? indexes.get(node.index()) : indexes.get(host.index()) || isNamed(node);
+    return host == null ? indexes.get(node.index()) : (indexes.get(host.index()) || isNamed(node));
   }
 
   /** Like {@link #contains}, but a fault of a host's links spares the traffic inside that host. */

@@ -82,7 +82,8 @@ public final class CallGraphMeter {
         alerts.add(
             new Alert(change.alert(), change.pages(), now, period.until(), change.lagNanos()));
       }
-    } else if (firing.remove(change.alert()) instanceof Integer position) {
+    } else if (firing.containsKey(change.alert())) {
+      int position = firing.remove(change.alert());
       alerts.set(position, endedBy(alerts.get(position), now));
     }
   }

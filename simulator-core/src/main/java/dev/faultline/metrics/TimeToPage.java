@@ -52,7 +52,7 @@ public record TimeToPage(Optional<String> fault, Threshold threshold) implements
             .filter(page -> page.page().isPresent())
             .max(
                 Comparator.comparing((FaultPage page) -> !admits(page))
-                    .thenComparing(TimeToPage::nanos));
+                    .thenComparingLong(TimeToPage::nanos));
     Optional<FaultPage> pending = pages.stream().filter(page -> page.page().isEmpty()).findFirst();
     if (pending.isPresent() && worst.map(this::admits).orElse(true)) {
       return ThresholdResults.undecided(

@@ -21,7 +21,8 @@ final class ContainerPeers {
   private long[] lastArrivals = new long[16];
 
   void sent(Endpoint from, Endpoint to, long arrival) {
-    if (to.index() < senders.size() && senders.get(to.index()) instanceof BitSet known) {
+    BitSet known = to.index() < senders.size() ? senders.get(to.index()) : null;
+    if (known != null) {
       known.set(from.index());
     }
     if (from.index() < lastArrivals.length) {

@@ -67,7 +67,8 @@ final class RoutingTable {
 
   /** A container is where its host is, and link overrides can name it, its group or its host. */
   int routingClass(Endpoint node) {
-    return node.host() instanceof Endpoint host
+    Endpoint host = node.host();
+    return host != null
         ? routingClass(host.id(), List.of(node.id(), node.group(), host.id()))
         : routingClass(node.id());
   }

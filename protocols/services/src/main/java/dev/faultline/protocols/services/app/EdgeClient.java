@@ -188,10 +188,9 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // The table keeps a list until its content changes.
   public @Nullable Host pick(long key, Function<List<Host>, Host> policy) {
     List<NodeId> current = table.endpoints(edge.callee());
-    if (current != endpoints) {
+    if (current != endpoints) { // The table keeps a list until its content changes.
       endpoints = current;
       hosts = current.stream().map(upstreams::host).toList();
     }

@@ -54,8 +54,9 @@ final class KeyCache {
     if (age() < expiries.getOrDefault(key, initialExpiry(key))) {
       return Lookup.HIT;
     }
-    if (spec.coalescing()
-        && fills.putIfAbsent(key, new ArrayList<>()) instanceof List<Consumer<Answer>> waiters) {
+    List<Consumer<Answer>> waiters =
+        spec.coalescing() ? fills.putIfAbsent(key, new ArrayList<>()) : null;
+    if (waiters != null) {
       waiters.add(waiter);
       return Lookup.COALESCED;
     }

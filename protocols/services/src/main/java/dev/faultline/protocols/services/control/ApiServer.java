@@ -141,9 +141,8 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
 
   /** The Eviction API, with the default {@code unhealthyPodEvictionPolicy}, IfHealthyBudget. */
   private void onEvict(NodeId name) {
-    if (!(objects.get(name) instanceof Stored stored
-        && stored.object() instanceof Pod pod
-        && pod.isActive())) {
+    Stored stored = objects.get(name);
+    if (stored == null || !(stored.object() instanceof Pod pod && pod.isActive())) {
       return;
     }
     ServicePlan service = plan.service(pod.service());

@@ -21,14 +21,14 @@ import java.util.stream.IntStream;
 final class ChangeReporter {
 
   private final Context<?> context;
-  private final Plan plan;
+
   private final ClusterState state;
   private final int[] unready;
   private long totalUnready = -1;
 
   ChangeReporter(Context<?> context, Plan plan, ClusterState state) {
     this.context = context;
-    this.plan = plan;
+
     this.state = state;
     this.unready = new int[plan.services().size()];
   }

@@ -7,7 +7,7 @@ import java.util.List;
 /** The kubelet's exponential back-off for restarts and image pulls: 10s, doubling up to 300s. */
 public final class BackOff {
 
-  public static final Duration MAX = Duration.ofSeconds(300);
+  public static final Duration MAX = Duration.ofMinutes(5);
 
   private static final Duration INITIAL = Duration.ofSeconds(10);
 

@@ -115,7 +115,8 @@ final class PodWorker {
     isReady = isWarm;
     ranSinceCpuRead = isWarm;
     startedNanos = context.nanoTime() - (isWarm ? Duration.ofDays(1).toNanos() : 0);
-    if (!isWarm && probers.get(ProbeKind.STARTUP) instanceof Prober startup) {
+    Prober startup = probers.get(ProbeKind.STARTUP);
+    if (!isWarm && startup != null) {
       startup.enable(0);
     } else {
       started();

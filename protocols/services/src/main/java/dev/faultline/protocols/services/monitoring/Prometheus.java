@@ -82,7 +82,8 @@ public final class Prometheus implements Node<ServicesMessage> {
       case RegisterTarget(boolean isInitial) ->
           addTarget(CallGraph.INGRESS, from, isInitial && isFirstIncarnation);
       case Metrics metrics -> {
-        if (jobsByTarget.get(from) instanceof ScrapeJob job) {
+        ScrapeJob job = jobsByTarget.get(from);
+        if (job != null) {
           job.scraped(from, metrics, context.nanoTime());
         }
       }

@@ -21,12 +21,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ final class Planner {
   private final PolicyRegistry policies = new PolicyRegistry(List.of());
   private final List<String> order = new ArrayList<>();
   private final List<CallGraph.Edge> edges = new ArrayList<>();
-  private final SortedMap<String, SortedSet<String>> callees = new TreeMap<>();
+  private final SortedMap<String, NavigableSet<String>> callees = new TreeMap<>();
 
   Planner(ServicesConfig config) {
     this.config = config;
@@ -55,7 +55,7 @@ final class Planner {
     requireDistinctFromPods();
     requireFewPairs();
     SequencedMap<Endpoint, Double> routes = routes();
-    SortedSet<String> entries = new TreeSet<>();
+    NavigableSet<String> entries = new TreeSet<>();
     routes.keySet().forEach(endpoint -> entries.add(endpoint.service()));
     Set<String> visited = new HashSet<>();
     Stream.concat(
@@ -79,14 +79,14 @@ final class Planner {
 
   private void addCallees(String service) {
     declared.internalEndpoints(service);
-    SortedSet<String> called = new TreeSet<>();
+    NavigableSet<String> called = new TreeSet<>();
     for (Endpoint endpoint : declared.endpointsOf(service)) {
       declared.references(endpoint).forEach(call -> called.add(call.callee().service()));
     }
     callees.put(service, called);
   }
 
-  private SortedSet<String> calleesOf(String service) {
+  private NavigableSet<String> calleesOf(String service) {
     return Objects.requireNonNull(callees.get(service));
   }
 
@@ -181,7 +181,7 @@ final class Planner {
     if (monitoring.slo().isEmpty() && monitoring.alerts().isEmpty()) {
       throw new IllegalArgumentException("monitoring: expected an slo, such as 99.9%, or alerts");
     }
-    SortedSet<Duration> bounds = new TreeSet<>();
+    NavigableSet<Duration> bounds = new TreeSet<>();
     monitoring
         .slo()
         .ifPresent(slo -> {
@@ -209,7 +209,10 @@ final class Planner {
     private final List<EdgePlan> outgoing;
 
     Caller(
-        String name, String path, SortedSet<String> called, SortedMap<String, EdgeSettings> given) {
+        String name,
+        String path,
+        NavigableSet<String> called,
+        SortedMap<String, EdgeSettings> given) {
       this.called = List.copyOf(called);
       for (String callee : given.keySet()) {
         if (!called.contains(callee)) {
