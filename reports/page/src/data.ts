@@ -1,3 +1,5 @@
+import type { CallGraphData } from './services/data.ts';
+
 /**
  * The page's data, as `ReportPage` writes it. Times are virtual microseconds since the start of the
  * run, nodes are indexes into `nodes`, and events are numbered as in traces and commands.
@@ -56,6 +58,8 @@ export interface RunData {
   leaders: LeaderData[];
   levels: GaugeData[];
   load?: LoadData;
+  /** Null unless the system consists of services. */
+  callGraph?: CallGraphData | null;
   checks: CheckData[];
   /** The count of each fact type, the most frequent first: [name, count]. */
   coverage: [string, number][];

@@ -1,6 +1,7 @@
 import './panels.css';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Run } from '../run.ts';
+import { Services } from '../services/index.tsx';
 import type { View } from '../view.ts';
 import { Charts, chartsOf } from './charts/index.tsx';
 import { Checks } from './checks.tsx';
@@ -49,6 +50,10 @@ function All({ run, view, program = '' }: Props) {
   return (
     <div class="panels">
       <Parts data={run.data} charts={charts.length} />
+      {useMemo(
+        () => run.data.callGraph && <Services data={run.data} graph={run.data.callGraph} />,
+        [run],
+      )}
       <div class="inspector">
         <section ref={chosen} id="chosen" class="chosen" aria-label="Chosen event">
           {useMemo(

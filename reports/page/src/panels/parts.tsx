@@ -3,6 +3,8 @@ import type { RunData } from '../data.ts';
 /** Navigation links to the sections below the first screen. */
 export function Parts({ data, charts }: { data: RunData; charts: number }) {
   const parts: [id: string, name: string, shown: boolean][] = [
+    ['services', 'Service map', Boolean(data.callGraph)],
+    ['traces', 'Traces', Boolean(data.callGraph)],
     ['chosen', 'Chosen event', true],
     ['events', 'All events', true],
     ['charts', 'Charts', charts > 0],

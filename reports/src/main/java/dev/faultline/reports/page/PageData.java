@@ -1,6 +1,7 @@
 package dev.faultline.reports.page;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The page's data model; {@code reports/page/src/data.ts} documents each field. Times are virtual
@@ -33,6 +34,7 @@ record PageData(int format, String program, String title) {
       List<Leader> leaders,
       List<Level> levels,
       WindowedMetricsData load,
+      Optional<CallGraphData> callGraph,
       List<Check> checks,
       List<List<Object>> coverage,
       long measured,

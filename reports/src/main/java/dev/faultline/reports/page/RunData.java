@@ -2,6 +2,7 @@ package dev.faultline.reports.page;
 
 import static dev.faultline.reports.page.PageData.micros;
 
+import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
@@ -92,6 +93,7 @@ final class RunData {
         leaders().stream().map(this::leader).toList(),
         result.levels().stream().map(RunData::level).toList(),
         WindowedMetricsData.of(result, run.limits()),
+        result.readings().callGraph().map(graph -> callGraph(graph, share)),
         result.checks().stream().map(this::check).toList(),
         coverage(),
         micros(result.measured()),
@@ -102,6 +104,12 @@ final class RunData {
         lost,
         operations,
         Packed.deflated(List.of(details.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  private CallGraphData callGraph(CallGraphFigures graph, int share) {
+    TracesData traces =
+        TracesData.of(graph.traces(), TracesData.MAX_SPANS / share, run.names()::of);
+    return CallGraphData.of(graph, traces.deflated());
   }
 
   private List<LeaderSpan> leaders() {

@@ -1,0 +1,60 @@
+import './services.css';
+import { useMemo, useState } from 'preact/hooks';
+import type { RunData } from '../data.ts';
+import type { CallGraphData, EdgeData } from './data.ts';
+import { ServiceMap } from './map.tsx';
+import { Windows, worstWindow } from './series.ts';
+import { Timeline } from './timeline.tsx';
+import { Traces } from './traces.tsx';
+
+/** The service map, its timeline and the sampled traces, which share a cursor in time. */
+export function Services({ data, graph }: { data: RunData; graph: CallGraphData }) {
+  const windows = useMemo(
+    () => new Windows(graph.window, Math.min(data.measured, data.end)),
+    [data, graph],
+  );
+  const [at, move] = useState(() => worstWindow(graph));
+  const [edge, select] = useState<EdgeData | undefined>(graph.edges[0]);
+  return (
+    <>
+      <section class="services" aria-labelledby="services">
+        <h2 id="services">Service map</h2>
+        <p class="faint">
+          The calls that started in the selected window, with failures after retries, and the fewest
+          pods that Kubernetes saw as ready. Select an edge to plot it.
+        </p>
+        <ServiceMap graph={graph} windows={windows} at={at} selected={edge} select={select} />
+        <Timeline
+          graph={graph}
+          faults={data.faults}
+          edge={edge}
+          windows={windows}
+          at={at}
+          move={move}
+        />
+        <p class="swatches faint">
+          {KEY.map(([name, text]) => (
+            <span key={name}>
+              <i class={name} />
+              {text}
+            </span>
+          ))}
+        </p>
+      </section>
+      {useMemo(
+        () => (
+          <Traces packed={graph.traces} show={(time) => move(windows.at(time))} />
+        ),
+        [graph, windows],
+      )}
+    </>
+  );
+}
+
+const KEY = [
+  ['calls', 'successful calls'],
+  ['failed', 'failed calls'],
+  ['attempts', 'further attempts'],
+  ['ready', 'ready pods'],
+  ['desired', 'missing pods'],
+];
