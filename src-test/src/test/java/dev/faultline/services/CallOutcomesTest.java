@@ -1,0 +1,114 @@
+package dev.faultline.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import org.junit.jupiter.api.Test;
+
+/** How a failure or a delay of one service reaches its callers. */
+class CallOutcomesTest {
+
+  private static final String CHAIN =
+      """
+      duration: 20s
+      system:
+        protocol: services
+        config:
+          ingress: { routes: { api: 100% } }
+          services:
+            api: { endpoints: { get: { calls: [middle] } } }
+            middle: { endpoints: { get: { calls: [last] } } }
+            last: {}
+      workload: { clients: 1, rate: 10/s, arrivals: constant, timeout: 5s }
+      """;
+
+  private static final String BROKEN = ".middle.endpoints.get.errors=100%";
+
+  @Test
+  void aRequiredCallFailsItsRequestAndEndsIt() {
+    ObservedRun run = ObservedRun.of(CHAIN, BROKEN, ".api.endpoints.get.calls=[middle, last]");
+
+    assertThat(run.failures()).hasSizeBetween(199, 200);
+    assertThat(run.edge("api", "last").calls()).isZero();
+  }
+
+  @Test
+  void anOptionalCallFailsAlone() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN, BROKEN, ".api.endpoints.get.calls=[{ call: middle, optional: true }]");
+
+    assertThat(run.edge("api", "middle").failed()).isCloseTo(200, within(1L));
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void aFallbackIsCalledOnceForEachFailure() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".middle.endpoints.get.errors=50%",
+            ".api.endpoints.get.calls=[{ call: middle, fallback: last }]");
+
+    assertThat(run.edge("api", "last").calls())
+        .isPositive()
+        .isCloseTo(run.edge("api", "middle").failed(), within(1L));
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void aFallbackThatFailsTooFailsTheRequest() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".last.endpoints={ get: { errors: 100% } }",
+            ".api.endpoints.get.calls=[{ call: middle, fallback: last }]");
+
+    assertThat(run.failures()).hasSizeBetween(199, 200);
+  }
+
+  @Test
+  void aPropagatedDeadlineStopsCallsThatNobodyWaitsFor() {
+    String slow = ".middle.endpoints.get.wait=200ms";
+
+    ObservedRun unaware = ObservedRun.of(CHAIN, slow, ".api.edges={ middle: { timeout: 100ms } }");
+    ObservedRun aware =
+        ObservedRun.of(
+            CHAIN, slow, ".api.edges={ middle: { timeout: 100ms, propagateDeadline: true } }");
+    ObservedRun inTime =
+        ObservedRun.of(
+            CHAIN, slow, ".api.edges={ middle: { timeout: 400ms, propagateDeadline: true } }");
+
+    assertThat(unaware.edge("middle", "last").calls()).isCloseTo(200, within(3L));
+    assertThat(aware.edge("middle", "last").calls()).isZero();
+    assertThat(inTime.failures()).isEmpty();
+  }
+
+  @Test
+  void aCpuLimitStretchesARequestOverSeveralPeriods() {
+    String job =
+        """
+        duration: 60s
+        system:
+          protocol: services
+          config:
+            services:
+              api: { endpoints: { get: { cpu: 50ms } } }
+        network: { latency: 0s }
+        workload: { clients: 1, rate: 1/s, arrivals: constant, timeout: 5s }
+        """;
+
+    ObservedRun free = ObservedRun.of(job);
+    ObservedRun limited = ObservedRun.of(job, ".api.resources={ limits: { cpu: 100m } }");
+
+    assertThat(free.service("api").calls().p50() / 1e6).isCloseTo(50, within(0.5));
+    assertThat(free.service("api").throttledShare()).isZero();
+    // Five quotas of 10ms: what is left of one period, three whole ones, and 10ms of the last.
+    double millis = limited.result().traffic().latencies().mean() / 1e6;
+    assertThat(millis).isBetween(320.0, 420.0);
+    assertThat(limited.service("api").throttledShare()).isCloseTo(1 - 50 / millis, within(0.01));
+    assertThat(limited.service("api").meanCores())
+        .as("half of the limit")
+        .isCloseTo(0.05, within(0.002));
+  }
+}

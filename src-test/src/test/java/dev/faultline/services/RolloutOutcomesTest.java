@@ -1,0 +1,120 @@
+package dev.faultline.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.faultline.protocols.services.ServicesFact.PodEvicted;
+import dev.faultline.protocols.services.ServicesFact.PodTerminating;
+import dev.faultline.protocols.services.ServicesFact.RolloutCompleted;
+import dev.faultline.protocols.services.ServicesFact.RolloutStalled;
+import dev.faultline.protocols.services.ServicesFact.RolloutStepped;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a rollout or a drain costs. */
+class RolloutOutcomesTest {
+
+  private static final String ROLLOUT =
+      """
+      duration: 100s
+      system:
+        protocol: services
+        nodes: 4
+        config:
+          cluster: { endpointPropagation: 3s }
+          services:
+            api:
+              replicas: 4
+              startupTime: 5s
+              readinessProbe: { periodSeconds: 1 }
+              strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+      workload: { clients: 2, rate: 50/s, timeout: 2s }
+      faults: [{ at: 5s, rollout: { target: api } }]
+      """;
+
+  private static final String DRAIN = "faults=[{ at: 5s, drain: { target: [h1, h2, h3] } }]";
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aPodLosesItsRequestsFromTheEndOfPreStopUntilTheEndpointsHaveChanged(int preStop) {
+    ObservedRun run = ObservedRun.of(ROLLOUT, ".api.preStop=" + preStop + "s");
+
+    assertThat(run.facts(RolloutCompleted.class)).hasSize(1);
+    assertThat(run.service("api").minReady()).isEqualTo(4);
+    // Each of the four pods has a quarter of 50/s; its successor is added as late as it is removed.
+    double expected = 4 * (50.0 / 4) * (3 - preStop);
+    assertThat((double) run.failures().size()).isCloseTo(expected, within(4 * Math.sqrt(expected)));
+  }
+
+  @Test
+  void noRequestFailsIfPreStopOutlastsThePropagation() {
+    ObservedRun run = ObservedRun.of(ROLLOUT, ".api.preStop=4s");
+
+    assertThat(run.facts(RolloutCompleted.class)).hasSize(1);
+    assertThat(run.facts(PodTerminating.class)).hasSize(4);
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void onlyAProcessThatDrainsFinishesItsOpenRequests() {
+    String slow = ".api.endpoints={ default: { wait: 1800ms } }";
+
+    assertThat(ObservedRun.of(ROLLOUT, slow, ".api.preStop=4s", ".api.onSigterm=drain").failures())
+        .isEmpty();
+    assertThat(ObservedRun.of(ROLLOUT, slow, ".api.preStop=4s", ".api.onSigterm=exit").failures())
+        .isNotEmpty();
+  }
+
+  @Test
+  void aVersionThatIsNeverReadyStallsWhileTheOldPodsServe() {
+    ObservedRun run =
+        ObservedRun.of(
+            ROLLOUT,
+            ".api.progressDeadlineSeconds=60",
+            "faults=[{ at: 5s, rollout: { target: api, neverReady: true } }]");
+
+    assertThat(run.timeOf(RolloutStalled.class)).isBetween(65.0, 67.0);
+    assertThat(run.facts(RolloutCompleted.class)).isEmpty();
+    assertThat(run.facts(PodTerminating.class)).isEmpty();
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void tenReplicasRollWithAtMostThirteenPodsAndAtLeastEightReady() {
+    ObservedRun run =
+        ObservedRun.of(ROLLOUT, ".api.replicas=10", ".api.strategy={}", "workload.rate=5/s");
+
+    assertThat(run.facts(RolloutCompleted.class)).hasSize(1);
+    assertThat(run.facts(RolloutStepped.class).stream().mapToInt(RolloutStepped::pods).max())
+        .hasValue(13);
+    assertThat(run.service("api").minReady()).isEqualTo(8);
+    assertThat(run.facts(PodTerminating.class)).hasSize(10);
+  }
+
+  @Test
+  void aDrainWaitsForEachReplacementThatItsBudgetNeeds() {
+    ObservedRun run = ObservedRun.of(ROLLOUT, DRAIN, ".api.disruptionBudget={ minAvailable: 3 }");
+
+    List<Double> evictions = run.times(PodEvicted.class);
+    assertThat(evictions).hasSize(3);
+    assertThat(evictions.get(1) - evictions.get(0)).as("the startup time").isGreaterThan(5);
+    assertThat(evictions.get(2) - evictions.get(1)).as("the startup time").isGreaterThan(5);
+    assertThat(run.service("api").minReady()).isEqualTo(3);
+  }
+
+  @Test
+  void aDrainWithoutABudgetEvictsAllAtOnce() {
+    assertThat(ObservedRun.of(ROLLOUT, DRAIN).service("api").minReady()).isEqualTo(1);
+  }
+
+  @Test
+  void aBudgetWithoutSlackBlocksADrainButNotARollout() {
+    String budget = ".api.disruptionBudget={ maxUnavailable: 0 }";
+
+    assertThat(ObservedRun.of(ROLLOUT, budget, DRAIN).facts(PodTerminating.class)).isEmpty();
+    assertThat(ObservedRun.of(ROLLOUT, budget, ".api.strategy={}").service("api").minReady())
+        .isEqualTo(3);
+  }
+}

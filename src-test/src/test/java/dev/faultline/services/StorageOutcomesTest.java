@@ -1,0 +1,106 @@
+package dev.faultline.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.faultline.callgraph.CallStats;
+import dev.faultline.protocols.services.ServicesFact.PrimaryPromoted;
+import org.junit.jupiter.api.Test;
+
+/** Databases and caches. */
+class StorageOutcomesTest {
+
+  private static final String DATABASE =
+      """
+      duration: 60s
+      system:
+        protocol: services
+        config:
+          cluster: { endpointPropagation: 100ms }
+          services:
+            api: { replicas: 2, endpoints: { get: { calls: [db] } }, edges: { db: { timeout: 1s } } }
+            db: { replicas: 2, database: { failover: 20s } }
+      workload: { clients: 1, rate: 20/s, timeout: 2s }
+      """;
+
+  private static final String CACHE =
+      """
+      duration: 30s
+      system:
+        protocol: services
+        config:
+          services:
+            cache: { cache: { hitRate: 80% }, endpoints: { get: { calls: [db] } } }
+            db: { endpoints: { query: { wait: 500ms } } }
+      workload: { clients: 1, rate: 100/s, keys: { count: 1 }, timeout: 2s }
+      """;
+
+  @Test
+  void requestsFailUntilAStandbyIsPromoted() {
+    ObservedRun run = ObservedRun.of(DATABASE, "faults=[{ at: 10s, crash: { target: db-1 } }]");
+
+    // The primary is pinged every second.
+    double promoted = run.timeOf(PrimaryPromoted.class);
+    assertThat(promoted - 10).isBetween(19.0, 21.2);
+    assertThat(run.failures().getFirst()).isBetween(9.9, 10.5);
+    assertThat(run.failures().getLast()).isCloseTo(promoted, within(0.5));
+  }
+
+  @Test
+  void theLossOfAStandbyCostsNothing() {
+    ObservedRun run = ObservedRun.of(DATABASE, "faults=[{ at: 10s, crash: { target: db-2 } }]");
+
+    assertThat(run.facts(PrimaryPromoted.class)).isEmpty();
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void theConnectionLimitRejectsAsErlangsLossFormulaSays() {
+    CallStats calls =
+        ObservedRun.of(
+                DATABASE,
+                "duration=150s",
+                "network.latency=0s",
+                ".api.replicas=1",
+                ".db.database.maxConnections=2",
+                ".db.endpoints={ query: { wait: 99ms } }")
+            .edge("api", "db");
+
+    // With a = 20/s × 100ms and two connections, B = (a²/2) / (1 + a + a²/2).
+    assertThat((double) calls.failed() / calls.calls()).isCloseTo(0.4, within(0.04));
+  }
+
+  @Test
+  void poolsCauseRejectionsOnlyIfTogetherTheyExceedTheLimit() {
+    String limit = ".db.database.maxConnections=4";
+    String query = ".db.endpoints={ query: { wait: 50ms } }";
+
+    assertThat(ObservedRun.of(DATABASE, limit, query, ".api.edges.db.connections=2").failures())
+        .isEmpty();
+    assertThat(ObservedRun.of(DATABASE, limit, query, ".api.edges.db.connections=3").failures())
+        .isNotEmpty();
+  }
+
+  @Test
+  void aWarmCachePassesOnOnlyItsMisses() {
+    ObservedRun run = ObservedRun.of(CACHE);
+
+    double requests = (double) run.service("cache").calls().calls();
+    assertThat((double) run.edge("cache", "db").calls())
+        .isCloseTo(0.2 * requests, within(ObservedRun.binomialMargin(requests, 0.2)));
+  }
+
+  @Test
+  void coalescingFillsAnExpiredKeyOnce() {
+    ObservedRun coalesced =
+        ObservedRun.of(CACHE, ".cache.cache={ hitRate: 100%, ttl: 2s, coalescing: true }");
+    ObservedRun stampede = ObservedRun.of(CACHE, ".cache.cache={ hitRate: 100%, ttl: 2s }");
+
+    // A cycle is the fill of 0.5s and the TTL.
+    assertThat(coalesced.edge("cache", "db").calls()).isBetween(11L, 12L);
+    assertThat(coalesced.failures()).isEmpty();
+    // Each of 50 requests during the fill misses, and the last renews the TTL 0.5s later.
+    assertThat((double) stampede.edge("cache", "db").calls())
+        .isCloseTo(30 / 3.0 * 50, within(50 + 4 * Math.sqrt(500)));
+  }
+}
