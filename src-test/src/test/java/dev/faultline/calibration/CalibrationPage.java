@@ -71,6 +71,20 @@ public final class CalibrationPage {
       %s
       Members run the [gossip of counters](../systems/coordination.md#gossip) in step, on a network that loses nothing: 400 rumours among 64 and 40
       among 1024, and 2000 deaths for each row of SWIM.
+
+      ## Call graphs
+
+      %s
+      These rows run the protocol `services` with one pod for each service, 50 Poisson arrivals a second and a network that takes no time.
+      Times are multiples of 10ms, so λ = 0.5.
+
+      - In the open Jackson networks, a request visits each of three services v times on average (`times` and `probability`). A service has
+        `parallelism: 1`, unlimited threads and exponential `cpu` with a mean of 10ms. Its requests share the core, which gives the same
+        means as serving them in order. Each seed has 20 000 requests.
+      - A fan-out waits for the slowest of N `parallel` calls, each with an exponential `wait` and no queue. Each seed has 5000 requests
+        for N = 10, and 1000 for N = 100.
+      - With retries, each of d services in a chain makes up to k attempts, and the service after them fails each with probability p.
+        Attempts are counted for each request that enters the chain. Each seed has 2000 requests, or 100 where p = 1.
       """;
 
   /** Some systems stand in two tables. */
@@ -95,7 +109,8 @@ public final class CalibrationPage {
     return BEYOND_QUEUES.formatted(
         table(HashingFigures.all().stream()),
         table(FailureFigures.all().stream()),
-        table(GossipFigures.all().stream()));
+        table(GossipFigures.all().stream()),
+        table(CallGraphFormulas.all().stream()));
   }
 
   private String table(List<Experiment> experiments) {

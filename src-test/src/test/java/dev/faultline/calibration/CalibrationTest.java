@@ -31,7 +31,11 @@ class CalibrationTest {
   }
 
   static Stream<Figure> figures() {
-    return Stream.of(HashingFigures.all(), FailureFigures.all(), GossipFigures.all())
+    return Stream.of(
+            HashingFigures.all(),
+            FailureFigures.all(),
+            GossipFigures.all(),
+            CallGraphFormulas.all())
         .flatMap(List::stream);
   }
 

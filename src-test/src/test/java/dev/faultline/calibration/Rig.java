@@ -46,7 +46,6 @@ record Rig(int servers, int workers, double load, int requests, List<String> set
 
   /** A run for each of the seeds from 1 on. */
   List<RunResult> run() {
-    Protocols protocols = Protocols.installed();
     long rate = Math.round(100 * load * servers * workers);
     // Five times as long as M/M/1 takes to relax, which is 1/(1-√ρ)² service times.
     long warmUp = (long) Math.ceil(0.05 / Math.pow(1 - Math.sqrt(load), 2));
@@ -59,6 +58,12 @@ record Rig(int servers, int workers, double load, int requests, List<String> set
             rate,
             warmUp,
             warmUp + Math.ceilDiv(requests, rate));
+    return runSeeds(text, settings);
+  }
+
+  /** Runs a scenario with each of the seeds from 1 on. */
+  static List<RunResult> runSeeds(String text, List<String> settings) {
+    Protocols protocols = Protocols.installed();
     Scenario scenario = new ScenarioLoader(protocols).parse(text, "calibration", settings);
     return LongStream.rangeClosed(1, Estimate.SEEDS)
         .parallel()
