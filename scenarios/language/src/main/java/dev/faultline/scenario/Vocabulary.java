@@ -9,6 +9,8 @@ import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
+import dev.faultline.simulation.Orchestration;
+import dev.faultline.trace.SilentFact;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -46,8 +48,11 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   }
 
   public static Vocabulary of(Deployment<?> deployment) {
+    // A silent fact triggers no fault, and campaigns do not count it. The systems without
+    // containers still list theirs, because the scenarios of their seeds depend on this list.
+    boolean withSilent = Orchestration.of(deployment).isEmpty();
     return new Vocabulary(
-        facts(deployment.invariants()), messages(GuardedDeployment.typeOf(deployment)));
+        facts(deployment.invariants(), withSilent), messages(GuardedDeployment.typeOf(deployment)));
   }
 
   /**
@@ -67,11 +72,14 @@ public record Vocabulary(List<String> facts, List<String> messages) {
         FOUND_DAMAGE::equals);
   }
 
-  private static List<String> facts(List<Invariant> invariants) {
+  private static List<String> facts(List<Invariant> invariants, boolean withSilent) {
     Collection<String> facts = new TreeSet<>();
     for (Invariant invariant : invariants) {
       // Facts that only diagnose bugs are not offered as fault triggers.
       for (Class<?> fact : invariant.seesCause() ? List.<Class<?>>of() : invariant.observes()) {
+        if (!withSilent && SilentFact.class.isAssignableFrom(fact)) {
+          continue;
+        }
         addMembers(fact, facts);
         for (Class<?> family : fact.getInterfaces()) {
           facts.addAll(MEMBERS.get(family));

@@ -25,7 +25,7 @@ public final class CampaignPlan {
   /** Describes {@code count} seeds from {@code first} as sentences by label, in display order. */
   public static SequencedMap<String, String> of(
       Scenario base, Protocols protocols, long first, long count) {
-    PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     SequencedMap<String, String> plan = new LinkedHashMap<>();
     if (UnmodifiedSeedSelector.applies(base)) {
       plan.put(AS_WRITTEN, asWritten(first, count));

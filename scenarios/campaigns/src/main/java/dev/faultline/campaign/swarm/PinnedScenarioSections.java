@@ -1,7 +1,10 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Orchestration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +20,26 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed) {
 
   static PinnedScenarioSections of(Scenario base) {
     return new PinnedScenarioSections(base, base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of()));
+  }
+
+  /** A system that runs containers also keeps each section for which {@code fuzz} has no key. */
+  static PinnedScenarioSections of(Scenario base, Protocols protocols) {
+    PinnedScenarioSections pinned = of(base);
+    if (runsContainers(base, protocols)) {
+      FuzzSection fuzz = base.fuzz().orElse(FuzzSection.USUAL);
+      for (Kept section :
+          List.of(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS, Kept.WORKLOAD)) {
+        boolean isWritten = section != Kept.WORKLOAD || base.workload().isPresent();
+        if (isWritten && StatedFuzzKeys.of(fuzz, section).names().isEmpty()) {
+          pinned = pinned.and(section);
+        }
+      }
+    }
+    return pinned;
+  }
+
+  static boolean runsContainers(Scenario base, Protocols protocols) {
+    return Orchestration.of(protocols.deploy(base.system())).isPresent();
   }
 
   PinnedScenarioSections and(Kept section) {

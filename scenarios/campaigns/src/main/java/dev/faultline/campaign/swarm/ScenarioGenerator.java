@@ -183,7 +183,7 @@ final class ScenarioGenerator {
     }
   }
 
-  private static Scene scene(ScenarioDraft draft, Deployment<?> deployment) {
+  static Scene scene(ScenarioDraft draft, Deployment<?> deployment) {
     Vocabulary vocabulary = Vocabulary.of(deployment);
     List<NodeId> clients =
         Roster.numbered("c", draft.workload.map(WorkloadSettings::clients).orElse(0));
@@ -265,10 +265,17 @@ final class ScenarioGenerator {
   }
 
   private List<FaultKind> kinds(Deployment<?> deployment, boolean upgradable) {
+    return possibleKinds(fuzz, deployment, upgradable).stream()
+        .filter(kind -> kind != FaultKind.WIPE || !keepsFaultsThatRemoveMembers())
+        .toList();
+  }
+
+  /** Returns the kinds of fault that {@code fuzz} allows and the system tolerates. */
+  static List<FaultKind> possibleKinds(
+      FuzzSection fuzz, Deployment<?> deployment, boolean upgradable) {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> fuzz.faults().map(listed -> listed.contains(kind.word())).orElse(true))
         .filter(kind -> kind.traits().isPossible(deployment, upgradable))
-        .filter(kind -> kind != FaultKind.WIPE || !keepsFaultsThatRemoveMembers())
         .toList();
   }
 

@@ -104,7 +104,7 @@ public final class Swarm {
    * @param base says what may be drawn, and what stays as it is
    */
   public Scenario draw(Scenario base, long seed) {
-    PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     Scenario drawn = draw(pinned, seed);
     // The drawn scenario must be valid as a file. The base's system and network always match.
     return drawn.isMisfit(protocols)
@@ -113,7 +113,9 @@ public final class Swarm {
   }
 
   private Scenario draw(PinnedScenarioSections pinned, long seed) {
-    return new ScenarioGenerator(protocols, beyondBudget, pinned, Luck.of("swarm", seed))
-        .scenario(seed);
+    Luck luck = Luck.of("swarm", seed);
+    return PinnedScenarioSections.runsContainers(pinned.base(), protocols)
+        ? new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed)
+        : new ScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed);
   }
 }

@@ -45,6 +45,18 @@ record SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
     return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
   }
 
+  /** Draws only what the {@code fuzz} section states, and keeps the rest as written. */
+  SystemSection drawStated(SystemSection base, boolean keepsNodes, Luck luck) {
+    SystemSection drawn =
+        keepsNodes || fuzz.nodes().isEmpty() ? base : withNodes(base, luck.at("nodes"));
+    for (Map.Entry<Integer, Object> setting : proposedValues(base, luck.at("config")).entrySet()) {
+      if (isStated(base, setting.getKey())) {
+        drawn = with(drawn, setting.getKey(), setting.getValue()).orElse(drawn);
+      }
+    }
+    return fuzz.serviceTime().isEmpty() ? drawn : withServiceTime(drawn, luck.at("serviceTime"));
+  }
+
   /** For most seeds, draws values for some optional protocol settings that are unset. */
   private SystemSection withOmitted(SystemSection base, DefaultFuzzRanges pace, Luck luck) {
     if (!luck.chance(FILL_PROBABILITY)) {

@@ -49,7 +49,9 @@ class FaultParameterGeneratorTest {
             List.of(),
             List.of(),
             Duration.ofSeconds(30),
-            new FaultBudget(2, 1, new ClockAssumption.None(), true));
+            new FaultBudget(2, 1, new ClockAssumption.None(), true),
+            List.of(),
+            List.of(NodeId.of("api")));
     DefaultFuzzRanges usual = new DefaultFuzzRanges(1e8);
     return new FaultParameterGenerator(
         scene, new EnvironmentGenerator(FuzzSection.USUAL, usual), usual, false);

@@ -1,12 +1,10 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.Target;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Orchestration;
-import java.util.List;
 
 /** Describes the {@code drain} fault, which evicts the pods of hosts. */
 record DrainDescriptor() implements Traits<Effect.Drain> {
@@ -24,8 +22,7 @@ record DrainDescriptor() implements Traits<Effect.Drain> {
 
   @Override
   public Effect.Drain draw(Pool pool, Luck random) {
-    return new Effect.Drain(
-        new Target.Named(List.of(random.at("host").pick(pool.scene().servers()))));
+    return new Effect.Drain(pool.target(random));
   }
 
   @Override

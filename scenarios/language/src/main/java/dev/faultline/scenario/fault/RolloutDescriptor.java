@@ -65,7 +65,21 @@ record RolloutDescriptor() implements Traits<Effect.Rollout> {
 
   @Override
   public Effect.Rollout draw(Pool pool, Luck random) {
-    return new Effect.Rollout(random.at("service").pick(pool.scene().services()), Release.HEALTHY);
+    return new Effect.Rollout(
+        random.at("service").pick(pool.scene().services()), release(pool, random));
+  }
+
+  /** Half of the versions are healthy, and the others have one defect. */
+  private static Release release(Pool pool, Luck random) {
+    Luck size = random.at("size");
+    return switch (random.at("defect").whole(0, 7)) {
+      case 0 -> new Release(false, pool.share(size), 1, Optional.empty(), false);
+      case 1 -> new Release(false, Share.NONE, pool.size(2, 100, size), Optional.empty(), false);
+      case 2 -> new Release(false, Share.NONE, 1, Optional.of(pool.time(1, 60, size)), false);
+      case 3 -> new Release(false, Share.NONE, 1, Optional.empty(), true);
+      case 4 -> new Release(true, Share.NONE, 1, Optional.empty(), false);
+      default -> Release.HEALTHY;
+    };
   }
 
   @Override

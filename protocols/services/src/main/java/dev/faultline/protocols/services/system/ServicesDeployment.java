@@ -1,6 +1,7 @@
 package dev.faultline.protocols.services.system;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.check.Sometimes;
 import dev.faultline.network.Locality;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -126,6 +127,11 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
         new RemovedEndpointInvariant(),
         new RolloutBoundsInvariant(plan),
         new DisruptionBudgetInvariant(plan));
+  }
+
+  @Override
+  public List<Sometimes> sometimes() {
+    return ServicesCoverageGoals.of(plan.config());
   }
 
   @Override

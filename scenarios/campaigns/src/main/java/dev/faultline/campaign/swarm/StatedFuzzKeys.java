@@ -1,0 +1,55 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.values.RecordShape;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The settings of one section of a scenario whose values the {@code fuzz} section states. */
+record StatedFuzzKeys(List<String> names) {
+
+  static StatedFuzzKeys of(FuzzSection fuzz, Kept section) {
+    List<String> candidates =
+        switch (section) {
+          case SYSTEM -> List.of("nodes", "config", "serviceTime");
+          case NETWORK ->
+              List.of("latency", "loss", "duplicate", "corrupt", "burst", "fifo", "links");
+          case DISK -> List.of("sync", "damage", "holes");
+          case CLOCKS -> List.of("drift", "offset");
+          case WORKLOAD -> List.of("clients", "rate", "keys", "mix", "timeout");
+          case FAULTS, CHECKS -> List.of();
+        };
+    RecordShape shape = RecordShape.of(FuzzSection.class);
+    return new StatedFuzzKeys(
+        candidates.stream()
+            .filter(name -> !Optional.empty().equals(shape.read(fuzz, indexOf(name, shape))))
+            .toList());
+  }
+
+  /**
+   * Returns the written section with the drawn values of these settings. If they conflict with its
+   * other settings, as duplication does with TCP, returns the drawn section, which has them too.
+   */
+  <R extends Record> R copy(R drawn, R written) {
+    RecordShape shape = RecordShape.of(written.getClass());
+    Optional<Object> mixed = Optional.of(written);
+    for (String name : names) {
+      int setting = indexOf(name, shape);
+      Object value = Objects.requireNonNull(shape.read(drawn, setting));
+      mixed = mixed.flatMap(section -> shape.with((Record) section, setting, value));
+    }
+    @SuppressWarnings("unchecked") // A changed record has the class of the original.
+    R result = (R) mixed.orElse(drawn);
+    return result;
+  }
+
+  private static int indexOf(String name, RecordShape shape) {
+    return IntStream.range(0, shape.size())
+        .filter(setting -> shape.name(setting).equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+}
