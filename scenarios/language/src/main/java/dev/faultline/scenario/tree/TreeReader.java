@@ -19,6 +19,9 @@ import tools.jackson.core.TokenStreamLocation;
 public final class TreeReader {
   private static final int MAX_DEPTH = 40;
 
+  /** The schemas in Kubernetes resource definitions are nested far deeper than scenarios. */
+  private static final int MAX_FOREIGN_DEPTH = 200;
+
   /** Booleans in the YAML 1.2 core schema that the parser reads as text. */
   private static final Set<String> BOOLEANS = Set.of("True", "TRUE", "False", "FALSE");
 
@@ -27,9 +30,13 @@ public final class TreeReader {
   private final AnchorAwareYamlParser parser;
   private final Places places;
   private final YamlAnchors anchors = new YamlAnchors();
+  private final boolean isForeign;
+  private final int maxDepth;
   private int depth;
 
-  private TreeReader(AnchorAwareYamlParser parser, Places places) {
+  private TreeReader(AnchorAwareYamlParser parser, Places places, boolean isForeign) {
+    this.isForeign = isForeign;
+    this.maxDepth = isForeign ? MAX_FOREIGN_DEPTH : MAX_DEPTH;
     this.parser = parser;
     this.places = places;
   }
@@ -57,9 +64,30 @@ public final class TreeReader {
     return read(text, (line, column) -> place);
   }
 
+  /**
+   * Parses all documents of a file that was written for another tool. As in kubectl, tags are
+   * accepted and the last of two equal keys wins.
+   *
+   * @param file the file name for messages
+   * @throws InputException when the text is not YAML
+   */
+  public static List<Tree> documents(String file, String text) {
+    Places places = (line, column) -> new Place(file, line, column);
+    try (AnchorAwareYamlParser parser = AnchorAwareYamlParser.of(text)) {
+      TreeReader reader = new TreeReader(parser, places, true);
+      List<Tree> documents = new ArrayList<>();
+      for (JsonToken first = parser.nextToken(); first != null; first = parser.nextToken()) {
+        documents.add(reader.value(first));
+      }
+      return documents;
+    } catch (JacksonException e) {
+      throw notYaml(e, places);
+    }
+  }
+
   private static Optional<Tree> read(String text, Places places) {
     try (AnchorAwareYamlParser parser = AnchorAwareYamlParser.of(text)) {
-      return new TreeReader(parser, places).document();
+      return new TreeReader(parser, places, false).document();
     } catch (JacksonException e) {
       throw notYaml(e, places);
     }
@@ -81,7 +109,7 @@ public final class TreeReader {
   private Tree value(JsonToken token) {
     Place place = place();
     if (parser.isCurrentAlias()) {
-      return anchors.expand(parser.getString(), place, MAX_DEPTH - depth);
+      return anchors.expand(parser.getString(), place, maxDepth - depth);
     }
     refuseTag(place);
     Optional<String> anchor = parser.anchor();
@@ -103,8 +131,8 @@ public final class TreeReader {
   }
 
   private Tree nested(Place place, Supplier<Tree> inner) {
-    if (++depth > MAX_DEPTH) {
-      throw new InputException(place, "nested more than " + MAX_DEPTH + " levels deep");
+    if (++depth > maxDepth) {
+      throw new InputException(place, "nested more than " + maxDepth + " levels deep");
     }
     Tree tree = inner.get();
     depth--;
@@ -133,7 +161,7 @@ public final class TreeReader {
           .ifPresent(name -> anchors.define(name, new Tree.Scalar(key, Kind.TEXT, keyPlace)));
       merges |= key.equals(MERGE) && parser.isPlain();
       Entry duplicate = entries.get(key);
-      if (duplicate != null) {
+      if (duplicate != null && !isForeign) {
         throw new InputException(
             keyPlace,
             "the key '" + key + "' is given twice, first in line " + duplicate.place().line());
@@ -168,7 +196,7 @@ public final class TreeReader {
   }
 
   private void refuseTag(Place place) {
-    if (parser.getTypeId() != null) {
+    if (parser.getTypeId() != null && !isForeign) {
       throw new InputException(place, "tags are not part of the scenario language");
     }
   }
