@@ -16,6 +16,7 @@ import dev.faultline.cli.command.inspect.ShowCommand;
 import dev.faultline.cli.command.inspect.TraceCommand;
 import dev.faultline.cli.command.inspect.ValidateCommand;
 import dev.faultline.cli.command.reference.CompletionCommand;
+import dev.faultline.cli.command.reference.ImportCommand;
 import dev.faultline.cli.command.reference.NewCommand;
 import dev.faultline.cli.command.reference.SchemaCommand;
 import dev.faultline.cli.command.run.CompareCommand;
@@ -101,6 +102,7 @@ public final class Faultline {
             new TraceCommand(environment),
             new DebugCommand(environment),
             new NewCommand(environment),
+            ImportCommand.withSubcommands(environment),
             new SchemaCommand(environment),
             new CompletionCommand(environment),
             new VerificationRerunCommand(environment),

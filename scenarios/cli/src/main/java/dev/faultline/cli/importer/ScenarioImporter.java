@@ -1,0 +1,82 @@
+package dev.faultline.cli.importer;
+
+import dev.faultline.cli.importer.traces.ObservedCallGraph;
+import dev.faultline.cli.importer.traces.TraceReader;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Place;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Turns Kubernetes manifests, traces or both into the text of a valid scenario. */
+public final class ScenarioImporter {
+
+  private static final Pattern PLACE = Pattern.compile("^imported(?::([0-9]+):[0-9]+)?: ");
+
+  private ScenarioImporter() {}
+
+  /**
+   * Returns the scenario.
+   *
+   * @param manifests files, folders, or {@code -} for {@code in}; may be empty if there are traces
+   * @throws InputException if the input is invalid or describes what cannot be simulated
+   */
+  public static String scenario(List<String> manifests, Optional<Path> traces, InputStream in)
+      throws IOException {
+    List<String> ignored = new ArrayList<>();
+    ServiceNames names = new ServiceNames();
+    List<ServiceDraft> services =
+        new ArrayList<>(
+            new KubernetesImport(ManifestFiles.read(manifests, in, ignored))
+                .services(names, traces.isEmpty(), ignored));
+    if (services.isEmpty() && !manifests.isEmpty()) {
+      throw new InputException(
+          Place.whole(
+              manifests.stream()
+                  .map(source -> source.equals("-") ? "standard input" : source)
+                  .collect(Collectors.joining(", "))),
+          "found no Deployment and no StatefulSet");
+    }
+    List<String> remarks = new ArrayList<>();
+    ignored.forEach(what -> remarks.add("ignored: " + what));
+    Traffic traffic;
+    if (traces.isPresent()) {
+      ObservedCallGraph graph = TraceReader.read(traces.get());
+      graph.warnings().forEach(warning -> remarks.add("traces: " + warning));
+      traffic = TracedCalls.write(graph, Place.whole(traces.get().toString()), services, names);
+    } else {
+      traffic = GuessedCalls.write(services);
+    }
+    List<String> lines = ScenarioText.lines(services, traffic, remarks);
+    String text = String.join("\n", lines) + "\n";
+    try {
+      new ScenarioLoader(Protocols.installed()).parse(text, "imported", List.of());
+    } catch (ScenarioException invalid) {
+      throw atSource(String.valueOf(invalid.getMessage()), lines, services);
+    }
+    return text;
+  }
+
+  /** Moves an error from the text, which the user has not seen, to the workload behind it. */
+  private static InputException atSource(
+      String message, List<String> lines, List<ServiceDraft> services) {
+    Matcher place = PLACE.matcher(message);
+    int line = place.find() && place.group(1) != null ? Integer.parseInt(place.group(1)) : 0;
+    Place source = Place.whole(services.getFirst().place.origin());
+    for (ServiceDraft service : services) {
+      if (lines.indexOf(ScenarioText.heading(service)) < line) {
+        source = service.place;
+      }
+    }
+    return new InputException(source, "cannot be simulated: " + place.replaceFirst(""));
+  }
+}

@@ -1,0 +1,281 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.Shell.Answer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code faultline import}: the scenario says what the input says, and it runs. */
+class ImportCommandTest {
+  private static final String SHOP =
+      """
+      ---
+      # Source: shop/templates/empty.yaml
+      ---
+      kind: Deployment
+      metadata: { name: web, labels: &labels { app: web, app: web } }
+      spec:
+        replicas: 2
+        strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+        template:
+          metadata: { labels: *labels }
+          spec:
+            priorityClassName: high
+            dnsPolicy: ClusterFirst
+            containers:
+              - name: proxy
+                image: proxy:1
+                resources: { limits: { cpu: 100m } }
+                livenessProbe: { tcpSocket: { port: 80 } }
+              - name: web
+                image: web
+                resources: { requests: { cpu: 0.5, memory: 1Gi }, limits: { cpu: 1, memory: 2Gi } }
+                readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5 }
+                lifecycle: { preStop: { exec: { command: [/bin/sh, -c, sleep 7] } } }
+                envFrom: [{ configMapRef: { name: web } }]
+                env:
+                  - { name: MAIL_ADDR, value: "private-mail:25" }
+      ---
+      kind: ConfigMap
+      metadata: { name: web }
+      data: { STORE: "postgres://me:hunter2@db.shop.svc.cluster.local:5432/x", text: "{{ .Name }}" }
+      ---
+      kind: Secret
+      metadata: { name: web }
+      stringData: { password: hunter3 }
+      ---
+      kind: List
+      items:
+        - { kind: Service, metadata: { name: web }, spec: { type: LoadBalancer, selector: { app: web } } }
+        - { kind: Service, metadata: { name: db }, spec: { selector: { app: store } } }
+        - { kind: CronJob, metadata: { name: "backup\\nseed: 7" } }
+        - kind: StatefulSet
+          metadata: { name: monitoring }
+          spec:
+            template:
+              metadata: { labels: { app: store } }
+              spec:
+                containers:
+                  - { name: db, image: "db:1", env: [{ name: HOOK, value: "http://web/x" }] }
+        - kind: HorizontalPodAutoscaler
+          metadata: { name: web }
+          spec:
+            scaleTargetRef: { kind: Deployment, name: web }
+            minReplicas: 3
+            maxReplicas: 9
+            behavior: { scaleDown: { selectPolicy: Min } }
+            metrics:
+              - { type: Resource, resource: { name: memory, target: { averageUtilization: 50 } } }
+              - { type: Resource, resource: { name: cpu, target: { averageUtilization: 60 } } }
+        - kind: PodDisruptionBudget
+          metadata: { name: any }
+          spec:
+            minAvailable: 50%
+            selector: { matchExpressions: [{ key: app, operator: In, values: [web] }] }
+      """;
+
+  @TempDir private Path folder;
+  private Shell shell;
+
+  @BeforeEach
+  void open() {
+    shell = Shell.in(folder);
+  }
+
+  @Test
+  void settingsAreTranslatedAndTheScenarioPasses() {
+    String scenario = imported(SHOP);
+
+    assertThat(scenario)
+        .contains(
+            "replicas: 3\n",
+            "resources: { requests: { cpu: 600m, memory: 1Gi }, limits: { cpu: 1100m } }",
+            "readinessProbe: { periodSeconds: 5 }",
+            "preStop: 7s",
+            "strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }",
+            "autoscaler: { minReplicas: 3, maxReplicas: 9, cpuUtilization: 60,",
+            "scaleDown: { stabilizationWindowSeconds: 300, selectPolicy: Min,",
+            "# renamed from StatefulSet monitoring",
+            "web/default: 100%",
+            "- monitoring-svc # guess: named in STORE");
+    assertThat(scenario)
+        .containsOnlyOnce("disruptionBudget: { minAvailable: 50% }")
+        .containsOnlyOnce("imagePullPolicy: Always");
+    assertPasses(scenario);
+  }
+
+  @Test
+  void whatIsNotSimulatedIsListed() {
+    assertThat(
+            imported(SHOP)
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("# ignored: "))
+                .map(line -> line.substring("# ignored: ".length())))
+        .containsExactlyInAnyOrder(
+            "CronJob backup?seed: 7",
+            "HorizontalPodAutoscaler web: spec.metrics[0]",
+            "MAIL_ADDR names a host that is not a workload of these manifests",
+            "spec.template.spec.priorityClassName",
+            "spec.template.spec.containers[0].livenessProbe",
+            "calls that would close a cycle: web",
+            "spec.template.spec.containers[1].resources.limits.memory");
+  }
+
+  @Test
+  void noSecretAndNoValueIsCopied() {
+    assertThat(imported(SHOP)).doesNotContain("hunter", "private-mail", "postgres");
+  }
+
+  @Test
+  void aBareWordIsACallOnlyUnderAKeyForAnAddress() {
+    String db = workload("db", 1, "");
+    assertThat(imported(db + workload("api", 1, "env: [{ name: DB_USER, value: db }]")))
+        .doesNotContain("calls:");
+    assertThat(imported(db + workload("api", 1, "env: [{ name: DB_HOST, value: db }]")))
+        .contains("- db # guess", "api/default: 100%");
+  }
+
+  @Test
+  void anAutoscalerOfVersion1NeedsACpuRequest() {
+    String autoscaler =
+        """
+        kind: HorizontalPodAutoscaler
+        metadata: { name: api }
+        spec: { scaleTargetRef: { kind: Deployment, name: api }, maxReplicas: 4, targetCPUUtilizationPercentage: 55 }
+        """;
+    assertThat(imported(workload("api", 1, "resources: { requests: { cpu: 1 } }") + autoscaler))
+        .contains("maxReplicas: 4, cpuUtilization: 55");
+    assertThat(imported(workload("api", 1, "") + autoscaler))
+        .contains("because the pods request no CPU")
+        .doesNotContain("autoscaler:");
+  }
+
+  @Test
+  void largePodsGetHostsThatHoldThem() {
+    String scenario =
+        imported(workload("api", 7, "resources: { requests: { cpu: 6, memory: 40Gi } }"));
+
+    assertThat(scenario).contains("hostCpu: 12, hostMemory: 80Gi", "nodes: 24 ");
+    assertPasses(scenario);
+  }
+
+  @Test
+  void aServiceDoesNotTakeTheNameOfAPod() {
+    assertThat(
+            imported(
+                workload("api", 2, "") + workload("api-2", 1, "") + workload("3d.view", 1, "")))
+        .contains(" api-2-svc:\n", " svc-3d-view:\n");
+  }
+
+  @Test
+  void addressesThatAllServicesShareDoNotMultiplyTheCalls() {
+    StringBuilder addresses = new StringBuilder();
+    StringBuilder manifests = new StringBuilder();
+    for (int i = 0; i < 20; i++) {
+      addresses.append(" s").append(i).append("x:80");
+    }
+    for (int i = 0; i < 20; i++) {
+      manifests.append(workload("s" + i + "x", 1, "args: ['" + addresses + "']"));
+    }
+    assertThat(imported(manifests.toString()))
+        .contains("calls beyond 100 for one request")
+        .doesNotContain("gets no requests");
+  }
+
+  @Test
+  void tracesGiveTheCallsAndManifestsTheRest() {
+    String traces =
+        shell
+            .write(
+                "traces.json",
+                """
+                {"data": [{"traceID": "1", "processes": {"a": {"serviceName": "web"}, "b": {"serviceName": "prices"}}, "spans": [
+                  {"traceID": "1", "spanID": "1", "operationName": "home", "processID": "a", "startTime": 1000000, "duration": 50000,
+                   "tags": [{"key": "span.kind", "value": "server"}]},
+                  {"traceID": "1", "spanID": "2", "operationName": "quote", "processID": "b", "startTime": 1010000, "duration": 20000,
+                   "tags": [{"key": "span.kind", "value": "server"}],
+                   "references": [{"refType": "CHILD_OF", "traceID": "1", "spanID": "1"}]}]}]}
+                """)
+            .toString();
+    String manifests = shell.write("shop.yaml", SHOP).toString();
+    Answer answer = shell.run("import", "kubernetes", manifests, "--traces", traces);
+
+    assertThat(answer.out())
+        .contains("preStop: 7s", "web/home: 100%", "- prices/quote", "wait: 29ms", "wait: 19ms")
+        .doesNotContain("named in STORE");
+    assertThat(shell.run("import", "traces", traces, "--kubernetes", manifests).out())
+        .isEqualTo(answer.out());
+    assertPasses(shell.run("import", "traces", traces).out());
+  }
+
+  @Test
+  void aFolderIsWrittenToANewFileOnly() {
+    shell.write("shop.yaml", SHOP);
+    Path file = folder.resolve("out.yaml");
+
+    assertThat(shell.run("import", "kubernetes", folder.toString(), "-o", file.toString()).code())
+        .isZero();
+    assertThat(Shell.read(file)).isEqualTo(imported(SHOP));
+    assertThat(shell.run("import", "kubernetes", folder.toString(), "-o", file.toString()).err())
+        .contains("is already there");
+  }
+
+  @Test
+  void badInputGetsOneLineWithItsPlace() {
+    assertRefused(
+        "kind: Deployment\nspec:\n  replicas: {{ .Values.replicas }}\n",
+        ":3:13: this manifest is still a template");
+    assertRefused(
+        "{{- if .Values.on }}\nkind: Deployment\n", ":1:1: this manifest is still a template");
+    assertRefused(
+        workload("'{{ .Release.Name }}'", 1, ""), ":2:19: this manifest is still a template");
+    assertRefused(
+        workload("api", 1, "resources: { limits: { cpu: lots } }"), "limits.cpu: expected cores");
+    assertRefused(
+        workload("a1", 1, "") + workload("api", 20_000, ""), ":11:1: cannot be simulated");
+    assertRefused(workload("api", 1, "") + workload("api", 1, ""), "is given twice");
+    assertRefused("kind: Secret\n", "found no Deployment");
+    assertRefused("#".repeat(17 << 20), "the limit of 16 MiB");
+  }
+
+  private static String workload(String name, int replicas, String container) {
+    return """
+    kind: Deployment
+    metadata: { name: NAME }
+    spec:
+      replicas: REPLICAS
+      template:
+        metadata: { labels: { app: NAME } }
+        spec: { containers: [{ name: main, image: "main:1", CONTAINER }] }
+    ---
+    { kind: Service, metadata: { name: NAME }, spec: { selector: { app: NAME } } }
+    ---
+    """
+        .replace("NAME", name)
+        .replace("REPLICAS", Integer.toString(replicas))
+        .replace("CONTAINER", container);
+  }
+
+  private String imported(String manifests) {
+    Answer answer = shell.typing(manifests).run("import", "kubernetes", "-");
+    assertThat(answer.err()).isEmpty();
+    return answer.out();
+  }
+
+  private void assertPasses(String scenario) {
+    Answer run = shell.run("run", shell.write("imported.yaml", scenario).toString(), "--no-files");
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out()).startsWith("PASS  imported");
+  }
+
+  private void assertRefused(String manifests, String problem) {
+    Answer answer = shell.typing(manifests).run("import", "kubernetes", "-");
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.out()).isEmpty();
+    assertThat(answer.err()).hasLineCount(1).startsWith("standard input").contains(problem);
+  }
+}
