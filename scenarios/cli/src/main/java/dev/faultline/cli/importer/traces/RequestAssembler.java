@@ -104,6 +104,9 @@ final class RequestAssembler {
       arrivals.accept(root.start());
       return;
     }
+    warnings.addIf(
+        !root.service().equals(CallGraph.INGRESS),
+        "a trace starts with a client span, so its call counts as a request to the ingress");
     for (Attempt attempt : Request.withoutRetried(attempts(root))) {
       attempt.callee().ifPresent(entries::add);
       arrivals.accept(attempt.start());
