@@ -1,5 +1,7 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -18,6 +20,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,6 +35,7 @@ public final class RunFolder {
   public static final String LATEST = "latest";
 
   public static final String HISTORY = "history.jsonl";
+  public static final String OTLP_TRACES = "traces.otlp.json";
 
   /** The folder of all runs of the scenario. */
   private final Path runs;
@@ -194,6 +198,11 @@ public final class RunFolder {
     CheckpointFile.write(fresh.resolve(CHECKPOINTS), run);
     if (contents.service().isPresent() && run.result().hasHistory()) {
       HistoryFile.write(fresh.resolve(HISTORY), run.result(), contents.service().get());
+    }
+    List<SampledTrace> sampled =
+        run.result().readings().callGraph().map(CallGraphFigures::traces).orElse(List.of());
+    if (!sampled.isEmpty()) {
+      OtlpFile.write(fresh.resolve(OTLP_TRACES), sampled, run.result().seed());
     }
     if (contents.trace().isPresent()) {
       contents.trace().get().write(fresh.resolve(TRACE));

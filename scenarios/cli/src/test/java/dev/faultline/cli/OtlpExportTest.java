@@ -1,0 +1,104 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import dev.faultline.cli.importer.traces.ObservedCallGraph;
+import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
+import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
+import dev.faultline.cli.importer.traces.TraceReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A run of services writes its sampled traces in a form that other tools can read. */
+class OtlpExportTest {
+  private static final String SHOP =
+      """
+      name: shop
+      seed: 1
+      duration: 2s
+      system:
+        protocol: services
+        nodes: 3
+        config:
+          traceSampling: 100%
+          services:
+            api:
+              replicas: 1
+              endpoints:
+                order:
+                  cpu: 3ms
+                  calls:
+                    - { call: auth, times: 2 }
+                    - parallel: [price, stock]
+            auth: { endpoints: { check: { cpu: 1ms } } }
+            price: { endpoints: { get: { cpu: 1ms, wait: 5ms } } }
+            stock: { endpoints: { get: { cpu: 1ms, wait: 5ms, errors: 30% } } }
+      workload: { clients: 1, rate: 20/s, timeout: 1s }
+      """;
+
+  @TempDir private Path folder;
+
+  @Test
+  void theTracesOfARunShowItsCallGraph() {
+    ObservedCallGraph graph = TraceReader.read(export(SHOP));
+
+    assertThat(graph.routes()).containsExactly(entry("api/order", 1.0));
+    assertThat(graph.services()).containsOnlyKeys("api", "auth", "price", "stock");
+    Endpoint order = endpoint(graph, "api", "order");
+    assertThat(order.steps()).hasSize(2);
+    assertThat(order.steps().getFirst()).containsExactly(new Call("auth", "check", 2, 1, false));
+    assertThat(order.steps().getLast())
+        .containsExactlyInAnyOrder(
+            new Call("price", "get", 1, 1, false), new Call("stock", "get", 1, 1, false));
+    assertThat(order.selfMedian()).isBetween(Duration.ofMillis(3), Duration.ofMillis(4));
+    assertThat(order.errorShare()).isZero();
+    assertThat(endpoint(graph, "stock", "get").errorShare()).isBetween(0.1, 0.5);
+    assertThat(graph.requestsPerSecond()).isEmpty();
+    assertThat(graph.warnings()).anyMatch(warning -> warning.contains("overstated"));
+  }
+
+  @Test
+  void theFileFollowsTheEncodingOfOtlp() {
+    JsonNode file = new JsonMapper().readTree(Shell.read(export(SHOP)));
+
+    assertThat(file.findValuesAsString("traceId"))
+        .isNotEmpty()
+        .allMatch(id -> id.matches("[0-9a-f]{32}"));
+    assertThat(file.findValuesAsString("spanId"))
+        .doesNotHaveDuplicates()
+        .allMatch(id -> id.matches("[0-9a-f]{16}"))
+        .containsAll(file.findValuesAsString("parentSpanId"));
+    assertThat(file.findValues("kind")).map(JsonNode::intValue).containsOnly(2, 3);
+    assertThat(file.findValues("code")).map(JsonNode::intValue).containsOnly(2);
+    assertThat(file.findValuesAsString("message")).contains("error response");
+    assertThat(file.findValues("startTimeUnixNano")).allMatch(JsonNode::isString);
+    assertThat(file.findParents("key"))
+        .filteredOn(attribute -> attribute.path("key").asString().equals("k8s.pod.name"))
+        .map(attribute -> attribute.at("/value/stringValue").asString())
+        .contains("api-1")
+        .doesNotContain("c1");
+  }
+
+  @Test
+  void aRunWithoutTracesWritesNoFile() {
+    assertThat(export(SHOP.replace("100%", "0%"))).doesNotExist();
+  }
+
+  private Path export(String scenario) {
+    Shell shell = Shell.in(folder);
+    String file = shell.write("shop.yaml", scenario).toString();
+    Shell.Answer answer = shell.run("run", file, "--out", folder.resolve("out").toString());
+    assertThat(answer.code()).as(answer.toString()).isZero();
+    return shell.results("shop", 1).resolve("traces.otlp.json");
+  }
+
+  private static Endpoint endpoint(ObservedCallGraph graph, String service, String name) {
+    return Objects.requireNonNull(Objects.requireNonNull(graph.services().get(service)).get(name));
+  }
+}
