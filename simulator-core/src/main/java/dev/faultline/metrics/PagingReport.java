@@ -10,7 +10,8 @@ import org.apiguardian.api.API;
 /**
  * Matches the pages of a run with its faults. A page belongs to a fault if it starts between the
  * start of the fault and the end of its impact, plus the lag of the alert. A page may belong to
- * several faults, and one that belongs to none is false.
+ * several faults, and one that belongs to none is false. A fault that ended without losing an
+ * operation yields its claim to a later fault.
  *
  * @param faults one entry for each fault that had an effect, in order
  * @param falsePages the pages after the warm-up that belong to no fault
@@ -52,22 +53,40 @@ public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
   static PagingReport of(List<FaultImpact> impacts, List<Alert> alerts, long warmUpEnd) {
     List<Alert> pages = alerts.stream().filter(Alert::pages).toList();
     return new PagingReport(
-        impacts.stream().map(impact -> new FaultPage(impact, firstPage(impact, pages))).toList(),
+        impacts.stream()
+            .map(impact -> new FaultPage(impact, firstPage(impact, impacts, pages)))
+            .toList(),
         pages.stream()
             .filter(page -> page.from() >= warmUpEnd)
             .filter(page -> impacts.stream().noneMatch(impact -> startsFor(page, impact)))
             .toList());
   }
 
-  private static Optional<Alert> firstPage(FaultImpact impact, List<Alert> pages) {
+  private static Optional<Alert> firstPage(
+      FaultImpact impact, List<FaultImpact> all, List<Alert> pages) {
     long start = impact.fault().from();
     return pages.stream()
         .filter(page -> (page.from() < start && page.to() > start) || startsFor(page, impact))
+        .filter(page -> !isOfLaterFault(page, impact, all))
         .findFirst();
   }
 
+  /** A lag of minutes would otherwise credit a harmless fault with the page for the next one. */
+  private static boolean isOfLaterFault(Alert page, FaultImpact impact, List<FaultImpact> all) {
+    return impact.lost() == 0
+        && impact.recover().equals(TimeTo.NO_DIP)
+        && all.stream()
+            .anyMatch(later ->
+                later.fault().from() > impact.fault().from()
+                    && later.fault().from() >= end(impact)
+                    && startsFor(page, later));
+  }
+
+  private static long end(FaultImpact impact) {
+    return Math.max(impact.fault().to(), impact.until());
+  }
+
   private static boolean startsFor(Alert page, FaultImpact impact) {
-    long end = Math.max(impact.fault().to(), impact.until());
-    return page.from() >= impact.fault().from() && page.from() <= end + page.lagNanos();
+    return page.from() >= impact.fault().from() && page.from() <= end(impact) + page.lagNanos();
   }
 }
