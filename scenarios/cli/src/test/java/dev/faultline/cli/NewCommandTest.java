@@ -45,6 +45,36 @@ class NewCommandTest {
   }
 
   @Test
+  void aNewScenarioOfServicesPassesItsGates() {
+    Path file = folder.resolve("shop.yaml");
+    shell.run("new", "scenario", folder.resolve("shop").toString(), "--protocol", "services");
+    Answer run = shell.run("run", file.toString(), "--no-files");
+
+    assertThat(Shell.read(file)).doesNotContain("${");
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out())
+        .startsWith("PASS  shop  seed 1 ")
+        .contains("timeToPage.dead-host", "falsePages")
+        .containsPattern("rollout api +100 %")
+        .containsPattern("rollout api +never paged");
+  }
+
+  @Test
+  void aProtocolOptionThatCannotBeHonouredWritesNothing() {
+    String name = folder.resolve("shop").toString();
+    Answer unknown = shell.run("new", "scenario", name, "--protocol", "paxos");
+    Answer misplaced = shell.run("new", "protocol", name, "--protocol", "services");
+
+    assertThat(unknown.code()).isEqualTo(64);
+    assertThat(unknown.err())
+        .isEqualTo("--protocol: expected raft or services, which have templates, got 'paxos'\n");
+    assertThat(misplaced.code()).isEqualTo(64);
+    assertThat(misplaced.err()).isEqualTo("--protocol: only 'new scenario' has this option\n");
+    assertThat(folder.resolve("shop.yaml")).doesNotExist();
+    assertThat(folder.resolve("shop")).doesNotExist();
+  }
+
+  @Test
   void nothingIsOverwritten() {
     Path file = shell.write("mine.yaml", "precious");
     Answer answer = shell.run("new", "scenario", folder.resolve("mine").toString());

@@ -16,11 +16,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code new} command: creates a scenario or a protocol from a template. */
@@ -31,6 +34,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  faultline new scenario my-partition     writes my-partition.yaml",
+      "  faultline new scenario shop --protocol services",
+      "                                          writes shop.yaml, with three tiers",
       "  faultline new protocol my-register      writes the folder my-register"
     })
 public final class NewCommand implements Callable<Integer> {
@@ -49,6 +54,12 @@ public final class NewCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "lower-case words joined with '-', optionally preceded by a folder")
   private String target;
+
+  @Option(
+      names = "--protocol",
+      paramLabel = "NAME",
+      description = "the protocol of a new scenario: raft (default) or services")
+  private @Nullable String protocol;
 
   enum Kind {
     SCENARIO,
@@ -75,6 +86,9 @@ public final class NewCommand implements Callable<Integer> {
     if (YAML_LITERALS.contains(name)) {
       throw new ScenarioException("'" + name + "' is a value in YAML; choose another name");
     }
+    if (kind == Kind.PROTOCOL && protocol != null) {
+      throw new ScenarioException("--protocol: only 'new scenario' has this option");
+    }
     switch (kind) {
       case SCENARIO -> scenario(path.resolveSibling(name + ".yaml"), name);
       case PROTOCOL -> protocol(path, name);
@@ -86,9 +100,21 @@ public final class NewCommand implements Callable<Integer> {
     requireNew(file);
     Map<String, String> values =
         Map.of("name", name, "file", file.toString(), "command", environment.command());
-    write(file, template("scenario.yaml"), values);
+    write(file, template(scenarioTemplate()), values);
     report("wrote", file.toString());
     report("run it", environment.command() + " run " + ShellCommand.quoted(file.toString()));
+  }
+
+  private String scenarioTemplate() {
+    return switch (Objects.requireNonNullElse(protocol, "raft")) {
+      case "raft" -> "scenario.yaml";
+      case "services" -> "services.yaml";
+      default ->
+          throw new ScenarioException(
+              "--protocol: expected raft or services, which have templates, got '"
+                  + protocol
+                  + "'");
+    };
   }
 
   private void protocol(Path folder, String name) throws IOException {
