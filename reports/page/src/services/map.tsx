@@ -5,6 +5,9 @@ import type { CallGraphData, EdgeData, ServiceData } from './data.ts';
 import { type Box, layOut } from './layout.ts';
 import { failedShare, fewestReady, peak, type Windows } from './series.ts';
 
+/** A wide map shrinks only as long as its text is legible; beyond that, it scrolls. */
+const MIN_ZOOM = 0.72;
+
 export interface Cursor {
   windows: Windows;
   /** The index of the selected window. */
@@ -24,13 +27,14 @@ export function ServiceMap({ graph, windows, at, selected, select }: Props) {
     () => layOut(graph, available),
     [graph, available],
   );
+  const zoom = Math.max(MIN_ZOOM, Math.min(1, available / width));
   const busiest = useMemo(
     () => peak(graph.edges.map((edge) => peak(windows.rates(edge.calls)))) || 1,
     [graph, windows],
   );
   return (
     <div ref={frame} class="service-map">
-      <div style={{ width: `${width}px`, height: `${height}px` }}>
+      <div style={{ width: `${width}px`, height: `${height}px`, zoom }}>
         <svg width={width} height={height} aria-hidden="true">
           {['working', 'failing'].map((state) => (
             <marker

@@ -16,8 +16,10 @@ import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Everything that is known about a finished run: the input for its explanation (a {@link Story})
@@ -36,6 +38,8 @@ public record Account(
     List<Invariant> rules,
     Optional<Service> service,
     boolean minimal) {
+  private static final Pattern CLIENT = Pattern.compile("c\\d+");
+
   public Account {
     system = List.copyOf(system);
     rules = List.copyOf(rules);
@@ -59,7 +63,7 @@ public record Account(
   /** Returns the clients, including idle ones, sorted by name. */
   public SortedSet<NodeId> clients() {
     TreeSet<NodeId> clients = nodes();
-    system.forEach(clients::remove);
+    clients.removeAll(servers());
     clients.remove(Simulation.ADMINISTRATOR);
     return clients;
   }
@@ -67,8 +71,16 @@ public record Account(
   /** Returns the servers that took part in the run, sorted by name. */
   public SortedSet<NodeId> servers() {
     TreeSet<NodeId> servers = nodes();
-    servers.retainAll(new HashSet<>(system));
+    Set<NodeId> declared = new HashSet<>(system);
+    servers.removeIf(node -> !declared.contains(node) && !isOrchestrated(node));
     return servers;
+  }
+
+  /** Pods are created during the run, so {@link #system} cannot list them. */
+  private boolean isOrchestrated(NodeId node) {
+    return result.readings().callGraph().isPresent()
+        && !node.equals(Simulation.ADMINISTRATOR)
+        && !CLIENT.matcher(node.machine().name()).matches();
   }
 
   /** Returns all nodes that started, or that a fault hit before they could. */
