@@ -1,0 +1,54 @@
+package dev.faultline.protocols.services.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QuantitiesTest {
+
+  @ParameterizedTest
+  @CsvSource({"2, 2000, 2", "0.5, 500, 500m", "100m, 100, 100m", ".0001, 1, 1m"})
+  void cpuIsReadAsKubernetesReadsIt(String text, long millicores, String canonical) {
+    assertThat(Cpu.parse(text)).isEqualTo(new Cpu(millicores)).hasToString(canonical);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "512Mi, 536870912",
+    "1.5Gi, 1610612736",
+    "2G, 2000000000",
+    "129e6, 129000000",
+    "400m, 1"
+  })
+  void memoryIsReadAsKubernetesReadsItAndWrittenBackEqual(String text, long bytes) {
+    Memory memory = Memory.parse(text);
+    assertThat(memory.bytes()).isEqualTo(bytes);
+    assertThat(Memory.parse(memory.toString())).isEqualTo(memory);
+  }
+
+  @Test
+  void unitsThatKubernetesRejectsAreRejected() {
+    assertThatIllegalArgumentException().isThrownBy(() -> Memory.parse("512MB"));
+    assertThatIllegalArgumentException().isThrownBy(() -> Cpu.parse("1 core"));
+  }
+
+  @Test
+  void aRolloutCanProceedWhenBothBoundsRoundToZero() {
+    Strategy strategy =
+        new Strategy(
+            Strategy.Type.ROLLING_UPDATE,
+            new Strategy.RollingUpdate(PodCount.parse("0"), PodCount.parse("25%")));
+    assertThat(strategy.maxUnavailable(3)).isEqualTo(1);
+  }
+
+  @Test
+  void bothPercentagesOfADisruptionBudgetRoundUp() {
+    Optional<PodCount> half = Optional.of(PodCount.parse("50%"));
+    assertThat(new DisruptionBudget(half, Optional.empty()).desiredHealthy(7)).isEqualTo(4);
+    assertThat(new DisruptionBudget(Optional.empty(), half).desiredHealthy(7)).isEqualTo(3);
+  }
+}
