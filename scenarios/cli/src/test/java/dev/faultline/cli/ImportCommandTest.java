@@ -140,6 +140,15 @@ class ImportCommandTest {
   }
 
   @Test
+  void anIpAddressIsListedWithoutItsValue() {
+    String variables =
+        "env: [{ name: DB_HOST, value: 10.0.0.1 }, { name: BIND_ADDR, value: 0.0.0.0 }]";
+    assertThat(imported(workload("api", 1, variables)))
+        .contains("ignored: DB_HOST names a host")
+        .doesNotContain("10.0.0.1", "BIND_ADDR");
+  }
+
+  @Test
   void anAutoscalerOfVersion1NeedsACpuRequest() {
     String autoscaler =
         """

@@ -19,7 +19,8 @@ final class Addresses {
           "(?i)(host|hostname|addr|address|addresses|url|uri|endpoint|server|service|broker|upstream|backend)s?$");
   private static final Pattern WORD = Pattern.compile("[^\\s,;=\"'()\\[\\]{}<>]++");
   private static final Pattern HOST =
-      Pattern.compile("([a-z][a-z0-9.-]{0,252}+)(:[0-9]{1,5}+)?(?:[/?].*)?");
+      Pattern.compile(
+          "([a-z][a-z0-9.-]{0,252}+|[0-9]{1,3}(?:\\.[0-9]{1,3}){3})(:[0-9]{1,5}+)?(?:[/?].*)?");
 
   private final Manifest workload;
   private final ServiceDraft caller;
@@ -118,7 +119,7 @@ final class Addresses {
             .flatMap(entry -> entry.getValue().stream())
             .toList();
     if (found.isEmpty()) {
-      if (isReported && !host.equals("localhost")) {
+      if (isReported && !Set.of("localhost", "127.0.0.1", "0.0.0.0").contains(host)) {
         notes.add(key + " names a host that is not a workload of these manifests");
       }
     } else if (!found.contains(caller)) {

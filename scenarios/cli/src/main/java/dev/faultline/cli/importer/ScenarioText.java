@@ -31,7 +31,7 @@ final class ScenarioText {
             "  protocol: services",
             "  nodes: "
                 + cluster.hosts()
-                + " # guess: enough hosts for all pods, even without one zone",
+                + " # guess: capacity for all pods, even without one zone",
             "  config:",
             "    cluster: { hostCpu: "
                 + cluster.hostCpu()
