@@ -13,8 +13,8 @@ import java.util.OptionalDouble;
 
 /** Reads OTLP JSON, JSON Lines of it, and the JSON of Jaeger's query service. */
 public final class TraceReader {
-  /** The size limit of a file, all of whose spans are held in memory. */
-  public static final int MAX_MEBIBYTES = 64;
+  /** The size limit of a file, which takes about ten times its size in memory. */
+  public static final int MAX_MEBIBYTES = 32;
 
   private TraceReader() {}
 
