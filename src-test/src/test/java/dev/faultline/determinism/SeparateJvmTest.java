@@ -90,7 +90,7 @@ class SeparateJvmTest {
   }
 
   private static List<String> underFaults(String protocol) {
-    String server = protocol.equals("balancer") ? "s1" : "n1";
+    String server = Map.of("balancer", "s1", "services", "h1").getOrDefault(protocol, "n1");
     // Three-phase commit is safe only while messages arrive.
     String loss = protocol.equals("three-phase-commit") ? "0%" : "2%";
     return List.of(

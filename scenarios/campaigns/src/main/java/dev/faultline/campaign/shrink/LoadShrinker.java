@@ -4,6 +4,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Retention;
 import java.util.Optional;
 
@@ -27,6 +28,14 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
         && protocols.guarded(scenario.system().protocol()).multiplexes();
   }
 
+  /**
+   * Returns whether the system runs containers. With fewer hosts, other settings or another load, a
+   * failure would say nothing about the user's architecture.
+   */
+  static boolean keepsSystemAndLoad(Scenario scenario, Protocols protocols) {
+    return Orchestration.of(protocols.deploy(scenario.system())).isPresent();
+  }
+
   /** Returns a copy that counts its operations instead of storing them. */
   static Scenario counting(Scenario scenario) {
     Scenario usual = scenario.edited(draft -> draft.history = Optional.empty());
@@ -35,6 +44,9 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
 
   /** Shrinks to a short list of operations if possible, and otherwise to a lighter workload. */
   ScenarioWithResult reduce(ScenarioWithResult failing) {
+    if (keepsSystemAndLoad(failing.scenario(), runner.protocols())) {
+      return reduceLoad(failing);
+    }
     return listed(failing)
         .orElseGet(() -> {
           ScenarioWithResult light = reduceLoad(failing);
@@ -80,8 +92,11 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
               draft.checks = failure.among(scenario);
             });
     ScenarioWriter writer = new ScenarioWriter(runner.protocols());
+    Scenario defaults = writer.defaults(scenario);
     ShrinkPass passes =
-        ReduceLoadPass.passes(new SettingsShrinker(writer.defaults(scenario)), runner.protocols());
+        keepsSystemAndLoad(scenario, runner.protocols())
+            ? ReduceLoadPass.faultPasses(new ScenarioCostFunction(defaults))
+            : ReduceLoadPass.passes(new SettingsShrinker(defaults), runner.protocols());
     return runner
         .attempt(bare)
         .map(start -> withExplicitFaults(passes.shrink(start, runner), passes))

@@ -36,6 +36,15 @@ final class ReduceLoadPass {
             settings.simpler(scenario).stream().filter(other -> other.workload().isPresent())));
   }
 
+  /** Returns a pass that reduces only the faults and the duration, removing faults first. */
+  static ShrinkPass faultPasses(ScenarioCostFunction cost) {
+    return FixedPointPass.of(
+        new ChunkRemovalPass<>(Scenario::faults, ReduceLoadPass::withFaults, Integer.MAX_VALUE),
+        new GreedySearch(ReduceLoadPass::shorter),
+        new GreedyShrinkPass(FaultWeakener::neighbours, cost),
+        new GreedyShrinkPass(TimeSimplifier::shorterFaults, cost));
+  }
+
   private static Scenario withFaults(Scenario scenario, List<Fault> faults) {
     return scenario.edited(draft -> draft.faults = faults);
   }

@@ -9,7 +9,6 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.budget.Tolerance;
 import dev.faultline.simulation.Options;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Retention;
 import dev.faultline.values.Hash;
 import java.util.List;
@@ -184,16 +183,10 @@ public final class Shrinker {
     return minimal(failing, finishing.shrink(smallest, runner), searched, runner);
   }
 
-  /**
-   * Permits the candidates within the fault budget, or all if the failing scenario exceeds it. A
-   * system that runs containers must stay as it is, under its load: with fewer hosts or other
-   * settings, a failure would say nothing about the user's architecture.
-   */
+  /** Permits the candidates within the fault budget, or all if the failing scenario exceeds it. */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (Orchestration.of(protocols.deploy(failing.system())).isPresent()) {
-      return scenario ->
-          scenario.system().equals(failing.system())
-              && (!scenario.drawsOperations() || scenario.workload().equals(failing.workload()));
+    if (LoadShrinker.keepsSystemAndLoad(failing, protocols)) {
+      return scenario -> scenario.system().equals(failing.system());
     }
     return Tolerance.permits(failing, protocols)
         ? scenario -> Tolerance.permits(scenario, protocols)
