@@ -71,15 +71,14 @@ public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
         .findFirst();
   }
 
-  /** A lag of minutes would otherwise credit a harmless fault with the page for the next one. */
+  /** A lag of minutes would otherwise credit a small fault with the page for a worse, later one. */
   private static boolean isOfLaterFault(Alert page, FaultImpact impact, List<FaultImpact> all) {
-    return impact.lost() == 0
-        && impact.recover().equals(TimeTo.NO_DIP)
-        && all.stream()
-            .anyMatch(later ->
-                later.fault().from() > impact.fault().from()
-                    && later.fault().from() >= end(impact)
-                    && startsFor(page, later));
+    return all.stream()
+        .anyMatch(later ->
+            later.fault().from() > impact.fault().from()
+                && later.fault().from() >= end(impact)
+                && later.lost() > impact.lost()
+                && startsFor(page, later));
   }
 
   private static long end(FaultImpact impact) {

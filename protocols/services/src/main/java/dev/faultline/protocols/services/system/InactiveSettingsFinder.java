@@ -46,7 +46,7 @@ record InactiveSettingsFinder(ServicesConfig config, RunSettings run) {
     return Stream.of(
             InactiveSetting.unless(
                 spec.pod().resources().requests().memory().isEmpty(),
-                "no requests.memory, whose default it is; memory use is not simulated",
+                "requests.memory to be omitted: it is only that setting's default, as memory use is not simulated",
                 path + "resources.limits.memory"),
             InactiveSetting.unless(
                 spec.strategy().type() == Strategy.Type.ROLLING_UPDATE,
