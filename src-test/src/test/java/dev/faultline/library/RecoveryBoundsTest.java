@@ -213,9 +213,9 @@ class RecoveryBoundsTest {
                 "network.latency=" + (random.nextInt(4) == 0 ? "20us" : "1ms"),
                 "faults=" + FAULTS.get(seed % FAULTS.size()),
                 "seed=" + seed));
-    List<NodeId> servers = load(subject, overrides).prepare(PROTOCOLS).settings().nodes();
-    List<String> drawn =
-        new SettingDraws(random, servers).of(PROTOCOLS.require(subject.protocol()).defaults());
+    Scenario calm = load(subject, overrides);
+    List<NodeId> servers = calm.prepare(PROTOCOLS).settings().nodes();
+    List<String> drawn = new SettingDraws(random, servers).of(calm.system().config());
     // A setting may be valid only together with a later one, such as a shorter heartbeat.
     addThoseThatWork(subject, addThoseThatWork(subject, drawn, overrides), overrides);
     return overrides;

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  * line. A type that it does not know throws, so that no new setting is left out unnoticed.
  */
 final class SettingChanges {
+  /**
+   * The mappings of {@code services} whose keys the user invents; no one run exercises them all.
+   */
+  private static final Set<String> ARCHITECTURE =
+      Set.of("services", "ingress.routes", "ingress.edges", "monitoring.alerts");
+
   private SettingChanges() {}
 
   /**
@@ -65,7 +73,7 @@ final class SettingChanges {
         for (int place = 0; place < list.size(); place++) {
           collect((Step) list.get(place), path + "[" + place + "].", sections, to);
         }
-      } else {
+      } else if (!(value instanceof Map && ARCHITECTURE.contains(path))) {
         boolean isChoice =
             prefix.indexOf('[') < 0 && (value instanceof Enum || value instanceof Boolean);
         to.add(new Setting(path, sections, others(path, type, value), isChoice));
@@ -97,6 +105,7 @@ final class SettingChanges {
       case "Double" -> List.of("2", "1", "0.5", "10");
       case "Share" -> List.of("90%", "30%", "1%", "100%", "0%");
       case "Drift" -> List.of("30%", "10%");
+      case "Memory" -> List.of("1Gi");
       case "Quorum" -> List.of("unanimous");
       case "PolicyName" -> List.of("random", "p2c");
       case "Amount" -> List.of("3 things");

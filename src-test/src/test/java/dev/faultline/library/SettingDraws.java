@@ -8,6 +8,8 @@ import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.quorum.Quorum;
+import dev.faultline.protocols.services.config.Probe;
+import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Drift;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,13 +55,29 @@ final class SettingDraws {
   List<String> of(Record config) {
     List<String> overrides = new ArrayList<>();
     section(config.getClass(), "system.config", overrides);
+    if (config instanceof ServicesConfig architecture) {
+      architecture.services().keySet().forEach(service -> lifecycle(service, overrides));
+    }
     return overrides;
+  }
+
+  /** Draws the settings of a service that decide how long a pod takes to come back. */
+  private void lifecycle(String service, List<String> to) {
+    String path = "system.config.services." + service + ".";
+    sometimes(to, path + "startupTime=" + between(1, 1000) + "s");
+    sometimes(to, path + "preStop=" + between(1, 1000) + "s");
+    sometimes(to, path + "terminationGracePeriodSeconds=" + between(1, 1000));
+    sometimes(to, path + "imagePullPolicy=Always");
+    section(Probe.class, path + "readinessProbe", to);
   }
 
   private void section(Class<?> section, String path, List<String> to) {
     for (RecordComponent setting : RecordShape.of(section).components()) {
       // A deadline for the recovery is a demand of the user's, which a correct system may miss.
       if (random.nextBoolean() || setting.getName().equals("recoverWithin")) {
+        continue;
+      }
+      if (namesPartsOfAnArchitecture(section, setting)) {
         continue;
       }
       Type type = setting.getGenericType();
@@ -72,6 +91,13 @@ final class SettingDraws {
         to.add(name + "=" + value(type));
       }
     }
+  }
+
+  /** Services, endpoints and alerts are named by the scenario, so no drawn name would fit. */
+  private static boolean namesPartsOfAnArchitecture(Class<?> section, RecordComponent setting) {
+    return section.getPackage().equals(ServicesConfig.class.getPackage())
+        && (Map.class.isAssignableFrom(setting.getType())
+            || Set.of("endpoint", "service").contains(setting.getName()));
   }
 
   private static boolean isSection(Class<?> type) {

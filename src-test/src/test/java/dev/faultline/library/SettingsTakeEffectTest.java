@@ -97,6 +97,16 @@ class SettingsTakeEffectTest {
                   "system.config.silence=600ms",
                   "faults[1]={ at: 2s, for: 900ms, crash: { target: n3 } }",
                   "faults[0].at=400ms")),
+          Map.entry(
+              "services",
+              List.of(
+                  "duration=100s",
+                  "workload.rate=2/s",
+                  "workload.clients=1",
+                  "system.config.services.api={ replicas: 6, resources: { requests: { cpu: 1, memory: 1Gi } } }",
+                  "system.config.monitoring={ scrape_interval: 10s, evaluation_interval: 10s, slo: 99.9%, alerts: { Down: { metric: targets-down, above: 50% } } }",
+                  "faults[0].for=80s",
+                  "faults[1]={ at: 2s, rollout: { target: api } }")),
           Map.entry("two-phase-commit", List.of("system.nodes=5")),
           Map.entry("saga", List.of(STEPS, "system.nodes=5")),
           Map.entry("saga-by-events", List.of(STEPS, "system.nodes=5")),
@@ -117,6 +127,8 @@ class SettingsTakeEffectTest {
               "the balancer then waits longer than this run, so it sees no failure",
           "(paxos|consensus|lock|redlock|controller|try-confirm-cancel) compactEvery in .*|counter compactEvery in kind=(g|pn)-counter",
               "a snapshot shares the sync of its record, so only the disk differs; each family tests that",
+          "services traceSampling in .*",
+              "selects the spans that are recorded, and must not change the run",
           "saga.* steps\\[0]\\.after in .*",
               "the only valid value for the first step is its default");
 

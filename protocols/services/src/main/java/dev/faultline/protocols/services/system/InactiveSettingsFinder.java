@@ -7,6 +7,7 @@ import dev.faultline.protocols.services.config.EdgeSettings;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.services.config.Strategy;
+import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ record InactiveSettingsFinder(ServicesConfig config, RunSettings run) {
     List<Stream<InactiveSetting>> found = new ArrayList<>();
     config.services().forEach((name, spec) -> found.add(ofService("services." + name + ".", spec)));
     found.add(ofEdges("ingress.", config.ingress().edges()));
+    found.add(
+        InactiveSetting.unless(run.recovery() != Healing.NONE, "recovery: true", "recoverWithin"));
     config
         .monitoring()
         .ifPresent(monitoring ->
