@@ -27,7 +27,8 @@ public interface ContainerRuntime<M> {
   }
 
   /**
-   * Creates a stopped container, or returns the one of this name that the host already has.
+   * Creates a stopped container, or returns the one of this name that the host already has. If that
+   * has been removed, it cannot start again.
    *
    * @param group the name under which faults target it together with its replicas
    */

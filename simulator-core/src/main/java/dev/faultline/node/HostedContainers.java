@@ -4,8 +4,10 @@ import dev.faultline.values.NodeId;
 import dev.faultline.work.CpuLimits;
 import dev.faultline.work.HostCpu;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
@@ -16,6 +18,9 @@ final class HostedContainers<M> implements ContainerRuntime<M> {
   private final World world;
   private final HostCpu cpu;
   private final SequencedMap<NodeId, SimulatedContainer<M>> containers = new LinkedHashMap<>();
+
+  /** A removed container keeps its name on the network; never iterated. */
+  private final Map<NodeId, SimulatedContainer<M>> removed = new HashMap<>();
 
   /** The host's active slowdowns, which also apply to containers that are created later. */
   private final List<Slowed> slowdowns = new ArrayList<>();
@@ -30,11 +35,9 @@ final class HostedContainers<M> implements ContainerRuntime<M> {
 
   @Override
   public Container<M> create(NodeId id, NodeId group, CpuLimits limits) {
-    SimulatedContainer<M> container = containers.get(id);
+    SimulatedContainer<M> container = containers.getOrDefault(id, removed.get(id));
     if (container == null) {
-      container =
-          new SimulatedContainer<>(
-              world, host, cpu, id, group, limits, () -> containers.remove(id));
+      container = new SimulatedContainer<>(world, host, cpu, id, group, limits, () -> remove(id));
       containers.put(id, container);
       Machine<M> machine = container.machine();
       world.network().connect(machine);
@@ -43,6 +46,13 @@ final class HostedContainers<M> implements ContainerRuntime<M> {
       world.hooks().created(container);
     }
     return container;
+  }
+
+  private void remove(NodeId id) {
+    SimulatedContainer<M> container = containers.remove(id);
+    if (container != null) {
+      removed.put(id, container);
+    }
   }
 
   void forEach(Consumer<Machine<M>> action) {

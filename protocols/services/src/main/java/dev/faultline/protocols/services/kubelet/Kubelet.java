@@ -158,7 +158,11 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
     Pod stored = pods.get(worker.name());
     if (stored != null) {
       Pod actual = stored.with(worker.status());
-      actual = worker.hasTerminated() && !stored.isActive() ? actual.deleted() : actual;
+      // Until the API server has stored its termination, a pod may have to run after a reboot.
+      if (worker.hasTerminated() && !stored.isActive()) {
+        worker.removeContainer();
+        actual = actual.deleted();
+      }
       watch.write(actual.equals(stored) ? List.of() : List.of(actual));
     }
     exitIfDone();

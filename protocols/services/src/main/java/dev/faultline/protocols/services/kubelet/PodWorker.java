@@ -171,7 +171,7 @@ final class PodWorker {
       if (isRunning) {
         stopContainer();
       } else {
-        remove();
+        stopProbers();
       }
     }
   }
@@ -201,7 +201,7 @@ final class PodWorker {
     preStop.cancel();
     probers.values().forEach(Prober::disable);
     if (isTerminating) {
-      remove();
+      stopProbers();
     } else {
       if (context.nanoTime() - startedNanos > BACK_OFF_RESET.toNanos()) {
         backOff.reset();
@@ -211,8 +211,12 @@ final class PodWorker {
     host.statusChanged().accept(this);
   }
 
-  private void remove() {
+  private void stopProbers() {
     probers.values().forEach(Prober::stop);
+  }
+
+  /** Removes the container of a terminated pod, which can then never run again. */
+  void removeContainer() {
     container.remove();
   }
 
