@@ -4,6 +4,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
@@ -88,9 +89,13 @@ public final class FaultlineArbitraries {
             }));
   }
 
-  /** Generates workloads, unless the scenario has none or lists operations for its own clients. */
+  /**
+   * Generates workloads, unless the scenario has none, lists operations for its own clients, or
+   * runs containers, which are sized for its own load.
+   */
   private Arbitrary<Optional<WorkloadSettings>> clients() {
-    return base.workload().isPresent() && base.operations().isEmpty()
+    boolean isSized = Orchestration.of(subject.protocols().deploy(base.system())).isPresent();
+    return base.workload().isPresent() && base.operations().isEmpty() && !isSized
         ? workloads().map(Optional::of)
         : Arbitraries.just(base.workload());
   }

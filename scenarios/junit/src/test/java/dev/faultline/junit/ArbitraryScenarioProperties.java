@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.protocols.raft.system.RaftProtocol;
+import dev.faultline.protocols.services.system.ServicesProtocol;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -75,6 +76,20 @@ class ArbitraryScenarioProperties {
   @Label("Raft keeps its promises whatever it tolerates happens")
   void raftHolds(@ForAll("scenarios") Scenario scenario) {
     simulations.check(scenario);
+  }
+
+  @Provide
+  Arbitrary<Scenario> services() {
+    return FaultlineArbitraries.of(new ServicesProtocol()).scenarios();
+  }
+
+  @Property(tries = 10, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+  @Label("services keep their load, and their invariants under faults of hosts")
+  void servicesHold(@ForAll("services") Scenario scenario) {
+    ServicesProtocol protocol = new ServicesProtocol();
+    assertThat(scenario.workload())
+        .isEqualTo(ScenarioUnderTest.of(protocol).base().apply(List.of()).workload());
+    Simulations.of(protocol).check(scenario);
   }
 
   private static final Duration BOUND = Duration.ofMillis(50);

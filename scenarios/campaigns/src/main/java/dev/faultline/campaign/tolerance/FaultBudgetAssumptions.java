@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 
 /** Converts the assumptions of a fault budget into conditions that can be tested. */
 final class FaultBudgetAssumptions {
+  static final String NO_CHECKSUMS = "network.checksums=false";
+
   /** The downtime of a server that loses its disk, if the trial is long enough. */
   private static final Duration WIPE_DOWNTIME = Duration.ofMillis(200);
 
@@ -192,7 +194,7 @@ final class FaultBudgetAssumptions {
                 + " } }, { random: 1/s, stability: 200ms, for: 300ms..1s, partition: { isolate:"
                 + " leader } }]"));
     Condition noticed = condition("noticed", "network.corrupt=2%");
-    Condition unnoticed = condition("unnoticed", "network.corrupt=2%", "network.checksums=false");
+    Condition unnoticed = condition("unnoticed", "network.corrupt=2%", NO_CHECKSUMS);
     all.add(
         canLose
             ? new Assumption("messages are altered", Optional.of(noticed), Optional.of(unnoticed))

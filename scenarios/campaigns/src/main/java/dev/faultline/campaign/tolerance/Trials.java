@@ -9,6 +9,8 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +53,25 @@ public final class Trials {
    */
   public List<Assumption> assumptions() {
     Scenario calm = calm();
-    return FaultBudgetAssumptions.of(
-        Budgets.of(calm.prepare(protocols).deployment()), calm.system().nodes(), calm.duration());
+    Deployment<?> system = calm.prepare(protocols).deployment();
+    List<Assumption> all =
+        FaultBudgetAssumptions.of(Budgets.of(system), calm.system().nodes(), calm.duration());
+    return Orchestration.of(system).isEmpty()
+        ? all
+        : all.stream().map(Trials::forContainers).toList();
+  }
+
+  /**
+   * A system that runs containers keeps its invariants under any fault, but promises no
+   * availability, which depends on its architecture. It refuses a network without checksums.
+   */
+  private static Assumption forContainers(Assumption assumption) {
+    return new Assumption(
+        assumption.name(),
+        assumption.inside().map(each -> new Condition(each.words(), each.settings(), false)),
+        assumption
+            .beyond()
+            .filter(each -> !each.settings().contains(FaultBudgetAssumptions.NO_CHECKSUMS)));
   }
 
   /**

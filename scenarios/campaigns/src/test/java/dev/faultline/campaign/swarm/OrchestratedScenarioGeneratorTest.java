@@ -2,6 +2,7 @@ package dev.faultline.campaign.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.campaign.tolerance.Trials;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.order.Release;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OrchestratedScenarioGeneratorTest {
@@ -137,6 +139,14 @@ class OrchestratedScenarioGeneratorTest {
     for (Scenario drawn : draw(load(SCENARIO), 150)) {
       assertThat(load(writer.print(drawn, Optional.empty())).faults()).isEqualTo(drawn.faults());
     }
+  }
+
+  @Test
+  void toleranceTrialsCanRunAndPromiseNoAvailability() {
+    assertThat(new Trials("services", 3, List.of(), PROTOCOLS, 1).assumptions())
+        .flatMap(each -> Stream.concat(each.inside().stream(), each.beyond().stream()).toList())
+        .isNotEmpty()
+        .noneMatch(each -> each.served() || each.settings().contains("network.checksums=false"));
   }
 
   @Test

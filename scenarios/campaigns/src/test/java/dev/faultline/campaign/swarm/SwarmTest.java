@@ -121,7 +121,10 @@ class SwarmTest {
 
   @Test
   void allThatIsToleratedComesUpAndNothingElse() throws IOException {
-    assertThat(kinds(swarmOf(FIVE))).isEqualTo(new TreeSet<>(Glossary.faults().keySet()));
+    TreeSet<String> tolerated = new TreeSet<>(Glossary.faults().keySet());
+    // These need containers, which Raft does not run.
+    List.of("drain", "errors", "rollout").forEach(tolerated::remove);
+    assertThat(kinds(swarmOf(FIVE))).isEqualTo(tolerated);
   }
 
   /** The kept fault may leave a system that cannot lose one of its disks. */
