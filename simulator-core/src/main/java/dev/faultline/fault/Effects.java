@@ -103,14 +103,16 @@ final class Effects {
     List<LongConsumer> resumptions = new ArrayList<>();
     for (Machine<?> machine : cluster.machines(nodes)) {
       SimulatedContainer<?> container = machine.container();
-      if (container != null) {
-        resumptions.add(container.hang());
-      } else {
+      if (container == null) {
         machine.pause();
         resumptions.add(machine::resume);
+      } else if (machine.isUp()) {
+        resumptions.add(container.hang());
       }
     }
-    return cause -> resumptions.forEach(resume -> resume.accept(cause));
+    return undo(
+        cause -> resumptions.forEach(resume -> resume.accept(cause)),
+        () -> resumptions.isEmpty() ? "no process was running" : "");
   }
 
   /** Makes containers fail a share of their requests. */

@@ -27,16 +27,24 @@ final class NodeSet {
 
   boolean contains(Endpoint node) {
     Endpoint host = node.host();
-    return host == null ? indexes.get(node.index()) : (indexes.get(host.index()) || isNamed(node));
+    return indexes.get((host == null ? node : host).index()) || isNamed(node);
   }
 
-  /** Like {@link #contains}, but a fault of a host's links spares the traffic inside that host. */
-  boolean containsTowards(Endpoint node, Endpoint peer) {
-    Endpoint host = node.host();
-    return host != null && (host == peer || host == peer.host()) ? isNamed(node) : contains(node);
+  /**
+   * Returns whether a link leads from this set to another. A host's links are those that leave it.
+   */
+  boolean linksTo(NodeSet receivers, Endpoint from, Endpoint to) {
+    return contains(from)
+        && receivers.contains(to)
+        && (!isInsideHost(from, to) || isNamed(from) || receivers.isNamed(to));
   }
 
-  private boolean isNamed(Endpoint container) {
+  static boolean isInsideHost(Endpoint one, Endpoint other) {
+    return one.host() != null && one.host() == other.host();
+  }
+
+  /** Returns whether this set names a container itself or its group, and not only its host. */
+  boolean isNamed(Endpoint container) {
     return !containers.isEmpty()
         && (containers.contains(container.id()) || containers.contains(container.group()));
   }

@@ -25,7 +25,7 @@ record PartitionFilters(Cluster cluster) {
       case Cut.OneWay(List<NodeId> from, List<NodeId> to) -> {
         NodeSet senders = set(from);
         NodeSet receivers = set(to);
-        yield (a, b) -> senders.containsTowards(a, b) && receivers.containsTowards(b, a);
+        yield (a, b) -> senders.linksTo(receivers, a, b);
       }
       case Cut.Links(List<Cut.Link> links) -> single(links);
       case Cut.Bridge bridge -> bridge(nodes);
@@ -33,9 +33,7 @@ record PartitionFilters(Cluster cluster) {
       case Cut.Isolate isolate -> {
         NodeSet alone = set(nodes);
         NodeSet system = set(withInfrastructure(serverIds()));
-        yield (a, b) ->
-            (alone.containsTowards(a, b) && system.contains(b))
-                || (alone.containsTowards(b, a) && system.contains(a));
+        yield (a, b) -> alone.linksTo(system, a, b) || system.linksTo(alone, a, b);
       }
       case Cut.Split split -> between(List.of(nodes, withInfrastructure(others(nodes))));
     };
@@ -48,22 +46,32 @@ record PartitionFilters(Cluster cluster) {
     boolean anySender = from.isEmpty();
     boolean anyReceiver = to.isEmpty();
     return (a, b) ->
-        (anySender || senders.containsTowards(a, b))
-            && (anyReceiver || receivers.containsTowards(b, a));
+        (anySender || senders.contains(a))
+            && (anyReceiver || receivers.contains(b))
+            && (!NodeSet.isInsideHost(a, b)
+                || (anySender && anyReceiver)
+                || senders.isNamed(a)
+                || receivers.isNamed(b));
   }
 
   private LinkFilter between(List<List<NodeId>> groups) {
     List<NodeSet> members = groups.stream().map(this::set).toList();
     return (a, b) -> {
-      int groupOfA = groupOf(members, a, b);
-      int groupOfB = groupOf(members, b, a);
+      int groupOfA = groupOf(members, a);
+      int groupOfB = groupOf(members, b);
       return groupOfA >= 0 && groupOfB >= 0 && groupOfA != groupOfB;
     };
   }
 
-  private static int groupOf(List<NodeSet> groups, Endpoint endpoint, Endpoint peer) {
+  /** A container is on the side that names it, and only otherwise on the side of its host. */
+  private static int groupOf(List<NodeSet> groups, Endpoint endpoint) {
+    for (int i = 0; endpoint.host() != null && i < groups.size(); i++) {
+      if (groups.get(i).isNamed(endpoint)) {
+        return i;
+      }
+    }
     for (int i = 0; i < groups.size(); i++) {
-      if (groups.get(i).containsTowards(endpoint, peer)) {
+      if (groups.get(i).contains(endpoint)) {
         return i;
       }
     }

@@ -35,10 +35,12 @@ final class CallCounter {
     int window = (int) (start / period.window());
     callsPerWindow[window]++;
     failedPerWindow[window] += call.succeeded() ? 0 : 1;
-    attemptsPerWindow[window] += call.attempts();
+    // Otherwise calls that fail before sending anything would hide the retries of others.
+    int tries = Math.max(1, call.attempts());
+    attemptsPerWindow[window] += tries;
     if (period.contains(start)) {
       calls++;
-      attempts += call.attempts();
+      attempts += tries;
       if (call.succeeded()) {
         latencies.add(call.latencyNanos());
       }

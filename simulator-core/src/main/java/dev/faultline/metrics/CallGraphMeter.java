@@ -18,8 +18,10 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link CallGraphFigures} of a run from the facts that its services report. */
 public final class CallGraphMeter {
@@ -33,8 +35,10 @@ public final class CallGraphMeter {
   private final TraceCollector traces = new TraceCollector();
   private final List<Alert> alerts = new ArrayList<>();
 
-  /** The position in {@link #alerts} of each alert that is firing; never iterated. */
-  private final Map<String, Integer> firing = new HashMap<>();
+  /** The position in {@link #alerts} of each alert that is firing. */
+  private final Map<String, Integer> firing = new TreeMap<>();
+
+  private @Nullable NodeId monitor;
 
   public CallGraphMeter(CallGraph graph, boolean isMonitored, Period period) {
     this.graph = graph;
@@ -72,12 +76,21 @@ public final class CallGraphMeter {
     changes.add(next);
   }
 
-  public void on(AlertChange change, long now) {
+  /** Ends the firing alerts if their monitor has stopped; its next process starts without any. */
+  public void stopped(NodeId node, long now) {
+    if (node.equals(monitor)) {
+      firing.values().forEach(position -> alerts.set(position, endedBy(alerts.get(position), now)));
+      firing.clear();
+    }
+  }
+
+  public void on(AlertChange change, NodeId node, long now) {
+    monitor = node;
     if (now >= period.until()) {
       return;
     }
     if (change.isFiring()) {
-      // A restarted monitor may report an alert that it has never resolved.
+
       if (firing.putIfAbsent(change.alert(), alerts.size()) == null) {
         alerts.add(
             new Alert(change.alert(), change.pages(), now, period.until(), change.lagNanos()));

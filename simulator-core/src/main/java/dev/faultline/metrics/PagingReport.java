@@ -10,8 +10,8 @@ import org.apiguardian.api.API;
 /**
  * Matches the pages of a run with its faults. A page belongs to a fault if it starts between the
  * start of the fault and the end of its impact, plus the lag of the alert. A page may belong to
- * several faults, and one that belongs to none is false. A fault that ended without losing an
- * operation yields its claim to a later fault.
+ * several faults, and one that belongs to none is false. A fault that has ended yields its claim to
+ * a later fault that lost more.
  *
  * @param faults one entry for each fault that had an effect, in order
  * @param falsePages the pages after the warm-up that belong to no fault

@@ -276,15 +276,16 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   public void resume(long cause) {
     pauses--;
     speedChanged();
+    // First, because this machine's handlers may create containers, which were never paused.
+    if (containers != null) {
+      containers.forEach(machine -> machine.resume(cause));
+    }
     if (startsAtResume && !isPaused()) {
       startsAtResume = false;
       boot(cause);
     }
     if (inbox != null) {
       inbox.drain();
-    }
-    if (containers != null) {
-      containers.forEach(machine -> machine.resume(cause));
     }
   }
 

@@ -198,11 +198,9 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
     holds--;
   }
 
-  /** Pauses the current process, and returns the action that resumes it. A restart ends a hang. */
+  /** Pauses the running process, and returns the action that resumes it. A restart ends a hang. */
   public LongConsumer hang() {
-    if (!machine.isUp()) {
-      return cause -> {};
-    }
+
     int process = machine.life();
     hangs++;
     machine.pause();

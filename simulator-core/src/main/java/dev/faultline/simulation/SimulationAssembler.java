@@ -151,7 +151,7 @@ final class SimulationAssembler {
         gauges.on(level, reporter, node, time);
       }
       if (calls != null && fact instanceof AlertChange change) {
-        calls.on(change, time);
+        calls.on(change, node, time);
       }
       listener.accept(fact);
     }
@@ -188,6 +188,9 @@ final class SimulationAssembler {
       judges.on(new Crashed(), node, engine.now(), recorder.events());
       gauges.stopped(node, engine.now());
       network.stopped(node);
+      if (calls != null) {
+        calls.stopped(node, engine.now());
+      }
       if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
         workload.crashed(node);
       }

@@ -80,7 +80,7 @@ class PagingReportTest {
   }
 
   @Test
-  void onlyAHarmlessFaultYieldsItsPageToALaterFault() {
+  void aFaultYieldsItsPageOnlyToALaterFaultThatLostMore() {
     run.harmlessFault("g", 40, 45).outage("h", 60, 70).page("Errors", 65, 80, 300);
 
     assertThat(report().faults())

@@ -32,12 +32,16 @@ import java.util.SequencedMap;
 /** Scrapes the ingresses and the pods that some rule reads, and evaluates the rules. */
 public final class Prometheus implements Node<ServicesMessage> {
 
+  /** The burn rate at which an SLO pages soonest: 2 % of a 30-day budget in an hour. */
+  public static final double FAST_BURN_RATE = 14.4;
+
   private final Context<ServicesMessage> context;
   private final Plan plan;
   private final MonitoringSpec spec;
   private final ClusterState state;
   private final ApiWatch watch;
   private final boolean isFirstIncarnation;
+  private final long startNanos;
   private final List<AlertState> alerts;
   private final Alarms<NodeId> scrapes;
   private final Timer evaluation;
@@ -57,6 +61,7 @@ public final class Prometheus implements Node<ServicesMessage> {
     this.state = new ClusterState(initial.objects());
     this.watch = new ApiWatch(context, Scope.ALL, this::changed);
     this.isFirstIncarnation = watch.isSynced();
+    this.startNanos = context.nanoTime();
     this.scrapes = new Alarms<>(context, "scrape", this::scrape);
     this.evaluation = context.timer("evaluate", this::evaluate);
     this.alerts = Rules.of(plan).stream().map(rule -> new AlertState(context, rule, spec)).toList();
@@ -113,7 +118,10 @@ public final class Prometheus implements Node<ServicesMessage> {
   private void addTarget(String jobName, NodeId target, boolean isInitial) {
     ScrapeJob job = jobs.get(jobName);
     if (job != null && jobsByTarget.putIfAbsent(target, job) == null) {
-      job.add(target, isInitial);
+      // After a restart, the ingresses announce themselves within one interval.
+      boolean isRediscovered =
+          !isFirstIncarnation && context.nanoTime() - startNanos <= spec.scrapeInterval().toNanos();
+      job.add(target, isInitial, isInitial || isRediscovered);
       scrapes.set(target, TimerPhase.firstDelay(context, spec.scrapeInterval()));
     }
   }

@@ -15,7 +15,12 @@ final class Rules {
   /** The multi-window, multi-burn-rate alerts of the SRE Workbook, chapter 5. */
   private static final List<BurnRate> BURN_RATES =
       List.of(
-          new BurnRate("FastBurn", 14.4, Duration.ofHours(1), Duration.ofMinutes(5), true),
+          new BurnRate(
+              "FastBurn",
+              Prometheus.FAST_BURN_RATE,
+              Duration.ofHours(1),
+              Duration.ofMinutes(5),
+              true),
           new BurnRate("SlowBurn", 6, Duration.ofHours(6), Duration.ofMinutes(30), true),
           new BurnRate("BudgetBurn", 1, Duration.ofDays(3), Duration.ofHours(6), false));
 

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The targets of one service, and the history of their counters.
  *
- * <p>A window that reaches back before time 0 is filled with error-free traffic at the mean rate of
- * the targets that were there then. Otherwise a short run would page much sooner than a real
- * system, whose windows are full.
+ * <p>A window that reaches back before the start of this process is filled with error-free traffic
+ * at the mean rate of the targets that were there then. Otherwise a short run would page much
+ * sooner than a real system, whose windows are full.
  */
 final class ScrapeJob {
 
@@ -34,7 +34,8 @@ final class ScrapeJob {
   private double rateBeforeStart;
 
   private static final class ScrapeTarget {
-    private final boolean isInitial;
+    private final boolean wasThereAtStart;
+    private long observedSince;
     private long scrapes;
     private long scrapedNanos;
     private boolean isAwaited;
@@ -44,8 +45,8 @@ final class ScrapeJob {
     private long requests;
     private double rate;
 
-    ScrapeTarget(boolean isInitial) {
-      this.isInitial = isInitial;
+    ScrapeTarget(boolean wasThereAtStart) {
+      this.wasThereAtStart = wasThereAtStart;
     }
   }
 
@@ -66,8 +67,9 @@ final class ScrapeJob {
   }
 
   /** Adds a target. The counters of an initial one are known to be 0 at time 0. */
-  void add(NodeId name, boolean isInitial) {
-    ScrapeTarget target = new ScrapeTarget(isInitial);
+  void add(NodeId name, boolean isInitial, boolean wasThereAtStart) {
+    ScrapeTarget target = new ScrapeTarget(wasThereAtStart);
+    target.observedSince = startNanos;
     target.sample = isInitial ? new long[counters] : null;
     target.sampleNanos = startNanos;
     targets.put(name, target);
@@ -98,9 +100,11 @@ final class ScrapeJob {
       Arrays.setAll(increases, i -> sample[i] >= before[i] ? sample[i] - before[i] : sample[i]);
       history.add(target.sampleNanos, increases);
       target.requests += increases[Metrics.TOTAL];
+    } else {
+      target.observedSince = now;
     }
-    if (target.isInitial) {
-      double rate = (double) target.requests / (double) Math.max(1, now - startNanos);
+    if (target.wasThereAtStart) {
+      double rate = (double) target.requests / (double) Math.max(1, now - target.observedSince);
       rateBeforeStart += rate - target.rate;
       target.rate = rate;
     }

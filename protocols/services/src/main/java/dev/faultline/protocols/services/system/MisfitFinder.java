@@ -7,10 +7,12 @@ import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.Memory;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.Resources;
+import dev.faultline.protocols.services.monitoring.Prometheus;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.plan.ServicePlan;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
+import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
@@ -34,6 +36,7 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
       if (run.placement().sites().stream().anyMatch(site -> site.name().equals(service.name()))) {
         misfits.add(new Misfit(path(service), "a failure domain has this name too", true));
       }
+      addMinutesOfCpu(service, misfits);
       if (isRolledOutNeverReady(service) && service.spec().pod().readinessProbe().isEmpty()) {
         misfits.add(
             new Misfit(
@@ -41,6 +44,24 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
       }
     }
     plan.config().monitoring().ifPresent(monitoring -> addShortWindows(monitoring, misfits));
+    if (plan.config()
+        .monitoring()
+        .flatMap(MonitoringSpec::slo)
+        .filter(slo -> Prometheus.FAST_BURN_RATE * (1 - slo.objective().value()) >= 1)
+        .isPresent()) {
+      misfits.add(
+          new Misfit(
+              "monitoring.slo",
+              "with so low an objective, even a total outage cannot fire slo/FastBurn",
+              false));
+    }
+    if (run.service().isPresent()) {
+      misfits.add(
+          new Misfit(
+              "services",
+              "system.serviceTime delays only the kubelets; a request takes the cpu and wait of its endpoint",
+              false));
+    }
     if (!run.network().checksums()) {
       misfits.add(new Misfit("services", "calls need network.checksums, as TCP has them", true));
     }
@@ -77,6 +98,27 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
             + hosts
             + ", given the other pods and the spreading rules; raise system.nodes",
         pending == service.spec().replicas());
+  }
+
+  /**
+   * Under {@code resources}, {@code 5m} means millicores, so users write it for an endpoint too.
+   */
+  private static void addMinutesOfCpu(ServicePlan service, List<Misfit> misfits) {
+    service
+        .spec()
+        .endpoints()
+        .forEach((name, endpoint) -> {
+          if (endpoint.cpu() instanceof Distribution.Constant(Duration time)
+              && time.toMinutes() > 0) {
+            misfits.add(
+                new Misfit(
+                    path(service) + ".endpoints." + name + ".cpu",
+                    "each request takes "
+                        + time.toMinutes()
+                        + " minutes of CPU time; m means minutes here, and ms milliseconds",
+                    false));
+          }
+        });
   }
 
   private boolean isRolledOutNeverReady(ServicePlan service) {
