@@ -12,7 +12,8 @@ import java.util.Optional;
 /**
  * A gate on the time from the start of a fault to its first page.
  *
- * @param fault the id of one fault of the scenario; empty for all that caused a service dip
+ * @param fault the id of one fault of the scenario; empty for all that caused a dip and lost
+ *     operations
  */
 @About("A limit on the time from the start of a fault until monitoring pages.")
 public record TimeToPage(Optional<String> fault, Threshold threshold) implements Validation {
@@ -40,7 +41,9 @@ public record TimeToPage(Optional<String> fault, Threshold threshold) implements
     List<FaultPage> pages = report.get().faults().stream().filter(this::applies).toList();
     if (pages.isEmpty()) {
       return ThresholdResults.undecided(
-          fault.map(id -> "the fault " + id + " had no effect").orElse("no fault caused a dip"));
+          fault
+              .map(id -> "the fault " + id + " had no effect")
+              .orElse("no fault caused a dip with losses"));
     }
     Optional<FaultPage> missed =
         pages.stream().filter(page -> page.page().isEmpty() && isOverdue(page, ending)).findFirst();
@@ -69,7 +72,8 @@ public record TimeToPage(Optional<String> fault, Threshold threshold) implements
   private boolean applies(FaultPage page) {
     return fault
         .map(id -> id.equals(FaultRule.idOf(page.impact().fault().id())))
-        .orElseGet(() -> !page.impact().recover().equals(TimeTo.NO_DIP));
+        .orElseGet(
+            () -> page.impact().lost() > 0 && !page.impact().recover().equals(TimeTo.NO_DIP));
   }
 
   /** Returns whether a page at the end of the fault phase would have been too late. */

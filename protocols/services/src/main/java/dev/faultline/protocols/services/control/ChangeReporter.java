@@ -77,8 +77,8 @@ final class ChangeReporter {
    * Reports a write of the Deployment controller that is about to be stored, if it moves replicas
    * between the versions of a rollout.
    *
-   * @param unseen the pods that have changed since the controller's view. They count as ready,
-   *     because the controller may have seen them so
+   * @param unseen the pods that have changed since the controller's view. Those that have run count
+   *     as ready, because the controller may have seen them so
    */
   void reportRolloutStep(ServiceDeployment next, List<ApiObject> written, List<Pod> unseen) {
     int service = next.service();
@@ -88,7 +88,9 @@ final class ChangeReporter {
     }
     SequencedSet<NodeId> ready = new LinkedHashSet<>();
     state.pods(service).stream().filter(Pod::isHealthy).forEach(pod -> ready.add(pod.name()));
-    unseen.stream().filter(pod -> pod.service() == service).forEach(pod -> ready.add(pod.name()));
+    unseen.stream()
+        .filter(pod -> pod.service() == service && pod.status().isRunning())
+        .forEach(pod -> ready.add(pod.name()));
     int pods = (int) state.pods(service).stream().filter(Pod::isActive).count();
     int created = 0;
     int terminatedReady = 0;

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.invariants;
 
+import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ServicesFact;
@@ -7,6 +8,7 @@ import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /** An eviction leaves as many pods ready as the service's disruption budget requires. */
 public record DisruptionBudgetInvariant(Plan plan) implements Invariant {
@@ -29,6 +31,14 @@ public record DisruptionBudgetInvariant(Plan plan) implements Invariant {
   @Override
   public boolean mayBeIdle() {
     return true;
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return fact instanceof ServicesFact.PodEvicted eviction
+        ? Optional.of(
+            new Claim("the budget of " + eviction.service(), eviction.ready() + " pods ready"))
+        : Optional.empty();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.invariants;
 
+import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -12,6 +13,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * No request is routed to a pod once the removal of its endpoint has propagated to the caller.
@@ -43,6 +45,20 @@ public final class RemovedEndpointInvariant implements Invariant {
   @Override
   public boolean mayBeIdle() {
     return true;
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return switch (fact) {
+      case ServicesFact.EndpointChanged change ->
+          Optional.of(
+              new Claim(
+                  "the endpoint " + change.pod(),
+                  change.routing() == Routing.READY ? "present" : "removed"));
+      case TrafficFact.AttemptSent sent ->
+          Optional.of(new Claim("the endpoint " + sent.to(), "present"));
+      default -> Optional.empty();
+    };
   }
 
   @Override

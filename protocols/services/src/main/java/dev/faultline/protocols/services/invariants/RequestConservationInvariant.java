@@ -2,12 +2,14 @@ package dev.faultline.protocols.services.invariants;
 
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.Telemetry;
+import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.TrafficFact;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * On every edge, each stage of a request happens at most as often as the one before it: sent,
@@ -48,6 +50,20 @@ public final class RequestConservationInvariant implements Invariant {
   @Override
   public boolean mayBeIdle() {
     return true;
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return switch (fact) {
+      case TrafficFact.RequestAccepted(int edge) -> claim(edge, 1);
+      case TrafficFact.RequestServed(int edge) -> claim(edge, 2);
+      case Telemetry.CallEnded call when call.succeeded() -> claim(call.edge(), 3);
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<Claim> claim(int edge, int stage) {
+    return Optional.of(new Claim("a request on " + graph.edges().get(edge), STAGES.get(stage)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.invariants;
 
+import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ServicesFact;
@@ -8,6 +9,7 @@ import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A rolling update creates no pod beyond its surge, and ends none that it needs to stay available.
@@ -32,6 +34,16 @@ public record RolloutBoundsInvariant(Plan plan) implements Invariant {
   @Override
   public boolean mayBeIdle() {
     return true;
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return fact instanceof ServicesFact.RolloutStepped step
+        ? Optional.of(
+            new Claim(
+                "the rollout of " + step.service(),
+                step.ready() + " of " + step.pods() + " pods ready"))
+        : Optional.empty();
   }
 
   @Override
