@@ -140,6 +140,47 @@ class ImportCommandTest {
   }
 
   @Test
+  void theImageOfADatabaseGivesItOnePrimary() {
+    String scenario = imported(withImage("registry:5000/bitnami/postgresql:16@sha256:0a"));
+
+    assertThat(scenario).contains("database: {} # guess: the image is postgresql");
+    assertPasses(scenario);
+    assertThat(imported(withImage("postgres/postgres-exporter:1"))).doesNotContain("database:");
+  }
+
+  @Test
+  void theImageOfACacheGetsOnlyASuggestion() {
+    assertThat(imported(withImage("redis")).lines().filter(line -> line.contains("cache:")))
+        .singleElement()
+        .asString()
+        .contains("# guess: every redis pod");
+  }
+
+  @Test
+  void aSlipOfTheUnitKeepsItsMeaningAndGetsAWarning() {
+    String slips = "resources: { requests: { cpu: 500, memory: 512m }, limits: { memory: 1024 } }";
+    assertThat(imported(workload("api", 1, slips)))
+        .contains(
+            "requests: { cpu: 500, memory: 1 }",
+            "# warning: requests.cpu: 500 of container main means 500 cores; did you mean 500m?",
+            "# warning: requests.memory: 512m of container main means 512 thousandths of a byte",
+            "# warning: limits.memory: 1024 of container main means 1024 bytes");
+    String meant = "resources: { requests: { cpu: 16, memory: 1288490188800m } }";
+    assertThat(imported(workload("api", 1, meant))).doesNotContain("warning");
+  }
+
+  @Test
+  void requestsStartAtACallerWithoutAService() {
+    String worker =
+        workload("worker", 1, "env: [{ name: DB_HOST, value: db }]")
+            .replaceFirst(".*kind: Service.*", "");
+
+    assertThat(imported(worker + workload("db", 1, "")))
+        .contains("worker/default: 100%")
+        .doesNotContain("db/default", "gets no requests");
+  }
+
+  @Test
   void anIpAddressIsListedWithoutItsValue() {
     String variables =
         "env: [{ name: DB_HOST, value: 10.0.0.1 }, { name: BIND_ADDR, value: 0.0.0.0 }]";
@@ -267,6 +308,10 @@ class ImportCommandTest {
         .replace("NAME", name)
         .replace("REPLICAS", Integer.toString(replicas))
         .replace("CONTAINER", container);
+  }
+
+  private static String withImage(String image) {
+    return workload("store", 2, "").replace("main:1", image);
   }
 
   private String imported(String manifests) {

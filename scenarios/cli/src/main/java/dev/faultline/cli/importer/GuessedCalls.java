@@ -28,9 +28,12 @@ final class GuessedCalls {
   static Traffic write(List<ServiceDraft> services) {
     GuessedCalls graph = new GuessedCalls();
     List<ServiceDraft> running = services.stream().filter(service -> service.replicas > 0).toList();
-    List<ServiceDraft> reachable =
-        running.stream().filter(service -> !service.hostNames.isEmpty()).toList();
-    List<ServiceDraft> candidates = reachable.isEmpty() ? running : reachable;
+    // A caller without a Service, such as a worker, is where the requests to its callees start.
+    List<ServiceDraft> connected =
+        running.stream()
+            .filter(service -> !service.hostNames.isEmpty() || !service.callees.isEmpty())
+            .toList();
+    List<ServiceDraft> candidates = connected.isEmpty() ? running : connected;
     List<ServiceDraft> exposed = candidates.stream().filter(service -> service.isExposed).toList();
     // Starting at the entries makes the calls that point back towards them the ones to drop.
     Stream.of(exposed, uncalled(candidates), services).flatMap(List::stream).forEach(graph::visit);

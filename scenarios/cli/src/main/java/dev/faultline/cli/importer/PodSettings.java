@@ -43,7 +43,9 @@ final class PodSettings {
           "the containers are one, with the sum of their resources and the probes of "
               + main.get("name").text());
     }
+    KnownImages.guessRole(main.get("image").text(), service);
     resources(containers);
+    containers.forEach(container -> UnitSlips.warn(container, service));
     probes(main);
     preStop(main.get("lifecycle", "preStop"));
     pod.get("terminationGracePeriodSeconds")

@@ -31,6 +31,7 @@ final class ServiceDraft {
   long memoryRequest;
   boolean needsOwnHost;
   boolean needsOwnZone;
+  private boolean isDatabase;
 
   ServiceDraft(String name, Place place) {
     this.name = name;
@@ -49,6 +50,24 @@ final class ServiceDraft {
 
   void guess(String text) {
     lines.add(comment("guess: " + text));
+  }
+
+  /** Makes it a database, once: both its image and the traces may say so. */
+  void database(String reason) {
+    if (!isDatabase) {
+      isDatabase = true;
+      set(
+          "database",
+          "{} "
+              + comment(
+                  "guess: "
+                      + reason
+                      + ", so one primary, with the default connections and failover"));
+    }
+  }
+
+  void warning(String text) {
+    lines.add(comment("warning: " + text));
   }
 
   void ignored(String text) {

@@ -91,7 +91,7 @@ final class TracedCalls {
   private void endpoints(String traced, Map<String, ObservedCallGraph.Endpoint> endpoints) {
     ServiceDraft service = service(traced);
     if (endpoints.values().stream().anyMatch(ObservedCallGraph.Endpoint::isDatabase)) {
-      service.set("database", "{} # guess: one primary, with the default connections and failover");
+      service.database("the traces show queries");
     }
     service.guess(
         "traces do not separate CPU from waiting; cpu is 10% of the self time, at most 1ms");
