@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,6 +129,18 @@ class ImportCommandTest {
   @Test
   void noSecretAndNoValueIsCopied() {
     assertThat(imported(SHOP)).doesNotContain("hunter", "private-mail", "postgres");
+  }
+
+  @Test
+  void aSyntaxErrorDoesNotQuoteASecret() {
+    for (String password : List.of("*hunter2", "!hunter2!x y")) {
+      Answer answer =
+          shell
+              .typing("kind: Secret\nstringData:\n  p: " + password + "\n")
+              .run("import", "kubernetes", "-");
+      assertThat(answer.err()).contains(":3:6: not YAML").doesNotContain("hunter");
+    }
+    assertRefused("kind: Secret\ndata:\n\tp: x\n", "indent with spaces");
   }
 
   @Test

@@ -25,6 +25,13 @@ final class ManifestFiles {
   private static final Pattern HELM =
       Pattern.compile("\\{\\{-?\\s*+(\\.Values|\\.Release|\\.Chart|include )");
 
+  /**
+   * Other errors of the parser can quote a password, such as an unquoted one that starts with *.
+   */
+  private static final Pattern QUOTES_NO_INPUT =
+      Pattern.compile(
+          ": (a tab begins|indented like|nested more than|the aliases up to|the value of this alias)");
+
   private final Map<String, Manifest> objects = new LinkedHashMap<>();
   private final List<String> ignored;
   private int remainingBytes = MAX_MEBIBYTES << 20;
@@ -101,7 +108,11 @@ final class ManifestFiles {
           throw templated(new Place(file, line + 1, column + 1));
         }
       }
-      throw notYaml;
+      throw QUOTES_NO_INPUT.matcher(notYaml.line()).find()
+          ? notYaml
+          : new InputException(
+              notYaml.place(),
+              "not YAML; check the quotes, brackets and indentation up to here, and quote a value that starts with a symbol");
     }
   }
 
