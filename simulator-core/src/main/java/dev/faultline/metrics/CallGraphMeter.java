@@ -90,7 +90,6 @@ public final class CallGraphMeter {
       return;
     }
     if (change.isFiring()) {
-
       if (firing.putIfAbsent(change.alert(), alerts.size()) == null) {
         alerts.add(
             new Alert(change.alert(), change.pages(), now, period.until(), change.lagNanos()));

@@ -200,7 +200,6 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
 
   /** Pauses the running process, and returns the action that resumes it. A restart ends a hang. */
   public LongConsumer hang() {
-
     int process = machine.life();
     hangs++;
     machine.pause();

@@ -7,8 +7,8 @@ import dev.faultline.protocols.services.config.EdgeSettings;
 /**
  * The calls from one service, or the ingress, to another.
  *
- * @param index an index of {@link CallGraph#edges}
- * @param callee an index of {@link CallGraph#services}
+ * @param index an index of the call graph's edges
+ * @param callee an index of its services
  */
 public record EdgePlan(
     int index, int callee, EdgeSettings settings, CallSettings calls, PolicyProvider policy) {}

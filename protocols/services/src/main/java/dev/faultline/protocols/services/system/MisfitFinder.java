@@ -109,7 +109,8 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
         .endpoints()
         .forEach((name, endpoint) -> {
           if (endpoint.cpu() instanceof Distribution.Constant(Duration time)
-              && time.toMinutes() > 0) {
+              && time.toSeconds() >= 60
+              && time.toSecondsPart() == 0) {
             misfits.add(
                 new Misfit(
                     path(service) + ".endpoints." + name + ".cpu",
