@@ -33,7 +33,7 @@ public final class RemovedEndpointInvariant implements Invariant {
 
   @Override
   public String reason() {
-    return "A pod may exit at any time after it has left the endpoints.";
+    return "A pod that has left the endpoints may exit at any time, and so lose the request.";
   }
 
   @Override

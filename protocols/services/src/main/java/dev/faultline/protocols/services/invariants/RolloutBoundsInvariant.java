@@ -23,7 +23,7 @@ public record RolloutBoundsInvariant(Plan plan) implements Invariant {
 
   @Override
   public String reason() {
-    return "maxSurge and maxUnavailable are what keeps a bad version from taking the service down.";
+    return "The bounds of a rollout keep a bad version from taking the whole service down.";
   }
 
   @Override
