@@ -1,6 +1,7 @@
 package dev.faultline.reports;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ record AnnotationLaneLayout(
   private static final double MAX_LABEL_WIDTH = 230;
   private static final double MIN_LABEL_WIDTH = 40;
   private static final Pattern PER = Pattern.compile("Per([A-Z])");
+  private static final Pattern WORD_START = Pattern.compile("(?<=[a-z])(?=[A-Z])");
 
   enum SpanType {
     FAULT,
@@ -180,12 +182,16 @@ record AnnotationLaneLayout(
 
     /** Adds two lanes for a gauge; its maximum goes below its name, clear of the curve. */
     private void addGauge(GaugeLane curve) {
-      if (!curve.note().isEmpty()) {
+      List<String> lines = nameLines(curve);
+      if (lines.size() > 1) {
+        // The name takes both lines, so the maximum moves to the caption.
+        addCaption(curve.inWords());
+      } else if (!curve.note().isEmpty()) {
         addCaption(curve.note());
       }
       gauges.add(new Gauge(names.size(), curve, false));
-      names.add(name(curve));
-      names.add("(max " + curve.greatest() + ")");
+      names.add(lines.getFirst());
+      names.add(lines.size() > 1 ? lines.getLast() : "(max " + curve.greatest() + ")");
     }
 
     /** Adds one lane per gauge, with its maximum in a caption that adjacent gauges may share. */
@@ -199,19 +205,26 @@ record AnnotationLaneLayout(
         addCaption(caption(curves.subList(from, to)));
         for (GaugeLane curve : curves.subList(from, to)) {
           gauges.add(new Gauge(names.size(), curve, true));
-          names.add(name(curve));
+          names.add(nameLines(curve).getFirst());
         }
         from = to;
       }
     }
 
-    /** Shortens a name that is too wide: {@code sessionsPerClient} to {@code sessions/client}. */
-    private String name(GaugeLane curve) {
+    /**
+     * Shortens a name that is too wide, {@code sessionsPerClient} to {@code sessions/client}, or
+     * else breaks it after its first word.
+     */
+    private List<String> nameLines(GaugeLane curve) {
       String name = curve.name();
       if (widthOf.applyAsDouble(name) > MAX_NAME_WIDTH) {
         name = PER.matcher(name).replaceAll(per -> "/" + per.group(1).toLowerCase(Locale.ROOT));
       }
-      return LabelTextFitter.shorten(name, MAX_NAME_WIDTH, widthOf);
+      Stream<String> lines =
+          widthOf.applyAsDouble(name) > MAX_NAME_WIDTH
+              ? Arrays.stream(WORD_START.split(name, 2)).map(line -> line.toLowerCase(Locale.ROOT))
+              : Stream.of(name);
+      return lines.map(line -> LabelTextFitter.shorten(line, MAX_NAME_WIDTH, widthOf)).toList();
     }
 
     private boolean canShareCaption(List<GaugeLane> curves) {

@@ -181,6 +181,20 @@ class ServersChartTest {
   }
 
   @Test
+  void aLongNameOfALaneIsBrokenBetweenItsWords() {
+    RunResult result =
+        new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("unreadyReplicas", 0, 3).result();
+
+    AnnotationLaneLayout lanes =
+        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+
+    assertThat(lanes.names()).containsSequence("unready", "replicas");
+    assertThat(lanes.captions())
+        .extracting(AnnotationLaneLayout.Caption::text)
+        .contains("unreadyReplicas max 3");
+  }
+
+  @Test
   void aHundredNoisyServersWithTheirGroupsAreASmallPicture() {
     ServersChart chart = new ServersChart(run(100, 1, 120 * SECOND), "noise", NodeNames.NONE);
     String svg =

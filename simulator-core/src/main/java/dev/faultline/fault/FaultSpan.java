@@ -77,7 +77,7 @@ public record FaultSpan(
   /** Returns whether this is an admin command rather than a failure. */
   public boolean isOrder() {
     return switch (kind) {
-      case "add", "remove", "replace", "members", "transfer" -> true;
+      case "add", "remove", "replace", "members", "transfer", "rollout", "drain" -> true;
       default -> false;
     };
   }

@@ -104,6 +104,9 @@ final class DisruptionCounter {
       long settled = Math.min(lastResumed, planned) - timeout - timeout;
       outages.forgetShort(settled, threshold(), servedAfter::remove);
     }
+    if (entry.isLost() || isSlow(entry)) {
+      outages.noteDegradation(operation.completed());
+    }
     if (closedLoop) {
       noteBlocking(entry);
     }
@@ -116,7 +119,7 @@ final class DisruptionCounter {
             .subMap(bucket.from, false, operation.intended(), true)
             .replaceAll((time, count) -> count + 1);
       }
-      if (operation.intended() >= faults.first() && entry.latency() >= threshold()) {
+      if (isSlow(entry)) {
         bucket.slow++;
         bucket.slowNanos += entry.latency();
         // Time spent waiting after a later fault has started is attributed to that fault.
@@ -137,6 +140,10 @@ final class DisruptionCounter {
       bucket.firstLost = Math.min(bucket.firstLost, operation.intended());
       bucket.lastLost = Math.max(bucket.lastLost, operation.intended());
     }
+  }
+
+  private boolean isSlow(LedgerEntry entry) {
+    return entry.operation().intended() >= faults.first() && entry.latency() >= threshold();
   }
 
   /** Adds a success before the first fault to the latency baseline, unless it began in start-up. */

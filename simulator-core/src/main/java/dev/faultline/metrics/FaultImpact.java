@@ -56,7 +56,7 @@ public record FaultImpact(
    * service dip is reported as "no dip", since it needed no detection.
    */
   public TimeTo neededToDetect() {
-    return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
+    return detect.stayedOut() && recover.hasNoDip() ? recover : detect;
   }
 
   /**

@@ -21,6 +21,15 @@ final class OutageFinder {
   /** A gap with at most this many slow or lost operations may be tail latency, not an outage. */
   private static final int MAX_TAIL_OPERATIONS = 2;
 
+  /**
+   * While service is degraded, a gap in which at most this many operations are scheduled may be
+   * chance. If half of the operations succeed, at random times, 2 in 10 000 gaps have more.
+   */
+  private static final int MAX_CHANCE_OPERATIONS = 20;
+
+  /** Service counts as degraded for this long after a lost or slow operation. */
+  private static final long DEGRADED_FOR = 1_000_000_000;
+
   private final long shortest;
 
   /**
@@ -30,6 +39,7 @@ final class OutageFinder {
 
   private final Deque<Gap> gaps = new ArrayDeque<>();
   private Gap open = new Gap();
+  private long degradedUntil;
 
   /** The time between two successes, and the operations that waited or failed in it. */
   private static final class Gap {
@@ -44,6 +54,12 @@ final class OutageFinder {
 
     private int lostOrSlow;
 
+    /** The operations that were scheduled within the gap. */
+    private int scheduled;
+
+    /** Whether service was already degraded at the success that precedes the gap. */
+    private boolean followsDegradation;
+
     /** The scheduled time of the successful operation that ends the gap. */
     private long endedByDue;
 
@@ -51,8 +67,19 @@ final class OutageFinder {
       if (due >= newestServed && due < to && end > from) {
         firstDue = Math.min(firstDue, due);
         lastEnd = Math.max(lastEnd, end);
-        lostOrSlow += isLostOrSlow ? 1 : 0;
+        count(due, isLostOrSlow);
       }
+    }
+
+    void count(long due, boolean isLostOrSlow) {
+      lostOrSlow += isLostOrSlow ? 1 : 0;
+      scheduled += due >= from ? 1 : 0;
+    }
+
+    /** Returns whether too few operations fall into the gap to tell it from a random one. */
+    boolean mayBeChance() {
+      return lostOrSlow <= MAX_TAIL_OPERATIONS
+          || (followsDegradation && scheduled <= MAX_CHANCE_OPERATIONS);
     }
 
     long outageEnd(long threshold) {
@@ -94,7 +121,7 @@ final class OutageFinder {
         open.endedByDue = due;
         if (due >= open.newestServed) {
           open.firstDue = Math.min(open.firstDue, due);
-          open.lostOrSlow += isLostOrSlow ? 1 : 0;
+          open.count(due, isLostOrSlow);
         }
         gaps.add(open);
         open = new Gap();
@@ -104,8 +131,16 @@ final class OutageFinder {
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
       open.lostOrSlow = 0;
+      open.scheduled = 0;
+      open.followsDegradation = end < degradedUntil;
     }
     return gaps.size() > before;
+  }
+
+  /** Notes that the entry that was added last, which ended at this time, was lost or slow. */
+  void noteDegradation(long end) {
+    degradedUntil = end + DEGRADED_FOR;
+    open.followsDegradation |= end == open.from;
   }
 
   /**
@@ -145,7 +180,7 @@ final class OutageFinder {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);
       long end = Math.min(gap.outageEnd(threshold), until);
       boolean isTail =
-          gap.lostOrSlow <= MAX_TAIL_OPERATIONS
+          gap.mayBeChance()
               && end - start < Disruptions.hang(threshold)
               && mayBeTail.test(gap.from, new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {

@@ -28,12 +28,13 @@ public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
    * The first page for a fault.
    *
    * @param page empty if nobody was paged before the end of the fault phase
+   * @param timeToPage measured if there is a page; else cut short if the run stopped before the end
+   *     of its fault phase, and never if it did not
    */
-  public record FaultPage(FaultImpact impact, Optional<Alert> page) {
-
+  public record FaultPage(FaultImpact impact, Optional<Alert> page, TimeTo timeToPage) {
     /** Returns the time to page; 0 if the page was already firing when the fault started. */
     public Optional<Long> nanos() {
-      return page.map(alert -> Math.max(0, alert.from() - impact.fault().from()));
+      return timeToPage.measured();
     }
 
     public boolean wasAlreadyFiring() {
@@ -47,19 +48,33 @@ public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
         .readings()
         .callGraph()
         .flatMap(CallGraphFigures::alerts)
-        .map(alerts -> of(FaultImpact.of(ending), alerts, ending.readings().period().from()));
+        .map(alerts -> of(FaultImpact.of(ending), alerts, ending));
   }
 
-  static PagingReport of(List<FaultImpact> impacts, List<Alert> alerts, long warmUpEnd) {
+  private static PagingReport of(List<FaultImpact> impacts, List<Alert> alerts, Ending ending) {
+    long warmUpEnd = ending.readings().period().from();
     List<Alert> pages = alerts.stream().filter(Alert::pages).toList();
     return new PagingReport(
         impacts.stream()
-            .map(impact -> new FaultPage(impact, firstPage(impact, impacts, pages)))
+            .map(impact -> faultPage(impact, firstPage(impact, impacts, pages), ending))
             .toList(),
         pages.stream()
             .filter(page -> page.from() >= warmUpEnd)
             .filter(page -> impacts.stream().noneMatch(impact -> startsFor(page, impact)))
             .toList());
+  }
+
+  private static FaultPage faultPage(FaultImpact impact, Optional<Alert> page, Ending ending) {
+    long start = impact.fault().from();
+    TimeTo.Kind unpaged =
+        ending.duration() < ending.readings().period().until()
+            ? TimeTo.Kind.CUT_SHORT
+            : TimeTo.Kind.NEVER;
+    return new FaultPage(
+        impact,
+        page,
+        page.map(alert -> TimeTo.took(Math.max(0, alert.from() - start)))
+            .orElse(new TimeTo(unpaged, ending.duration() - start)));
   }
 
   private static Optional<Alert> firstPage(

@@ -93,11 +93,10 @@ final class FaultFreeBaseline {
   }
 
   String counts(GoodputSample last) {
-    return "in "
+    return last.cohort().succeeded()
+        + " operations succeeded in the last "
         + GoodputSample.time(last.to() - last.from())
-        + " then, "
-        + last.cohort().succeeded()
-        + " operations succeed, and "
+        + " measured, against "
         + withoutFaults(last).succeeded()
         + " without faults";
   }

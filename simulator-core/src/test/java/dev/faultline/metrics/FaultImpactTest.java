@@ -278,6 +278,40 @@ class FaultImpactTest {
   }
 
   @Test
+  void aFaultThatIsActiveDuringTheDipOfALaterOneSharesIt() {
+    fails = during(5000, 6000);
+    List<FaultImpact> all =
+        impacts(
+            fault("over", 1000, 2000, crash("n1")),
+            fault("active", 2000, crash("n3")),
+            fault("later", 5000, 2000, crash("n2")));
+    assertThat(all).extracting(FaultImpact::lost).containsExactly(0L, 100L, 100L);
+    assertThat(all)
+        .extracting(FaultImpact::recover)
+        .containsExactly(TimeTo.NO_DIP, TimeTo.SHARED, took(1002));
+    assertThat(verdict(TimeToRecover::new, "< 2s")).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void gapsBetweenTheSuccessesOfADegradedServiceAreNoOutages() {
+    fails = during(3400, 5600).and(time -> time % 200 > 0).or(time -> time == 3300);
+    assertThat(crashFrom2To6().outages()).as("20 operations in each gap").isEmpty();
+
+    fails = during(4000, 4300).or(time -> time == 3900);
+    assertThat(impacts().getFirst().outages()).as("30 operations in a gap").hasSize(1);
+
+    fails = during(4000, 4150);
+    assertThat(impacts().getFirst().outages()).as("amid normal service").hasSize(1);
+  }
+
+  @Test
+  void slowSuccessesThatArriveInBatchesAreNoOutages() {
+    takes = time -> during(2000, 6000).test(time) ? 700 - time % 200 : 2;
+    assertThat(crashFrom2To6().outages())
+        .noneMatch(outage -> during(millis(3100), millis(5900)).test(outage.from()));
+  }
+
+  @Test
   void onlyASuspicionOfWhomTheFaultHitDetectsIt() {
     assertThat(crashFrom2To6().detect()).isEqualTo(TimeTo.UNTOLD);
     assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.UNDECIDED);

@@ -183,7 +183,9 @@ class GoodputRecoveryCheckTest {
     assertThat(liveness(strict(1), stalled(70)).why())
         .get()
         .asString()
-        .startsWith("goodput did not come back within 5s");
+        .startsWith("goodput did not come back within 5s")
+        .containsPattern(
+            ": \\d+ operations succeeded in the last \\S+ measured, against \\d+ without faults");
   }
 
   @Test

@@ -9,6 +9,7 @@ import static dev.faultline.ledger.Reference.share;
 import static dev.faultline.ledger.Reference.startAfter;
 import static java.util.Comparator.comparingLong;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.ledger.Reference.Op;
 import dev.faultline.ledger.Reference.Span;
 import java.util.ArrayList;
@@ -79,9 +80,12 @@ final class DipReference {
               .filter(at -> at <= to && at < reference.duration)
               .max()
               .orElse(0);
+      boolean few =
+          count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2
+              || (count(waiting, op -> op.due() >= last) <= 20 && wasDegradedAt(last));
       boolean tail =
           reference.loops == 0
-              && count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2
+              && few
               && to - from < Math.max(SECOND, threshold)
               && (from - change >= 5 * SECOND || last - change >= SECOND);
       if (to - threshold >= from && !tail) {
@@ -89,6 +93,15 @@ final class DipReference {
       }
     }
     return outages;
+  }
+
+  private boolean wasDegradedAt(long time) {
+    long firstBegun = reference.begun.stream().mapToLong(FaultSpan::from).min().orElse(NEVER);
+    return reference.ops.stream()
+        .filter(op -> time - SECOND < op.end() && op.end() <= time)
+        .anyMatch(op ->
+            op.lost()
+                || (op.served() && op.due() >= firstBegun && op.end() - op.due() >= threshold));
   }
 
   List<Dip> dips() {

@@ -228,7 +228,9 @@ final class RunData {
   }
 
   private static PageData.Time time(TimeTo time) {
-    return new PageData.Time(time.kind().word(), micros(time.nanos()));
+    // The page says instead that the fault overlaps another.
+    TimeTo shown = time.equals(TimeTo.SHARED) ? TimeTo.UNTOLD : time;
+    return new PageData.Time(shown.kind().word(), micros(shown.nanos()));
   }
 
   private PageData.Fault fault(FaultSpan fault, List<PageData.Impact> impact) {

@@ -108,10 +108,43 @@ class ServicesSummaryTest {
   }
 
   @Test
+  void aRunThatStopsEarlyDoesNotClaimThatNobodyIsPaged() {
+    String stopped =
+        withFaults("{ at: 5s, rollout: { target: api } }")
+            + "checks: [services]\nexpect: { violation: services/no-traffic-after-removal }\n";
+    stopped =
+        stopped
+            .replace("nodes: 6", "nodes: 6\n  flaw: K01")
+            .replace("replicas: 2", "replicas: 2\n        preStop: 20s");
+
+    assertThat(run(stopped)).containsPattern("rollout api +not yet");
+    assertThat(json(stopped).at("/faults/0/page").asString()).isEqualTo("cut short");
+  }
+
+  @Test
+  void aRolloutThatOverlapsACrashSharesItsDip() {
+    String both =
+        withFaults("{ at: 5s, rollout: { target: api } }, { at: 10s, crash: { target: a } }")
+            .replace("60s", "80s")
+            .replace(
+                "replicas: 2",
+                "replicas: 6\n        startupTime: 10s\n        readinessProbe: { periodSeconds: 1 }\n        preStop: 5s");
+
+    assertThat(run(both))
+        .containsPattern("from 5 s +rollout api")
+        .containsPattern("\\* 5 s +rollout api +[\\d.]+ % .*- +shared +\\d+\n")
+        .contains("shared: the dip began with a later fault", "successes only");
+    assertThat(json(both).get("faults").findValuesAsString("detect"))
+        .containsExactly("untold", "measured");
+  }
+
+  private static String withFaults(String faults) {
+    return SHOP.substring(0, SHOP.indexOf("faults:")) + "faults: [" + faults + "]\n";
+  }
+
+  @Test
   void placesListTheHostsOfAZoneThatAFaultNames() {
-    String outage =
-        SHOP.substring(0, SHOP.indexOf("faults:"))
-            + "faults: [{ at: 10s, for: 1s, crash: { target: b } }]\n";
+    String outage = withFaults("{ at: 10s, for: 1s, crash: { target: b } }");
 
     assertThat(run(outage)).contains("  places        b: h2 h5\n");
   }

@@ -20,21 +20,19 @@ final class FaultImpactJson {
         json,
         symptoms.executedTwice().map(Symptoms.Counts::total),
         symptoms.writesLost().map(Symptoms.Counts::total));
-    TimeTo.Kind unpaged =
-        result.end() < result.duration() ? TimeTo.Kind.CUT_SHORT : TimeTo.Kind.NEVER;
+
     result
         .paging()
         .ifPresentOrElse(
             paging ->
-                JsonText.objects(
-                    json, "faults", paging.faults(), page -> pagedFault(json, page, unpaged)),
+                JsonText.objects(json, "faults", paging.faults(), page -> pagedFault(json, page)),
             () ->
                 JsonText.objects(json, "faults", result.impacts(), impact -> fault(json, impact)));
   }
 
-  private static void pagedFault(JsonGenerator json, FaultPage fault, TimeTo.Kind unpaged) {
+  private static void pagedFault(JsonGenerator json, FaultPage fault) {
     fault(json, fault.impact());
-    String outcome = (fault.page().isPresent() ? TimeTo.Kind.MEASURED : unpaged).word();
+    String outcome = fault.timeToPage().kind().word();
     json.writeStringProperty("page", fault.wasAlreadyFiring() ? "already firing" : outcome);
     JsonText.millis(json, "pageMillis", fault.nanos());
     json.writeName("pageAlert");

@@ -51,12 +51,15 @@ record FaultRows(Rows rows, RunResult result, NodeNames names) {
     rows.row("faults", lines);
   }
 
-  /** Formats a fault's time range, which has no end if the run stopped first. */
+  /**
+   * Formats a fault's time range, which has no end if the run stopped first, or if an admin command
+   * such as a rollout was still in progress at the end of the fault phase.
+   */
   private String when(FaultSpan fault) {
     if (!fault.skipped().isEmpty()) {
       return "at " + Figures.since(fault.from());
     }
-    return fault.to() > result.end()
+    return fault.to() > result.end() || (fault.isOrder() && fault.to() >= result.duration())
         ? "from " + Figures.since(fault.from())
         : Figures.stretch(fault.from(), fault.to());
   }

@@ -35,6 +35,9 @@ final class ImpactTable {
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
       notes.add("* shares figures with a fault that it overlaps");
     }
+    if (shown.stream().anyMatch(impact -> impact.recover().equals(TimeTo.SHARED))) {
+      notes.add("shared: the dip began with a later fault, and is timed in that fault's row");
+    }
     List<UnexplainedLoss> unexplained = report.unexplained();
     if (!unexplained.isEmpty()) {
       notes.add(
@@ -74,7 +77,7 @@ final class ImpactTable {
         .column("writes lost", impact -> impact.writesLost().map(Figures::count).orElse(NONE));
   }
 
-  private static String name(FaultImpact impact) {
+  static String name(FaultImpact impact) {
     return Rows.pad(
             (impact.overlaps() ? "* " : GAP) + Figures.since(impact.fault().from()), Rows.NAME)
         + FaultRows.labelled(impact.fault());

@@ -1,9 +1,9 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.callgraph.Alert;
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.metrics.TimeTo;
 import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,18 +16,13 @@ final class PagingRows {
 
   private PagingRows() {}
 
-  /**
-   * Adds the rows.
-   *
-   * @param isCutShort whether the run stopped before the end of its fault phase
-   */
-  static void write(Rows rows, PagingReport report, boolean isCutShort, NodeNames nodes, Ink ink) {
+  static void write(Rows rows, PagingReport report, NodeNames nodes, Ink ink) {
     List<FaultPage> all = report.faults();
     if (!all.isEmpty()) {
       new FigureTable<>(worst(all))
-          .column("time to page", fault -> timeToPage(fault, isCutShort))
+          .column("time to page", PagingRows::timeToPage)
           .column("alert", fault -> fault.page().map(Alert::name).orElse(FigureTable.NONE))
-          .write(rows, ink, "paging", fault -> nodes.in(name(fault.impact().fault())));
+          .write(rows, ink, "paging", fault -> nodes.in(ImpactTable.name(fault.impact())));
     }
     if (all.size() > SHOWN_FAULTS) {
       rows.row("", "the worst " + SHOWN_FAULTS + " of " + Figures.count(all.size()));
@@ -49,15 +44,11 @@ final class PagingRows {
     return all.stream().filter(worst::contains).toList();
   }
 
-  private static String name(FaultSpan fault) {
-    return Rows.pad(FigureTable.GAP + Figures.since(fault.from()), Rows.NAME)
-        + FaultRows.labelled(fault);
-  }
-
-  private static String timeToPage(FaultPage fault, boolean isCutShort) {
+  private static String timeToPage(FaultPage fault) {
     if (fault.wasAlreadyFiring()) {
       return "already firing";
     }
+    boolean isCutShort = fault.timeToPage().kind() == TimeTo.Kind.CUT_SHORT;
     return fault.nanos().map(Figures::duration).orElse(isCutShort ? "not yet" : "never paged");
   }
 

@@ -79,10 +79,8 @@ public final class Summary {
     rows.row("places", FailureDomainRows.of(run));
     new FaultRows(rows, result, run.names()).write();
     ImpactTable.write(rows, result, run.names(), ink);
-    boolean isCutShort = result.end() < result.duration();
-    result
-        .paging()
-        .ifPresent(report -> PagingRows.write(rows, report, isCutShort, run.names(), ink));
+
+    result.paging().ifPresent(report -> PagingRows.write(rows, report, run.names(), ink));
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
   }
 
@@ -166,13 +164,16 @@ public final class Summary {
 
   /**
    * Returns "successes only" for the latency row if the run has a latency gate and unanswered
-   * operations. The gate counts those too, so its figure can be far above the row's.
+   * operations. The gate counts those too, so its figure can be far above the row's. A system of
+   * services gets the remark whenever it lost so many operations that they would be its p99.
    */
   private String ofSuccesses() {
     boolean hasGate =
         run.scenario().thresholds().stream()
             .anyMatch(check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold);
-    return hasGate && result.traffic().measured().unanswered().count() > 0
+    boolean hidesLosses =
+        result.readings().callGraph().isPresent() && result.availability().share() < 0.99;
+    return hidesLosses || (hasGate && result.traffic().measured().unanswered().count() > 0)
         ? " · successes only"
         : "";
   }
