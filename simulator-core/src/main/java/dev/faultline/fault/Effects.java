@@ -40,20 +40,10 @@ final class Effects {
   /** The number of active faults that keep each node down; it restarts when the last one ends. */
   private final Map<NodeId, Integer> heldDown = new TreeMap<>();
 
-  /** Each node's stack of clock drifts: its original drift first, the newest fault's last. */
-  private final Map<NodeId, List<DriftEntry>> drifts = new TreeMap<>();
+  private final ClockDrifts drifts = new ClockDrifts();
 
   /** Callbacks that end the crashes and pauses which {@link #keepOutside} prolonged. */
   private final List<Runnable> prolonged = new ArrayList<>();
-
-  /** Wraps a drift to give it an identity, because two faults may set the same value. */
-  private static final class DriftEntry {
-    private final Drift drift;
-
-    DriftEntry(Drift drift) {
-      this.drift = drift;
-    }
-  }
 
   Effects(Cluster cluster, Network network, Engine engine) {
     this.engine = engine;
@@ -300,24 +290,11 @@ final class Effects {
 
   /** Sets the drift of the nodes' clocks; of several active faults, the newest one applies. */
   Undo drift(List<NodeId> nodes, Drift drift) {
-    DriftEntry entry = new DriftEntry(drift);
+    ClockDrifts.Entry entry = drifts.entry(drift);
     return each(
         nodes,
-        machine -> {
-          drifts
-              .computeIfAbsent(
-                  machine.id(),
-                  n -> new ArrayList<>(List.of(new DriftEntry(machine.clock().drift()))))
-              .add(entry);
-          machine.drift(drift);
-        },
-        (machine, cause) -> endDrift(machine.id(), entry));
-  }
-
-  private void endDrift(NodeId node, DriftEntry entry) {
-    List<DriftEntry> given = Objects.requireNonNull(drifts.get(node));
-    given.remove(entry);
-    cluster.get(node).drift(given.get(given.size() - 1).drift);
+        machine -> drifts.add(machine, entry),
+        (machine, cause) -> drifts.remove(machine, entry));
   }
 
   Undo noise(Effect.Noise effect) {
