@@ -2,9 +2,8 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.protocols.balancer.BalancerMessage.Call;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Detects calls that the network duplicated, within one incarnation of the receiver. */
@@ -14,12 +13,8 @@ public final class DuplicateFilter {
 
   private static final int SLIDE_EVERY = 1024;
 
-  /** The window of each sender; never iterated. */
-  private final Map<NodeId, Window> windows = new HashMap<>();
-
-  // Caches the last lookup, since behind one balancer all calls have the same sender.
-  private @Nullable NodeId lastSender;
-  private @Nullable Window lastWindow;
+  /** The latest window of each sender. */
+  private final NodeTable<Window> windows = new NodeTable<>();
 
   boolean isFirstCopy(NodeId from, Call call) {
     return isFirstCopy(from, call.session(), call.sequence());
@@ -27,17 +22,13 @@ public final class DuplicateFilter {
 
   /** Returns whether a sequence number of a sender's incarnation has arrived for the first time. */
   public boolean isFirstCopy(NodeId from, int session, long sequence) {
-    if (!from.equals(lastSender)) {
-      lastSender = from;
-      lastWindow = windows.get(from);
-    }
-    Window window = lastWindow;
+    Window latest = windows.get(from);
+    Window window = latest;
     while (window != null && window.session != session) {
       window = window.earlier;
     }
     if (window == null) {
-      window = new Window(session, lastWindow);
-      lastWindow = window;
+      window = new Window(session, latest);
       windows.put(from, window);
     }
     return window.add(sequence);

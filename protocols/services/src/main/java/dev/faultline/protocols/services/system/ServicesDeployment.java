@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
-import dev.faultline.network.Locality;
+import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.services.Components;
@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts, the control plane and the services of one system. */
@@ -53,10 +52,10 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
   private final List<NodeId> hosts;
   private final ServicesRules rules;
 
-  /** The latest initial state. It is a pure function of the hosts' zones, so nodes can share it. */
+  /** The latest initial state. It is a pure function of the topology, so nodes can share it. */
   private @Nullable Layout layout;
 
-  private record Layout(List<Locality> localities, InitialState state) {}
+  private record Layout(Topology topology, InitialState state) {}
 
   ServicesDeployment(Plan plan, List<NodeId> hosts, ServicesRules rules) {
     this.plan = plan;
@@ -64,11 +63,10 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
     this.rules = rules;
   }
 
-  private InitialState initialState(Function<NodeId, Locality> localityOf) {
-    List<Locality> localities = hosts.stream().map(localityOf).toList();
+  private InitialState initialState(Topology topology) {
     Layout known = layout;
-    if (known == null || !known.localities().equals(localities)) {
-      known = new Layout(localities, PodPlacer.initialState(plan, hosts, localityOf));
+    if (known == null || !known.topology().equals(topology)) {
+      known = new Layout(topology, PodPlacer.initialState(plan, hosts, topology::locality));
       layout = known;
     }
     return known.state();
@@ -92,7 +90,7 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
 
   @Override
   public Node<ServicesMessage> node(Context<ServicesMessage> context) {
-    InitialState initial = initialState(context.topology()::locality);
+    InitialState initial = initialState(context.topology());
     NodeId self = context.self();
     if (self.equals(Components.API_SERVER)) {
       return new ApiServer(context, plan, initial, rules);
@@ -112,7 +110,7 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
 
   @Override
   public Client<ServicesMessage, ?, ?> client(String service, Context<ServicesMessage> context) {
-    return new Ingress(context, plan, initialState(context.topology()::locality), rules);
+    return new Ingress(context, plan, initialState(context.topology()), rules);
   }
 
   @Override
@@ -146,7 +144,9 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return new MisfitFinder(plan, run, initialState(run.placement()::locality)).all();
+    return new MisfitFinder(
+            plan, run, PodPlacer.initialState(plan, hosts, run.placement()::locality))
+        .all();
   }
 
   /** Any host may fail: what that costs is the question, and the system must recover afterwards. */

@@ -1,0 +1,133 @@
+package dev.faultline.benchmark;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import java.lang.ref.Reference;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.function.LongSupplier;
+
+/**
+ * Prints what a call between services costs, beside a request through {@code balancer} with as many
+ * servers as there are pods, and how time and memory grow with the size of the system. Setting up
+ * and all checks count.
+ */
+public final class ServicesBenchmark {
+  private static final Path BALANCER = Path.of("scenarios/library/balancer/hundred-servers.yaml");
+  private static final Protocols PROTOCOLS = Protocols.installed();
+  private static final int CALLS = 1_000_000;
+  private static final int SECONDS = 60;
+  private static final int LAYERS = 5;
+
+  /** One call from the ingress, and a binary tree over the first four layers. */
+  private static final int CALLS_PER_REQUEST = 1 + 2 + 4 + 4 + 4;
+
+  private ServicesBenchmark() {}
+
+  public static void main(String[] arguments) {
+    Scenario graph = graph(50, 20);
+    double[][] nanos =
+        Meter.interleaved(1, 5, requests(100), calls(oneService()), requests(1000), calls(graph));
+    Meter.print("a request, 100 servers", Meter.median(nanos[0]), "ns");
+    Meter.print("a call, 50 services, 1 000 pods", Meter.median(nanos[3]), "ns");
+    Meter.printRatio("one service / 100 servers", nanos[1], nanos[0]);
+    Meter.printRatio("50 services / 1 000 servers", nanos[3], nanos[2]);
+    Meter.printRatio("50 services / 100 servers", nanos[3], nanos[0]);
+    double megabytes = liveMegabytes(graph);
+    Meter.print("live heap, 50 services", megabytes, "MB");
+
+    printGrowth("500 services", graph(500, 20), graph, megabytes);
+    printGrowth("200 replicas", graph(50, 200), graph, megabytes);
+  }
+
+  private static void printGrowth(String what, Scenario large, Scenario base, double megabytes) {
+    double[][] nanos = Meter.interleaved(0, 1, calls(base), calls(large));
+    Meter.print("time, " + what, 10 * nanos[1][0] / nanos[0][0], "times");
+    Meter.print("live heap, " + what, liveMegabytes(large) / megabytes, "times");
+  }
+
+  private static double liveMegabytes(Scenario scenario) {
+    Simulation simulation = RaftBenchmark.simulation(scenario.prepare(PROTOCOLS));
+    simulation.runUntil(scenario.duration());
+    double megabytes = Meter.liveMegabytes();
+    Reference.reachabilityFence(simulation);
+    return megabytes;
+  }
+
+  private static LongSupplier requests(int servers) {
+    Scenario scenario =
+        new ScenarioLoader(PROTOCOLS)
+            .load(
+                BALANCER,
+                List.of(
+                    "system.nodes=" + servers,
+                    "workload.rate=" + 9 * servers + "/s",
+                    "measure.from=0s",
+                    "duration=" + CALLS / (9 * servers) + "s"));
+    return () -> run(scenario).traffic().outcomes().total();
+  }
+
+  private static LongSupplier calls(Scenario scenario) {
+    return () ->
+        run(scenario).readings().callGraph().orElseThrow().edges().stream()
+            .mapToLong(edge -> edge.calls().calls())
+            .sum();
+  }
+
+  private static RunResult run(Scenario scenario) {
+    RunResult result = RaftBenchmark.simulation(scenario.prepare(PROTOCOLS)).run();
+    if (result.verdict() != Verdict.PASS) {
+      throw new IllegalStateException("the run did not pass: " + result.violations());
+    }
+    return result;
+  }
+
+  private static Scenario oneService() {
+    return scenario(100, CALLS / SECONDS, "api: { replicas: 100, readinessProbe: true }");
+  }
+
+  /** Services in layers, each of which calls one or two of the next; 1 000 calls per pod. */
+  private static Scenario graph(int services, int replicas) {
+    int width = services / LAYERS;
+    StringJoiner declarations = new StringJoiner(", ");
+    for (int i = 0; i < services; i++) {
+      int layer = i / width;
+      String next = "s" + (i + width);
+      String neighbour = "s" + ((layer + 1) * width + (i + 1) % width);
+      String callees = layer < 2 ? next + ", " + neighbour : layer < LAYERS - 1 ? next : "";
+      declarations.add(
+          String.format(
+              Locale.ROOT,
+              "s%d: { replicas: %d, readinessProbe: true, endpoints: { e: { calls: [%s] } } }",
+              i,
+              replicas,
+              callees));
+    }
+    int pods = services * replicas;
+    return scenario(
+        pods, CALLS / 1000 * pods / SECONDS / CALLS_PER_REQUEST, declarations.toString());
+  }
+
+  private static Scenario scenario(int pods, int rate, String services) {
+    String yaml =
+        String.format(
+            Locale.ROOT,
+            """
+            duration: %ds
+            recovery: false
+            workload: { clients: 4, rate: %d/s }
+            system: { protocol: services, nodes: %d, config: { services: { %s } } }
+            """,
+            SECONDS,
+            rate,
+            Math.max(10, pods / 20),
+            services);
+    return new ScenarioLoader(PROTOCOLS).parse(yaml, "benchmark", List.of());
+  }
+}
