@@ -10,6 +10,7 @@ public sealed interface Telemetry extends SilentFact {
    *
    * @param edge an index of {@link CallGraph#edges}
    * @param attempts 0 if the call failed before anything was sent
+   * @param latencyNanos in virtual time, whatever the drift of the caller's clock
    */
   record CallEnded(int edge, boolean succeeded, int attempts, long latencyNanos)
       implements Telemetry {}

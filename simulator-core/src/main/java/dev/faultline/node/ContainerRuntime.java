@@ -33,4 +33,11 @@ public interface ContainerRuntime<M> {
    * @param group the name under which faults target it together with its replicas
    */
   Container<M> create(NodeId id, NodeId group, CpuLimits limits);
+
+  /**
+   * Returns the virtual time, for measurements only: a real program has just its drifting clock.
+   */
+  static long virtualNanos(Context<?> context) {
+    return Incarnation.of(context).machine().virtualNanos();
+  }
 }

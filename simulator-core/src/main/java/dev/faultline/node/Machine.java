@@ -638,6 +638,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return startedAt;
   }
 
+  long virtualNanos() {
+    return world.engine().now();
+  }
+
   public long incarnation() {
     return incarnations;
   }

@@ -111,4 +111,19 @@ class CallOutcomesTest {
         .as("half of the limit")
         .isCloseTo(0.05, within(0.002));
   }
+
+  @Test
+  void aHedgeThatIsCancelledInTheQueueIsNoErrorOfItsPod() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "duration=3m",
+            ".last={ threads: 1, endpoints: { get: { wait: 40ms } } }",
+            ".middle.edges.last.hedging={ after: 10ms, attempts: 3 }",
+            "system.config.monitoring={ scrape_interval: 10s, evaluation_interval: 10s, alerts: { Errors: { service: last, above: 1%, window: 1m } } }");
+
+    assertThat(run.edge("middle", "last").attempts())
+        .isGreaterThan(2 * run.edge("middle", "last").calls());
+    assertThat(run.result().readings().callGraph().orElseThrow().alerts().orElseThrow()).isEmpty();
+  }
 }

@@ -1,13 +1,16 @@
 package dev.faultline.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults that name services and infrastructure nodes, also in awkward combinations. */
@@ -76,5 +79,64 @@ class FaultsOnContainersTest {
     List<FaultPage> pages = run.result().paging().orElseThrow().faults();
     assertThat(pages.getFirst().page()).isPresent();
     assertThat(pages.getLast().page()).isEmpty();
+  }
+
+  @Test
+  void theLatencyOfAnEdgeDoesNotDependOnTheClockOfItsCaller() {
+    CallStats calls =
+        ObservedRun.of(
+                SYSTEM,
+                ".db.endpoints={ get: { wait: 100ms } }",
+                "faults=[{ at: 0s, clock: { target: api, drift: 50% } }]")
+            .edge("api", "db");
+
+    assertThat(calls.p50() / 1e6).isBetween(100.0, 110.0);
+  }
+
+  /** A clock that is 50 % fast shortens the wait of 300 ms to 200 ms. */
+  @ParameterizedTest
+  @CsvSource({
+    "h1, db, 3s, 9s, 300",
+    "db, h1, 3s, 9s, 300",
+    "h1, db, 3s, 99s, 200",
+    "db, h1, 99s, 3s, 200"
+  })
+  void driftFaultsOnAHostAndItsPodEndIndependently(
+      String first, String second, String firstLasts, String secondLasts, double millis) {
+    String fault = "{ at: %s, for: %s, clock: { target: %s, drift: 50%% } }";
+    CallStats calls =
+        ObservedRun.of(
+                SYSTEM,
+                "system.nodes=1",
+                ".db.endpoints={ get: { wait: 300ms } }",
+                "faults=["
+                    + String.format(Locale.ROOT, fault, "1s", firstLasts, first)
+                    + ", "
+                    + String.format(Locale.ROOT, fault, "2s", secondLasts, second)
+                    + "]")
+            .edge("api", "db");
+
+    assertThat(calls.p50() / 1e6).isCloseTo(millis, within(15.0));
+  }
+
+  /**
+   * The pause starts at each step of the drain, so that a new pod can be the host's first event.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {6050, 6100, 6150, 6200, 6250, 6300, 6350})
+  void podsThatAHostCreatesWhenItResumesAreNotResumedWithIt(int pauseMillis) {
+    ObservedRun run =
+        ObservedRun.of(
+            SYSTEM,
+            "system.config.services={ api: { replicas: 2 } }",
+            "workload.timeout=1s",
+            "faults=[{ at: "
+                + pauseMillis
+                + "ms, for: 5s, pause: { target: h1 } },"
+                + " { at: 6s, drain: { target: h2 } },"
+                + " { at: 40s, for: 10s, pause: { target: h1 } }]");
+
+    // Both pods are on h1 by then, so the second pause stops every request.
+    assertThat(run.failures()).filteredOn(time -> time > 39).hasSizeGreaterThan(75);
   }
 }

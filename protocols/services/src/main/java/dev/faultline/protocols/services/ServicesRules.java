@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services;
 
+import dev.faultline.protocols.balancer.Answer;
+
 /** The rules that the invariants depend on. A flaw overrides one of them. */
 public class ServicesRules {
 
@@ -21,5 +23,10 @@ public class ServicesRules {
   /** A request that the network has duplicated is handled once. */
   public boolean accepts(boolean isFirstCopy) {
     return isFirstCopy;
+  }
+
+  /** Every call ends with its answer, whichever that is. */
+  public boolean endsCall(Answer answer) {
+    return true;
   }
 }

@@ -32,4 +32,16 @@ public sealed interface TrafficFact extends SilentFact {
       return "served a request";
     }
   }
+
+  /**
+   * A caller still has open calls.
+   *
+   * @param overdueNanos the time since their mean deadline; negative while that lies ahead
+   */
+  record CallsOpen(int edge, int count, long overdueNanos) implements TrafficFact {
+    @Override
+    public String inWords() {
+      return "has " + count + (count == 1 ? " open call" : " open calls");
+    }
+  }
 }

@@ -98,7 +98,7 @@ public final class Application
     this.rules = environment.rules();
     this.isWarm = environment.isWarm();
     Tracer tracer = new Tracer(context, service.name());
-    this.callers = new Callers(context, service.edges(), environment.endpoints(), tracer);
+    this.callers = new Callers(context, service.edges(), environment.endpoints(), tracer, rules);
     this.threads = new ThreadPool(context, service.spec().process());
     this.counters = new RequestCounters(environment.plan().latencyBounds());
     this.connections = service.spec().database().map(ConnectionLimit::new);
@@ -193,6 +193,9 @@ public final class Application
   private void respond(NodeId to, Request request, long arrived, Answer answer) {
     long now = context.nanoTime();
     connections.ifPresent(limit -> limit.release(to, now));
+    if (answer == Answer.GAVE_UP) {
+      return; // A cancelled hedge is no error of this pod.
+    }
     counters.add(answer == Answer.SERVED, now - arrived);
     if (answer == Answer.SERVED) {
       context.report(new TrafficFact.RequestServed(request.edge()));

@@ -5,6 +5,7 @@ import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Request;
 import dev.faultline.protocols.services.ServicesMessage.Response;
+import dev.faultline.protocols.services.ServicesRules;
 import dev.faultline.protocols.services.plan.CallPlan;
 import dev.faultline.protocols.services.plan.EdgePlan;
 import dev.faultline.protocols.services.watch.EndpointTable;
@@ -21,6 +22,7 @@ final class Callers {
   private final List<EdgePlan> edges;
   private final EndpointTable endpoints;
   private final Tracer tracer;
+  private final ServicesRules rules;
   private final int session;
   private final @Nullable EdgeClient[] clients;
 
@@ -28,11 +30,13 @@ final class Callers {
       Context<ServicesMessage> context,
       List<EdgePlan> edges,
       EndpointTable endpoints,
-      Tracer tracer) {
+      Tracer tracer,
+      ServicesRules rules) {
     this.context = context;
     this.edges = edges;
     this.endpoints = endpoints;
     this.tracer = tracer;
+    this.rules = rules;
     this.session = context.random().nextInt();
     this.clients = new EdgeClient[edges.size()];
   }
@@ -46,7 +50,7 @@ final class Callers {
   void call(CallPlan call, RequestContext request, Consumer<Answer> done) {
     EdgeClient client = clients[call.edge()];
     if (client == null) {
-      client = new EdgeClient(context, edges.get(call.edge()), endpoints, tracer, session);
+      client = new EdgeClient(context, edges.get(call.edge()), endpoints, tracer, rules, session);
       clients[call.edge()] = client;
     }
     client.call(call, request, done);

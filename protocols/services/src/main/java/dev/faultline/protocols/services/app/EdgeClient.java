@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.app;
 
 import dev.faultline.callgraph.Span;
 import dev.faultline.callgraph.Telemetry;
+import dev.faultline.node.ContainerRuntime;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.balancer.AttemptSender;
@@ -18,6 +19,7 @@ import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.Request;
 import dev.faultline.protocols.services.ServicesMessage.Response;
+import dev.faultline.protocols.services.ServicesRules;
 import dev.faultline.protocols.services.TrafficFact;
 import dev.faultline.protocols.services.plan.CallPlan;
 import dev.faultline.protocols.services.plan.EdgePlan;
@@ -43,7 +45,9 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
   private final EdgePlan edge;
   private final EndpointTable table;
   private final Tracer tracer;
+  private final ServicesRules rules;
   private final int session;
+  private final OpenCalls open = new OpenCalls();
   private final Upstreams upstreams = new Upstreams(new BalancerRules());
   private final @Nullable IdleConnections idle;
   private final AttemptSender<Call> sender;
@@ -71,15 +75,18 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
     private final CallPlan plan;
     private final RequestContext request;
     private final long startNanos;
-    private final long timeoutNanos;
+    private final long virtualStartNanos;
+    private final long deadlineNanos;
     private final Consumer<Answer> done;
     private int attempts;
 
-    private Call(CallPlan plan, RequestContext request, long now, Consumer<Answer> done) {
+    private Call(CallPlan plan, RequestContext request, Context<?> caller, Consumer<Answer> done) {
       this.plan = plan;
       this.request = request;
-      this.startNanos = now;
-      this.timeoutNanos = request.timeoutNanos(now, plan.timeoutNanos());
+      this.startNanos = caller.nanoTime();
+      this.virtualStartNanos = ContainerRuntime.virtualNanos(caller);
+      this.deadlineNanos =
+          startNanos + Math.max(0, request.timeoutNanos(startNanos, plan.timeoutNanos()));
       this.done = done;
     }
   }
@@ -89,11 +96,13 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
       EdgePlan edge,
       EndpointTable table,
       Tracer tracer,
+      ServicesRules rules,
       int session) {
     this.context = context;
     this.edge = edge;
     this.table = table;
     this.tracer = tracer;
+    this.rules = rules;
     this.session = session;
     Policy policy = edge.policy().create(BalancerConfig.DEFAULT);
     this.idle = edge.settings().keepAlive() ? new IdleConnections(policy) : null;
@@ -111,12 +120,13 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
   }
 
   void call(CallPlan plan, RequestContext request, Consumer<Answer> done) {
-    Call call = new Call(plan, request, context.nanoTime(), done);
+    Call call = new Call(plan, request, context, done);
+    open.started(call.deadlineNanos);
     if (waiting.isEmpty() && hasFreeConnection()) {
       begin(call);
     } else {
       waiting.add(call);
-      waitTimeouts.set(call, Duration.ofNanos(Math.max(0, call.timeoutNanos)));
+      waitTimeouts.set(call, Duration.ofNanos(call.deadlineNanos - call.startNanos));
     }
   }
 
@@ -126,7 +136,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
 
   private void begin(Call call) {
     connectionsInUse++;
-    long left = call.timeoutNanos - (context.nanoTime() - call.startNanos);
+    long left = call.deadlineNanos - context.nanoTime();
     caller.exchange(call, 0, left, answer -> release(call, answer)).begin();
   }
 
@@ -156,7 +166,17 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
   }
 
   private void end(Call call, Answer answer) {
-    long latency = context.nanoTime() - call.startNanos;
+    if (!rules.endsCall(answer)) {
+      return;
+    }
+    open.ended(call.deadlineNanos);
+    if (answer == Answer.SERVED && open.count() > 0) {
+      // The timers that were due when this call started have run, even if the process was paused.
+      context.report(
+          new TrafficFact.CallsOpen(
+              edge.index(), open.count(), open.overdueNanos(call.startNanos)));
+    }
+    long latency = ContainerRuntime.virtualNanos(context) - call.virtualStartNanos;
     context.report(
         new Telemetry.CallEnded(edge.index(), answer == Answer.SERVED, call.attempts, latency));
     if (call.attempts == 0) {
@@ -231,7 +251,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
 
   @Override
   public void cancel(NodeId to, long sequence) {
-    endSpan(to, sequence, "cancelled");
+    endSpan(to, sequence, Tracer.CANCELLED);
     context.send(to, new Cancel(session, sequence));
   }
 

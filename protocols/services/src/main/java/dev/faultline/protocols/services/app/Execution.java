@@ -196,6 +196,12 @@ final class Execution {
     }
   }
 
+  /** Ends a request that has no thread yet with {@link Answer#GAVE_UP}, as its caller has. */
+  void cancel() {
+    shared.tracer().cancel(context.trace(), context.span());
+    done.accept(Answer.GAVE_UP);
+  }
+
   /** Ends the request; {@link Answer#NONE} sends no response. */
   void finish(Answer answer) {
     shared.tracer().end(context.trace(), context.span(), answer);

@@ -60,7 +60,7 @@ public final class Ingress
     this.watch = new ApiWatch(context, Scope.NODE, this::changed);
     this.hasEndpoints = watch.isSynced();
     this.tracer = new Tracer(context, CallGraph.INGRESS);
-    this.callers = new Callers(context, plan.ingressEdges(), endpoints, tracer);
+    this.callers = new Callers(context, plan.ingressEdges(), endpoints, tracer, rules);
     this.counters = new RequestCounters(plan.latencyBounds());
   }
 

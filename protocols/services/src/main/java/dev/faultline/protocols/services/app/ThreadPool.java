@@ -74,7 +74,7 @@ final class ThreadPool {
         .findFirst()
         .ifPresent(cancelled -> {
           queue.remove(cancelled);
-          cancelled.finish(Answer.NONE);
+          cancelled.cancel();
         });
   }
 

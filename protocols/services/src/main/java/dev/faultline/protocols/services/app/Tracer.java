@@ -9,6 +9,8 @@ import dev.faultline.values.Hash;
 /** Reports the spans of sampled requests. It draws nothing, so sampling does not change a run. */
 final class Tracer {
 
+  static final String CANCELLED = "cancelled";
+
   private final Context<?> context;
   private final String service;
   private long spans;
@@ -31,6 +33,12 @@ final class Tracer {
   void end(long trace, long span, Answer answer) {
     if (trace != 0) {
       end(trace, span, describe(answer));
+    }
+  }
+
+  void cancel(long trace, long span) {
+    if (trace != 0) {
+      end(trace, span, CANCELLED);
     }
   }
 

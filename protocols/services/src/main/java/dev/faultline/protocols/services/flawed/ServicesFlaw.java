@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.flawed;
 
+import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.ServicesRules;
@@ -48,6 +49,17 @@ public enum ServicesFlaw implements KnownFlaw<ServicesRules> {
         @Override
         public boolean accepts(boolean isFirstCopy) {
           return true;
+        }
+      };
+    }
+  },
+  K05("A call whose connection is reset never ends.") {
+    @Override
+    public ServicesRules rules() {
+      return new ServicesRules() {
+        @Override
+        public boolean endsCall(Answer answer) {
+          return answer != Answer.RESET;
         }
       };
     }

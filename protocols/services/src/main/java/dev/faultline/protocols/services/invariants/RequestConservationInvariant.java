@@ -8,17 +8,21 @@ import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.TrafficFact;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * On every edge, each stage of a request happens at most as often as the one before it: sent,
- * accepted, served, and seen to succeed.
+ * accepted, served, and seen to succeed. No call is lost: each ends by its deadline.
  */
 public final class RequestConservationInvariant implements Invariant {
 
   private static final List<String> STAGES =
       List.of("sent", "accepted", "served", "seen to succeed");
+
+  /** Tolerates timers that fire late. */
+  private static final Duration MAX_OVERDUE = Duration.ofSeconds(10);
 
   private final CallGraph graph;
   private final long[][] counts;
@@ -35,7 +39,7 @@ public final class RequestConservationInvariant implements Invariant {
 
   @Override
   public String reason() {
-    return "A request that appears from nowhere makes every figure of its edge wrong.";
+    return "A request that appears from nowhere, or never ends, makes every figure of its edge wrong.";
   }
 
   @Override
@@ -44,6 +48,7 @@ public final class RequestConservationInvariant implements Invariant {
         TrafficFact.AttemptSent.class,
         TrafficFact.RequestAccepted.class,
         TrafficFact.RequestServed.class,
+        TrafficFact.CallsOpen.class,
         Telemetry.CallEnded.class);
   }
 
@@ -58,6 +63,8 @@ public final class RequestConservationInvariant implements Invariant {
       case TrafficFact.RequestAccepted(int edge) -> claim(edge, 1);
       case TrafficFact.RequestServed(int edge) -> claim(edge, 2);
       case Telemetry.CallEnded call when call.succeeded() -> claim(call.edge(), 3);
+      case TrafficFact.CallsOpen open ->
+          Optional.of(new Claim("a request on " + graph.edges().get(open.edge()), "open"));
       default -> Optional.empty();
     };
   }
@@ -73,6 +80,13 @@ public final class RequestConservationInvariant implements Invariant {
       case TrafficFact.RequestAccepted(int edge) -> count(edge, 1, verdicts);
       case TrafficFact.RequestServed(int edge) -> count(edge, 2, verdicts);
       case Telemetry.CallEnded call when call.succeeded() -> count(call.edge(), 3, verdicts);
+      case TrafficFact.CallsOpen open when open.overdueNanos() > MAX_OVERDUE.toNanos() ->
+          verdicts.violated(
+              List.of(verdicts.sighting()),
+              "on %s, a call of %s is still open more than %d s after its deadline",
+              graph.edges().get(open.edge()),
+              node,
+              MAX_OVERDUE.toSeconds());
       default -> {}
     }
   }
