@@ -1,5 +1,6 @@
 package dev.faultline.fault;
 
+import dev.faultline.callgraph.PodNames;
 import dev.faultline.node.Machine;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.values.NodeId;
@@ -8,16 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The containers of a run, by group. Faults name a group like a node, and then also hit the
  * containers that are created while they last.
  */
 final class ContainerGroups {
-
-  private static final Pattern MEMBER = Pattern.compile("(.+)-[1-9][0-9]*");
 
   /** The groups by name; never iterated. */
   private final Map<NodeId, Group> groups = new HashMap<>();
@@ -46,8 +43,8 @@ final class ContainerGroups {
     if (groups.isEmpty()) {
       return false;
     }
-    Matcher member = MEMBER.matcher(name.name());
-    return isGroup(name) || (member.matches() && isGroup(NodeId.of(member.group(1))));
+    return isGroup(name)
+        || PodNames.serviceOf(name.name()).map(NodeId::of).filter(this::isGroup).isPresent();
   }
 
   /** Returns the machines of a group that have not been removed, in order of creation. */

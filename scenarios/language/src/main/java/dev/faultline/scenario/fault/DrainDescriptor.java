@@ -3,11 +3,9 @@ package dev.faultline.scenario.fault;
 import dev.faultline.fault.Effect;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
 
 /** Describes the {@code drain} fault, which evicts the pods of hosts. */
-record DrainDescriptor() implements Traits<Effect.Drain> {
+record DrainDescriptor() implements ContainerFaultDescriptor<Effect.Drain> {
 
   @Override
   public String about() {
@@ -28,15 +26,5 @@ record DrainDescriptor() implements Traits<Effect.Drain> {
   @Override
   public long strangeness(Effect.Drain effect) {
     return 3;
-  }
-
-  @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    return Orchestration.of(system).isPresent();
-  }
-
-  @Override
-  public String whyNever(String protocol) {
-    return protocol + " runs no containers";
   }
 }

@@ -5,15 +5,13 @@ import dev.faultline.fault.Target;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.OrchestratedNames;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.util.List;
 
 /** Describes the {@code errors} fault, a grey failure of pods. */
-record ErrorsDescriptor() implements Traits<Effect.Errors> {
+record ErrorsDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
 
   private record Errors(
       @About("A service, or some of its pods.") Target target,
@@ -75,15 +73,5 @@ record ErrorsDescriptor() implements Traits<Effect.Errors> {
   @Override
   public long strangeness(Effect.Errors effect) {
     return 2;
-  }
-
-  @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    return Orchestration.of(system).isPresent();
-  }
-
-  @Override
-  public String whyNever(String protocol) {
-    return protocol + " runs no containers";
   }
 }

@@ -5,8 +5,6 @@ import dev.faultline.order.Release;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -15,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Describes the {@code rollout} fault, which deploys a version of a service. */
-record RolloutDescriptor() implements Traits<Effect.Rollout> {
+record RolloutDescriptor() implements ContainerFaultDescriptor<Effect.Rollout> {
 
   private record Rollout(
       @About("The service to deploy.") NodeId target,
@@ -91,15 +89,5 @@ record RolloutDescriptor() implements Traits<Effect.Rollout> {
   public Stream<Effect.Rollout> milder(Effect.Rollout effect) {
     return Stream.of(new Effect.Rollout(effect.service(), Release.HEALTHY))
         .filter(healthy -> !healthy.equals(effect));
-  }
-
-  @Override
-  public boolean isPossible(Deployment<?> system, boolean upgradable) {
-    return Orchestration.of(system).isPresent();
-  }
-
-  @Override
-  public String whyNever(String protocol) {
-    return protocol + " runs no containers";
   }
 }

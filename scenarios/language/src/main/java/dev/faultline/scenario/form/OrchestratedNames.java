@@ -1,12 +1,11 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.callgraph.PodNames;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,8 +15,6 @@ import java.util.stream.Stream;
 public record OrchestratedNames(List<NodeId> infrastructure, List<NodeId> services) {
 
   public static final OrchestratedNames NONE = new OrchestratedNames(List.of(), List.of());
-
-  private static final Pattern POD = Pattern.compile("(.+)-[1-9][0-9]{0,8}");
 
   public OrchestratedNames {
     infrastructure = List.copyOf(infrastructure);
@@ -41,8 +38,7 @@ public record OrchestratedNames(List<NodeId> infrastructure, List<NodeId> servic
   }
 
   public boolean isServiceOrPod(String name) {
-    Matcher pod = POD.matcher(name);
-    return isService(name) || (pod.matches() && isService(pod.group(1)));
+    return isService(name) || PodNames.serviceOf(name).filter(this::isService).isPresent();
   }
 
   public List<String> serviceNames() {

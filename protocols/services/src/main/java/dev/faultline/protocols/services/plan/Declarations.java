@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.plan;
 import dev.faultline.protocols.services.config.CallSpec;
 import dev.faultline.protocols.services.config.EndpointRef;
 import dev.faultline.protocols.services.config.EndpointSpec;
+import dev.faultline.protocols.services.config.IngressSpec;
 import dev.faultline.protocols.services.config.Probe;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.protocols.services.config.Step;
@@ -10,10 +11,14 @@ import dev.faultline.values.UnknownWordException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Resolves the references in the settings, and reports unknown names with their paths. */
 record Declarations(SortedMap<String, ServiceSpec> services) {
@@ -37,16 +42,42 @@ record Declarations(SortedMap<String, ServiceSpec> services) {
     return spec;
   }
 
+  ServiceSpec service(String name) {
+    return service(name, "services");
+  }
+
   Endpoint resolve(EndpointRef reference, String path) {
     SortedMap<String, EndpointSpec> endpoints = service(reference.service(), path).endpoints();
     String name = reference.endpoint().orElse(endpoints.size() == 1 ? endpoints.firstKey() : "");
     if (!endpoints.containsKey(name)) {
+      requireOwnEndpoints(reference.service(), name, path, "call " + reference.service());
       throw new UnknownWordException(
           path,
           reference.toString(),
           endpoints.keySet().stream().map(known -> reference.service() + "/" + known).toList());
     }
     return new Endpoint(reference.service(), name);
+  }
+
+  /** Without this, the user would be offered the implicit endpoint, which they never wrote. */
+  private void requireOwnEndpoints(String service, String wanted, String path, String instead) {
+    if (service(service).endpoints().equals(ServiceSpec.DEFAULT.endpoints())) {
+      throw new IllegalArgumentException(
+          path
+              + ": "
+              + service
+              + " declares no endpoints, got '"
+              + wanted
+              + "'; "
+              + instead
+              + ", or declare the endpoint under services."
+              + service
+              + ".endpoints");
+    }
+  }
+
+  int indexOf(Endpoint endpoint) {
+    return service(endpoint.service()).endpoints().headMap(endpoint.name()).size();
   }
 
   Endpoint callee(CallSpec call, String path) {
@@ -58,14 +89,13 @@ record Declarations(SortedMap<String, ServiceSpec> services) {
   }
 
   List<Endpoint> endpointsOf(String service) {
-    return service(service, "services").endpoints().keySet().stream()
+    return service(service).endpoints().keySet().stream()
         .map(name -> new Endpoint(service, name))
         .toList();
   }
 
   EndpointSpec spec(Endpoint endpoint) {
-    return Objects.requireNonNull(
-        service(endpoint.service(), "services").endpoints().get(endpoint.name()));
+    return Objects.requireNonNull(service(endpoint.service()).endpoints().get(endpoint.name()));
   }
 
   /** Returns the calls of one step by their paths. */
@@ -104,9 +134,61 @@ record Declarations(SortedMap<String, ServiceSpec> services) {
     return references;
   }
 
+  NavigableSet<String> calleesOf(String service) {
+    return servicesOf(
+        endpointsOf(service).stream()
+            .flatMap(endpoint -> references(endpoint).stream())
+            .map(Reference::callee));
+  }
+
+  static NavigableSet<String> servicesOf(Stream<Endpoint> endpoints) {
+    return endpoints.map(Endpoint::service).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the services that no other service calls. */
+  NavigableSet<String> uncalledServices() {
+    NavigableSet<String> uncalled = new TreeSet<>(services.keySet());
+    for (String caller : services.keySet()) {
+      calleesOf(caller).stream().filter(callee -> !callee.equals(caller)).forEach(uncalled::remove);
+    }
+    return uncalled;
+  }
+
+  /** Returns the share of the workload's requests that each endpoint gets. */
+  SequencedMap<Endpoint, Double> routes(IngressSpec ingress) {
+    SequencedMap<Endpoint, Double> routes = new LinkedHashMap<>();
+    ingress
+        .routes()
+        .forEach((name, share) ->
+            routes.merge(
+                resolve(EndpointRef.parse(name), "ingress.routes." + name),
+                share.value(),
+                Double::sum));
+    if (routes.isEmpty()) {
+      List<Endpoint> entries = defaultEntries();
+      entries.forEach(endpoint -> routes.put(endpoint, 1.0 / entries.size()));
+    }
+    return routes;
+  }
+
+  private List<Endpoint> defaultEntries() {
+    List<Endpoint> entries = new ArrayList<>();
+    for (String service : uncalledServices()) {
+      List<Endpoint> all = endpointsOf(service);
+      List<Endpoint> internal = internalEndpoints(service);
+      List<Endpoint> external = all.stream().filter(each -> !internal.contains(each)).toList();
+      entries.addAll(external.isEmpty() ? all : external);
+    }
+    if (entries.isEmpty()) {
+      throw new IllegalArgumentException(
+          "ingress.routes: every service is called by another; say which endpoints clients request");
+    }
+    return entries;
+  }
+
   /** Returns the endpoints that a service's probes and {@code onStart} name. */
   List<Endpoint> internalEndpoints(String service) {
-    ServiceSpec spec = service(service, "services");
+    ServiceSpec spec = service(service);
     SequencedMap<String, Optional<String>> named = new LinkedHashMap<>();
     named.put("onStart", spec.process().onStart());
     named.put("startupProbe.endpoint", spec.pod().startupProbe().flatMap(Probe::endpoint));
@@ -115,10 +197,9 @@ record Declarations(SortedMap<String, ServiceSpec> services) {
     List<Endpoint> endpoints = new ArrayList<>();
     named.forEach((setting, name) -> {
       if (name.isPresent() && !spec.endpoints().containsKey(name.get())) {
-        throw new UnknownWordException(
-            "services." + service + "." + setting,
-            name.get(),
-            List.copyOf(spec.endpoints().keySet()));
+        String path = "services." + service + "." + setting;
+        requireOwnEndpoints(service, name.get(), path, "omit this key");
+        throw new UnknownWordException(path, name.get(), List.copyOf(spec.endpoints().keySet()));
       }
       name.ifPresent(known -> endpoints.add(new Endpoint(service, known)));
     });

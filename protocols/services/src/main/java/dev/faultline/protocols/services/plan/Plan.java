@@ -23,7 +23,9 @@ public record Plan(
 
   /** Resolves and validates the settings; throws {@link IllegalArgumentException} with a path. */
   public static Plan of(ServicesConfig config) {
-    return new Planner(config).plan();
+    Declarations declared = new Declarations(config.services());
+    new PlanValidator(config, declared).run();
+    return new Planner(config, declared).plan();
   }
 
   public ServicePlan service(int index) {

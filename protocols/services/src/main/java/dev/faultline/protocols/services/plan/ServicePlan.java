@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.plan;
 
+import dev.faultline.callgraph.PodNames;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -22,6 +23,6 @@ public record ServicePlan(
 
   /** Returns the name of this service's pod with the given number, from 1. */
   public NodeId pod(int number) {
-    return NodeId.of(id + "-" + number);
+    return PodNames.of(id, number);
   }
 }

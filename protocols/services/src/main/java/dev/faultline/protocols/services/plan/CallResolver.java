@@ -1,0 +1,60 @@
+package dev.faultline.protocols.services.plan;
+
+import dev.faultline.protocols.services.config.CallSpec;
+import dev.faultline.protocols.services.config.EndpointSpec;
+import dev.faultline.protocols.services.config.Step;
+import dev.faultline.protocols.services.plan.Declarations.Endpoint;
+import dev.faultline.protocols.services.plan.EndpointPlan.StepPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Resolves the calls of one service, or of the ingress.
+ *
+ * @param called the names of its callees
+ * @param outgoing its edges, in the same order
+ */
+record CallResolver(Declarations declared, List<String> called, List<EdgePlan> outgoing) {
+
+  EndpointPlan endpoint(Endpoint endpoint) {
+    EndpointSpec spec = declared.spec(endpoint);
+    List<StepPlan> steps = new ArrayList<>();
+    for (Step step : spec.calls()) {
+      List<CallPlan> calls = new ArrayList<>();
+      Declarations.callsOf(endpoint, steps.size(), step)
+          .forEach((path, call) -> calls.add(call(call, path)));
+      steps.add(new StepPlan(List.copyOf(calls), !step.parallel().isEmpty()));
+    }
+    return new EndpointPlan(
+        endpoint.name(),
+        spec.cpu().sampler(),
+        spec.errors().value(),
+        spec.waitTime().sampler(),
+        List.copyOf(steps));
+  }
+
+  private CallPlan call(CallSpec call, String path) {
+    Optional<CallPlan> fallback =
+        call.fallback().map(other -> route(declared.resolve(other, path), 1));
+    return resolved(declared.callee(call, path), call, call.probability().value(), fallback);
+  }
+
+  CallPlan route(Endpoint callee, double share) {
+    return resolved(callee, CallSpec.DEFAULT, share, Optional.empty());
+  }
+
+  private CallPlan resolved(
+      Endpoint callee, CallSpec call, double probability, Optional<CallPlan> fallback) {
+    int edge = called.indexOf(callee.service());
+    return new CallPlan(
+        edge,
+        declared.indexOf(callee),
+        callee.toString(),
+        call.times(),
+        probability,
+        call.optional(),
+        fallback,
+        call.timeout().orElse(outgoing.get(edge).settings().timeout()).toNanos());
+  }
+}

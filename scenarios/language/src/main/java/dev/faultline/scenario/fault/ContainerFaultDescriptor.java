@@ -1,0 +1,19 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Orchestration;
+
+/** Describes a kind of fault that is possible only in a system that runs containers. */
+interface ContainerFaultDescriptor<E extends Effect> extends Traits<E> {
+
+  @Override
+  default boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return Orchestration.of(system).isPresent();
+  }
+
+  @Override
+  default String whyNever(String protocol) {
+    return protocol + " runs no containers";
+  }
+}
