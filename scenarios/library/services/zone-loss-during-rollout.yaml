@@ -24,7 +24,6 @@ system:
           db: { connections: 10, timeout: 500ms }
       cache:
         replicas: 3
-        cache: { hitRate: 90% }
       db:
         replicas: 2
         database: { maxConnections: 100, failover: 30s }

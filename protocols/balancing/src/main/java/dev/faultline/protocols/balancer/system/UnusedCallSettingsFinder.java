@@ -4,11 +4,9 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.calls.CallSettings;
-import dev.faultline.protocols.balancer.calls.HedgingPolicy;
-import dev.faultline.protocols.balancer.calls.RetryPolicy;
+import dev.faultline.protocols.balancer.calls.UnusedRetrySettingsFinder;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.values.Durations;
 import dev.faultline.work.QueuePolicy;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -36,38 +34,9 @@ record UnusedCallSettingsFinder(
   }
 
   private Stream<InactiveSetting> all() {
-    boolean repeats =
-        calls.retries().filter(its -> its.attempts() > 1).isPresent()
-            || calls.hedging().filter(its -> its.attempts() > 1).isPresent();
-    String needsRepeats = path + "retries or " + path + "hedging of several attempts";
-    return Stream.of(
-            unless(repeats || calls.budget().isEmpty(), needsRepeats, path + "budget"),
-            unless(repeats || calls.throttle().isEmpty(), needsRepeats, path + "throttle"),
-            unless(repeats, "attempts above 1", path + "hedging.after"),
-            calls.retries().stream().flatMap(this::checkRetries),
-            checkBelowDeadline("attemptTimeout", calls.attemptTimeout()),
-            checkBelowDeadline("hedging.after", calls.hedging().map(HedgingPolicy::after)),
-            checkDeadlines())
-        .flatMap(each -> each);
-  }
-
-  private Stream<InactiveSetting> checkRetries(RetryPolicy retries) {
-    if (retries.attempts() == 1) {
-      return Stream.of("on", "backoff", "jitter", "maxConcurrent", "host")
-          .map(key ->
-              new InactiveSetting(
-                  path + "retries." + key, "attempts above 1; the first attempt counts too"));
-    }
     return Stream.concat(
-        unless(retries.backoff().max().isPositive(), "a backoff above 0s", path + "retries.jitter"),
-        unless(hop.hosts().size() > 1, "several hosts to pick from", path + "retries.host"));
-  }
-
-  private Stream<InactiveSetting> checkBelowDeadline(String setting, Optional<Duration> wait) {
-    return timeLeft.filter(time -> wait.isPresent() && wait.get().compareTo(time) >= 0).stream()
-        .map(time ->
-            new InactiveSetting(
-                path + setting, "a value below the deadline of " + Durations.format(time)));
+        new UnusedRetrySettingsFinder(path, calls, hop.hosts().size() > 1, timeLeft).all(),
+        checkDeadlines());
   }
 
   private Stream<InactiveSetting> checkDeadlines() {

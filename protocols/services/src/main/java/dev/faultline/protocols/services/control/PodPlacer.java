@@ -101,7 +101,7 @@ public final class PodPlacer {
   }
 
   /** A cluster that has regions but no zones has one zone in each region. */
-  static String zoneOf(Locality locality) {
+  public static String zoneOf(Locality locality) {
     return locality.zone().isEmpty() ? locality.region() : locality.zone();
   }
 

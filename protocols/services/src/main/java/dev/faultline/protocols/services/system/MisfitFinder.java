@@ -6,7 +6,10 @@ import dev.faultline.protocols.services.config.ClusterSpec;
 import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.Memory;
 import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.PodSpec;
 import dev.faultline.protocols.services.config.Resources;
+import dev.faultline.protocols.services.config.TopologyKey;
+import dev.faultline.protocols.services.control.PodPlacer;
 import dev.faultline.protocols.services.monitoring.Prometheus;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.plan.ServicePlan;
@@ -20,6 +23,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the settings that do not suit the hosts, the network or the faults of a run. */
 record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
@@ -32,7 +36,10 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
           state.pods(service.index()).stream().filter(pod -> pod.host().isEmpty()).count();
       if (pending > 0) {
         misfits.add(unschedulable(service, pending));
+      } else if (zones() == 1) {
+        addSpreadingOverOneZone(service, misfits);
       }
+      addBytesOfMemory(service, misfits);
       if (run.placement().sites().stream().anyMatch(site -> site.name().equals(service.name()))) {
         misfits.add(new Misfit(path(service), "a failure domain has this name too", true));
       }
@@ -84,8 +91,20 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
               + " and memory "
               + new Memory(resources.memoryRequest())
               + ", which fits no host with "
-              + hosts,
+              + hosts
+              + millicoresHint(new Cpu(resources.cpuRequest())),
           true);
+    }
+    if (service.spec().pod().podAntiAffinity().equals(Optional.of(TopologyKey.ZONE))
+        && service.spec().replicas() > zones()) {
+      return new Misfit(
+          path(service) + ".podAntiAffinity",
+          "it allows one pod in each zone, so at most "
+              + zones()
+              + " of "
+              + service.spec().replicas()
+              + " pods can run; put the hosts in more network.zones, or use kubernetes.io/hostname",
+          pending == service.spec().replicas());
     }
     return new Misfit(
         path(service) + ".replicas",
@@ -98,6 +117,53 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
             + hosts
             + ", given the other pods and the spreading rules; raise system.nodes",
         pending == service.spec().replicas());
+  }
+
+  /** Returns a suffix for the message about an amount that is more likely to be millicores. */
+  static String millicoresHint(Cpu cpu) {
+    return cpu.millicores() >= 50_000 && cpu.millicores() % 1000 == 0
+        ? "; did you mean " + cpu + "m?"
+        : "";
+  }
+
+  private long zones() {
+    return run.nodes().stream()
+        .map(run.placement()::locality)
+        .map(PodPlacer::zoneOf)
+        .distinct()
+        .count();
+  }
+
+  private static void addSpreadingOverOneZone(ServicePlan service, List<Misfit> misfits) {
+    PodSpec pod = service.spec().pod();
+    String advice = "; set network.zones, or use kubernetes.io/hostname";
+    if (pod.podAntiAffinity().equals(Optional.of(TopologyKey.ZONE))) {
+      misfits.add(
+          new Misfit(
+              path(service) + ".podAntiAffinity",
+              "all hosts are in one zone, so no second pod can run, not even in a rollout" + advice,
+              false));
+    }
+    if (pod.topologySpreadConstraints().stream()
+        .anyMatch(each -> each.topologyKey() == TopologyKey.ZONE)) {
+      misfits.add(
+          new Misfit(
+              path(service) + ".topologySpreadConstraints",
+              "all hosts are in one zone, so spreading over zones has no effect" + advice,
+              false));
+    }
+  }
+
+  /** Kubernetes reads {@code 512} as bytes and {@code 512m} as thousandths of a byte. */
+  private static void addBytesOfMemory(ServicePlan service, List<Misfit> misfits) {
+    long bytes = service.spec().pod().resources().memoryRequest();
+    if (bytes > 0 && bytes < 100_000) {
+      misfits.add(
+          new Misfit(
+              path(service) + ".resources",
+              "a pod requests only " + bytes + " B of memory; write mebibytes as in 512Mi",
+              false));
+    }
   }
 
   /**

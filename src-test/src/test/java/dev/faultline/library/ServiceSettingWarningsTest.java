@@ -1,0 +1,118 @@
+package dev.faultline.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioWriter;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The warnings about settings of {@code services} that have no effect, or not the intended one. */
+class ServiceSettingWarningsTest {
+
+  private static final Protocols PROTOCOLS = Protocols.installed();
+
+  private static final String SCENARIO =
+      """
+      system:
+        protocol: services
+        config:
+          services:
+            api: { replicas: 2, endpoints: { get: { calls: [db] } } }
+            db: {}
+      workload: { clients: 1, rate: 5/s, timeout: 2s }
+      """;
+
+  /**
+   * Overrides are separated by semicolons; one that starts with a dot is relative to the config.
+   */
+  private static Scenario load(String yaml, String overrides) {
+    return new ScenarioLoader(PROTOCOLS)
+        .parse(
+            yaml,
+            "test",
+            Pattern.compile("; ")
+                .splitAsStream(overrides)
+                .map(each -> each.startsWith(".") ? "system.config" + each : each)
+                .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          .services.db.cache=true | services.db.cache has no effect: it needs wait or calls in an endpoint of this service
+          .services.api.cache={ hitRate: 0%, ttl: 1s } | services.api.cache.ttl has no effect: it needs a hitRate above 0%
+          .services.db.database={ maxConnections: unlimited, idleTimeout: 1s } | services.db.database.idleTimeout has no effect: it needs a limit on maxConnections
+          .services.db.database.failover=5s | services.db.database.failover has no effect: it needs a standby
+          .services.db={ threads: unlimited, queue: 5 } | services.db.queue has no effect: it needs a limit on threads
+          .services.api.endpoints.put.cpu=2ms; .ingress.routes={ api/get: 100% } | services.api.endpoints.put.cpu has no effect: it needs a route, a call or a probe that leads to api/put
+          .services.log.threads=2; .ingress.routes={ api: 100% } | services.log.threads has no effect: it needs a route, a call or a probe that leads to log
+          .services.db.resources={ requests: { cpu: 1 }, limits: { cpu: 500 } } | services.db.resources.limits.cpu has no effect: it needs a value below the cluster.hostCpu of 4; did you mean 500m?
+          .services.db.resources={ requests: { memory: 1Gi }, limits: { memory: 2Gi } } | services.db.resources.limits.memory has no effect
+          .services.db.resources.requests.memory=512m | services.db.resources: a pod requests only 1 B of memory; write mebibytes as in 512Mi
+          .services.db.strategy={ type: Recreate, rollingUpdate: { maxSurge: 1 } } | services.db.strategy.rollingUpdate.maxSurge has no effect: it needs type: RollingUpdate
+          .services.db.autoscaler={ maxReplicas: 1, busyThreads: 2 } | services.db.autoscaler.busyThreads has no effect: it needs maxReplicas above minReplicas
+          .services.db={ replicas: 0, autoscaler: { maxReplicas: 2, busyThreads: 2 } } | services.db.autoscaler has no effect: it needs replicas above 0
+          .services.db.autoscaler={ maxReplicas: 2, busyThreads: 2, behavior: { scaleDown: { selectPolicy: Disabled, stabilizationWindowSeconds: 9 } } } | services.db.autoscaler.behavior.scaleDown.stabilizationWindowSeconds has no effect: it needs selectPolicy: Max or Min
+          .services.api.topologySpreadConstraints=[{ maxSkew: 1 }] | services.api.topologySpreadConstraints: all hosts are in one zone, so spreading over zones has no effect; set network.zones
+          .services.db.podAntiAffinity=topology.kubernetes.io/zone | services.db.podAntiAffinity: all hosts are in one zone, so no second pod can run
+          .services.api.podAntiAffinity=topology.kubernetes.io/zone | services.api.podAntiAffinity: it allows one pod in each zone, so at most 1 of 2 pods can run
+          .services.api.resources.requests.cpu=3; system.nodes=1 | services.api.replicas: 1 of 2 pods fit on none of the 1 hosts
+          .services.api.endpoints.get.cpu=5m | services.api.endpoints.get.cpu: each request takes 5 minutes of CPU time
+          .services.api.edges.db.budget=true | services.api.edges.db.budget has no effect: it needs retries or hedging of several attempts
+          .services.api.edges.db.retries={ attempts: 1, jitter: none } | services.api.edges.db.retries.jitter has no effect: it needs attempts above 1
+          .services.api.edges.db={ timeout: 1s, attemptTimeout: 1s } | services.api.edges.db.attemptTimeout has no effect: it needs a value below the deadline of 1s
+          .services.api.edges.db.timeout=1s; .services.api.endpoints.get.calls=[{ call: db, timeout: 2s }] | services.api.edges.db.timeout has no effect: it needs a call without a timeout of its own
+          .services.api.edges.db.policy=p2c; .services.db.database=true | services.api.edges.db.policy has no effect: it needs several pods to pick from
+          .services.api.edges.db.deadlineMargin=5ms | services.api.edges.db.deadlineMargin has no effect: it needs propagateDeadline: true
+          .ingress.edges.api.timeout=5s | ingress.edges.api.timeout has no effect: it needs a value below the workload.timeout of 2s
+          .ingress.edges.api.hedging.after=3s | ingress.edges.api.hedging.after has no effect: it needs a value below the deadline of 2s
+          .monitoring.slo=90% | monitoring.slo: with so low an objective, even a total outage cannot fire slo/FastBurn
+          .monitoring.alerts.A.window=1m | monitoring.alerts.A.window: a window shorter than two scrape intervals
+          .monitoring.alerts.A={ metric: targets-down, window: 9m } | monitoring.alerts.A.window has no effect: it needs metric: error-ratio or slow-ratio
+          .monitoring={ scrape_interval: 5s, alerts: { A: { metric: unavailable-replicas, service: db } } } | monitoring.scrape_interval has no effect: it needs an slo
+          system.serviceTime=1ms | services: system.serviceTime delays only the kubelets
+          faults=[{ at: 1s, rollout: { target: db, neverReady: true } }] | services.db: it has no readinessProbe, so neverReady has no effect
+          """)
+  void oneWarningSaysWhatIsNeeded(String overrides, String warning) {
+    assertThat(SettingWarningsTest.warnings(load(SCENARIO, overrides)))
+        .singleElement()
+        .asString()
+        .startsWith(warning);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ".services.db={ cache: true, endpoints: { get: { wait: 5ms } } }",
+        ".services.api.topologySpreadConstraints=[{ maxSkew: 1 }]; network.zones=[a, b]",
+        ".services.api.podAntiAffinity=topology.kubernetes.io/zone; network.zones=[a, b]",
+        ".services.api.endpoints.ping.cpu=2ms; .services.api.livenessProbe.endpoint=ping",
+        ".services.api.edges.db={ timeout: 1s, attemptTimeout: 1s }; .services.api.endpoints.get.calls=[db, { call: db, timeout: 2s }]",
+        ".monitoring.slo=99%"
+      })
+  void aSettingThatAppliesGetsNone(String overrides) {
+    assertThat(SettingWarningsTest.warnings(load(SCENARIO, overrides))).isEmpty();
+  }
+
+  @Test
+  void theDefaultsInAFileThatListsEveryKeyGetNone() {
+    Scenario scenario =
+        load(SCENARIO, ".services.db.database=true; .services.api.edges.db.timeout=1s");
+    String effective = new ScenarioWriter(PROTOCOLS).print(scenario, Optional.empty());
+
+    assertThat(effective).contains("deadlineMargin", "failover");
+    assertThat(SettingWarningsTest.warnings(load(effective, "seed=1"))).isEmpty();
+    assertThat(SettingWarningsTest.warnings(load(effective, ".services.db.database.failover=9s")))
+        .hasSize(1);
+  }
+}
