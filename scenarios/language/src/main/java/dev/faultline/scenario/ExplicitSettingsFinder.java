@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
@@ -25,13 +26,15 @@ record ExplicitSettingsFinder(RenamedKeys renamed) {
    * Returns the paths of the values that the user chose. In a file that lists every key, as
    * Faultline writes it, those are the values that differ from the defaults.
    */
-  List<String> chosenIn(Tree config, Tree defaults) {
-    Map<String, String> written = values(config);
-    Map<String, String> usual = values(defaults);
-    if (sections(config).containsAll(sections(defaults))) {
-      written.entrySet().removeAll(usual.entrySet());
+  <C extends Record> List<String> chosenIn(Tree config, C read, C defaults, RecordForm<C> form) {
+    Tree usual = form.write(defaults);
+    if (!sections(config).containsAll(sections(usual))) {
+      return in(config);
     }
-    return List.copyOf(written.keySet());
+    Map<String, String> chosen =
+        values(ConfigAbbreviator.differences((Mapping) form.write(read), read, defaults));
+    chosen.entrySet().removeAll(values(usual).entrySet());
+    return List.copyOf(chosen.keySet());
   }
 
   private List<String> sections(Tree tree) {

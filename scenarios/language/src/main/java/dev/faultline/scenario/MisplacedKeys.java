@@ -2,7 +2,6 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.RecordForm;
-import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
 import dev.faultline.scenario.tree.InputException;
@@ -23,10 +22,13 @@ final class MisplacedKeys {
   /** Limits the search of nested sections, because a section can contain its own type. */
   private static final int MAX_DEPTH = 4;
 
+  /** Stands in a path prefix for a name that the user chooses, such as that of a service. */
+  private static final String ANY_NAME = "NAME.";
+
   /** The keys of each section, by path prefix. */
   private final SequencedMap<String, List<String>> sections = new LinkedHashMap<>();
 
-  private final Map<String, RenamedKeys> renamed = new TreeMap<>();
+  private final Map<String, RecordForm<?>> records = new TreeMap<>();
 
   private MisplacedKeys(Optional<Record> config, Forms forms) {
     add("", forms.record(Scenario.class), MAX_DEPTH);
@@ -39,43 +41,58 @@ final class MisplacedKeys {
 
   private void add(String section, RecordForm<?> form, int depth) {
     sections.put(section, form.names());
-    renamed.put(section, form.renamed());
+    records.put(section, form);
     if (depth < MAX_DEPTH) {
       for (String key : form.names()) {
-        form.section(key).ifPresent(inner -> add(section + key + ".", inner, depth + 1));
+        String prefix = section + key + ".";
+        form.nested(key).ifPresent(inner -> add(prefix, inner, depth + 1));
+        form.named(key).ifPresent(inner -> add(prefix + ANY_NAME, inner, depth + 1));
       }
     }
   }
 
   /** Throws an {@link InputException} at the first misplaced key. */
   static void refuse(Value root, Protocols protocols, Forms forms) {
+    if (root.get("apiVersion").isPresent() && root.get("kind").isPresent()) {
+      throw root.error(
+          "expected a scenario, got a Kubernetes manifest; convert it with faultline import kubernetes");
+    }
     Optional<Record> config =
         ProtocolOverrideAdapter.protocol(root.tree(), protocols)
             .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()));
-    new MisplacedKeys(config, forms).check("", root.tree());
+    new MisplacedKeys(config, forms).check("", "", root.tree());
   }
 
-  private void check(String section, Tree tree) {
-    List<String> known = sections.get(section);
-    if (known == null || !(tree instanceof Tree.Mapping mapping)) {
+  /** Checks a mapping; {@code path} is its {@code section} with the user's names filled in. */
+  private void check(String section, String path, Tree tree) {
+    if (!(tree instanceof Tree.Mapping mapping)) {
       return;
     }
+    List<String> known = sections.get(section);
     for (Tree.Entry entry : mapping.entries()) {
-      if (known.contains(current(section, entry.key()))) {
-        check(section + entry.key() + ".", entry.value());
-      } else {
-        advice(section, entry.key(), known)
+      String key = entry.key();
+      if (sections.containsKey(section + ANY_NAME)) {
+        check(section + ANY_NAME, path + key + ".", entry.value());
+      } else if (known != null && known.contains(current(section, key))) {
+        check(section + key + ".", path + key + ".", entry.value());
+      } else if (known != null && !hasHint(section, key)) {
+        advice(section, key, known)
+            .map(advice -> advice.replace(" " + section, " " + path))
             .ifPresent(advice -> {
-              throw new InputException(
-                  entry.place(), section + entry.key() + ": unknown key" + advice);
+              throw new InputException(entry.place(), path + key + ": unknown key" + advice);
             });
       }
     }
   }
 
+  private boolean hasHint(String section, String key) {
+    RecordForm<?> form = records.get(section);
+    return form != null && form.hint(key).isPresent();
+  }
+
   private String current(String section, String key) {
-    RenamedKeys keys = renamed.get(section);
-    return keys == null ? key : keys.current(key);
+    RecordForm<?> form = records.get(section);
+    return form == null ? key : form.renamed().current(key);
   }
 
   private Optional<String> advice(String section, String key, List<String> known) {

@@ -1,6 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
@@ -8,7 +7,6 @@ import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Sequence;
 import dev.faultline.simulation.Protocol;
-import dev.faultline.values.RecordShape;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -133,7 +131,8 @@ final class ScenarioAbbreviator {
     if (entry.key().equals("config") && entry.value() instanceof Mapping config) {
       return unlessEmpty(
           entry.key(),
-          settings(config, scenario.system().config(), scaledDefaults().system().config()));
+          ConfigAbbreviator.differences(
+              config, scenario.system().config(), scaledDefaults().system().config()));
     }
     if (SECTIONS.contains(entry.key())
         && entry.value() instanceof Mapping section
@@ -145,31 +144,6 @@ final class ScenarioAbbreviator {
 
   private static Optional<Entry> unlessEmpty(String key, Mapping value) {
     return value.entries().isEmpty() ? Optional.empty() : Optional.of(Tree.entry(key, value));
-  }
-
-  /** Returns the settings that differ from their defaults, including those in nested sections. */
-  private static Mapping settings(Mapping written, Record present, Record usual) {
-    RecordShape shape = RecordShape.of(present.getClass());
-    List<Entry> entries = new ArrayList<>();
-    for (int i : shape.differing(present, usual)) {
-      String key = RenamedKeys.of(present.getClass()).current(shape.key(i));
-      written
-          .find(key)
-          .map(Entry::value)
-          .map(full ->
-              shape
-                  .inSection(present, usual, i, (inner, defaults) -> nested(full, inner, defaults))
-                  .orElse(full))
-          .ifPresent(brief -> entries.add(Tree.entry(key, brief)));
-    }
-    return Tree.mapping(entries);
-  }
-
-  private static Tree nested(Tree written, Record present, Record usual) {
-    if (!(written instanceof Mapping keys)) {
-      return written;
-    }
-    return present.equals(usual) ? Tree.truth(true) : settings(keys, present, usual);
   }
 
   private Mapping section(String name, Mapping section, Mapping plain) {

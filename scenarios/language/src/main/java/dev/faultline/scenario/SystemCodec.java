@@ -69,12 +69,11 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     RecordForm<C> form = config(defaults, members);
     Optional<Tree> written = keys.get("config").map(Value::tree);
     ExplicitSettingsFinder settings = new ExplicitSettingsFinder(form.renamed());
+    C read = keys.read("config", form).orElse(defaults);
     C config =
-        protocol.adaptDefaults(
-            keys.read("config", form).orElse(defaults),
-            Set.copyOf(written.map(settings::in).orElse(List.of())));
+        protocol.adaptDefaults(read, Set.copyOf(written.map(settings::in).orElse(List.of())));
     List<String> stated =
-        written.map(tree -> settings.chosenIn(tree, form.write(defaults))).orElse(List.of());
+        written.map(tree -> settings.chosenIn(tree, read, defaults, form)).orElse(List.of());
     SystemSection system =
         new SystemSection(
             protocol.name(),

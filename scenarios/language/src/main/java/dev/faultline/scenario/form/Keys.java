@@ -6,6 +6,7 @@ import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A YAML mapping that has been checked for unknown keys. */
 public final class Keys {
@@ -25,15 +26,27 @@ public final class Keys {
    * @throws InputException when the value is not a mapping, or a key is unknown
    */
   public static Keys of(Value mapping, Collection<String> known, Form<?> form) {
+    return of(mapping, known, form, key -> Optional.empty());
+  }
 
+  /** Like {@link #of(Value, Collection, Form)}, with special advice for some unknown keys. */
+  static Keys of(
+      Value mapping,
+      Collection<String> known,
+      Form<?> form,
+      Function<String, Optional<String>> hints) {
     if (!(mapping.tree() instanceof Mapping tree)) {
       throw mapping.expected(form.what());
     }
     for (Entry entry : tree.entries()) {
       if (!known.contains(entry.key())) {
+        String advice =
+            hints
+                .apply(entry.key())
+                .map(hint -> "; " + hint)
+                .orElseGet(() -> advice(entry.key(), known));
         throw new InputException(
-            entry.place(),
-            mapping.child(entry.key()) + ": unknown key" + advice(entry.key(), known));
+            entry.place(), mapping.child(entry.key()) + ": unknown key" + advice);
       }
     }
     return new Keys(mapping);

@@ -4,10 +4,15 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.values.Share;
 import java.util.List;
+import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a share: a percentage, or a number from 0 to 1. */
 record PercentageCodec() implements Form<Share> {
+
+  private static final Pattern PERCENT_WITHOUT_SIGN =
+      Pattern.compile("100|[1-9][0-9]?([.][0-9]+)?");
+
   @Override
   public String what() {
     return "a share such as 0.1% or 0.001";
@@ -16,7 +21,9 @@ record PercentageCodec() implements Form<Share> {
   @Override
   public Share read(Value value) {
     String text = value.scalar(this, Kind.TEXT, Kind.NUMBER);
-    return value.checked(() -> Share.parse(text));
+    String hint =
+        PERCENT_WITHOUT_SIGN.matcher(text).matches() ? "; did you mean " + text + "%?" : "";
+    return value.checked(() -> Share.parse(text), problem -> problem + hint);
   }
 
   @Override

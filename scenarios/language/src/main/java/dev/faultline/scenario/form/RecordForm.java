@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.RecordShape;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -87,7 +89,18 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   /** Checks a mapping for unknown keys, and gives renamed keys their current names. */
   public Keys keys(Value value) {
-    return Keys.of(renamed.normalize(value), names(), this);
+    return Keys.of(renamed.normalize(value), names(), this, this::hint);
+  }
+
+  /** Returns the {@link KeyHint} of this record, or of an inlined one, for an unknown key. */
+  public Optional<String> hint(String key) {
+    return shape.components().stream()
+        .map(RecordComponent::getDeclaringRecord)
+        .distinct()
+        .flatMap(declaring -> Stream.of(declaring.getAnnotationsByType(KeyHint.class)))
+        .filter(hint -> List.of(hint.keys()).contains(key))
+        .map(KeyHint::advice)
+        .findFirst();
   }
 
   @Override
@@ -150,6 +163,20 @@ public final class RecordForm<R extends Record> implements Form<R> {
     RecordComponent component = component(key);
     return isSection(component)
         ? Optional.of((RecordForm<?>) forms.of(valueType(component)))
+        : Optional.empty();
+  }
+
+  /** Returns the codec of a key that is written as a record's keys, whether a section or not. */
+  public Optional<RecordForm<?>> nested(String key) {
+    Form<?> form = form(key);
+    return form instanceof RecordForm<?> inner ? Optional.of(inner) : section(key);
+  }
+
+  /** Returns the codec of the entries of a key that maps the user's names to records. */
+  public Optional<RecordForm<?>> named(String key) {
+    Form<?> form = form(key);
+    return form instanceof NamedValuesCodec<?>(RecordForm<?> entry)
+        ? Optional.of(entry)
         : Optional.empty();
   }
 

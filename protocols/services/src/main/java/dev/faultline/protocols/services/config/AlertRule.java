@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
@@ -10,6 +11,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** An alerting rule with a threshold. */
+@KeyHint(
+    keys = "expr",
+    advice =
+        "there is no PromQL: write a metric and a threshold, as in { metric: error-ratio, above: 1% }")
+@KeyHint(keys = "threshold", advice = "write above: 1%")
+@KeyHint(
+    keys = {"labels", "annotations"},
+    advice = "omit it; the only label is the key severity: page or ticket")
 public record AlertRule(
     @About(
             "error-ratio: failed requests; slow-ratio: successful requests slower than slowerThan; targets-down: failed scrapes; unavailable-replicas: replicas that are not ready.")

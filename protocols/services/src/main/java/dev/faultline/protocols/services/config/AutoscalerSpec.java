@@ -1,10 +1,25 @@
 package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.Require;
 import java.util.Optional;
 
 /** A horizontal pod autoscaler. With two metrics, the higher recommendation applies. */
+@KeyHint(
+    keys = {
+      "metrics",
+      "averageUtilization",
+      "targetCPUUtilizationPercentage",
+      "targetCPU",
+      "cpu",
+      "target"
+    },
+    advice = "write the target in percent of the CPU request, as cpuUtilization: 70")
+@KeyHint(
+    keys = "averageValue",
+    advice = "write the target for the busy threads of a pod, as busyThreads: 10")
+@KeyHint(keys = "scaleTargetRef", advice = "omit it: an autoscaler scales its own service")
 public record AutoscalerSpec(
     @About("The lowest number of replicas; 1 if omitted.") Optional<Integer> minReplicas,
     @About("The highest number of replicas.") int maxReplicas,

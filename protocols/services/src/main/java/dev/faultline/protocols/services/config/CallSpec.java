@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import dev.faultline.values.Shorthand;
@@ -10,6 +11,18 @@ import java.util.Optional;
 
 /** A call to an endpoint. */
 @Shorthand("call")
+@KeyHint(
+    keys = {
+      "retries",
+      "attemptTimeout",
+      "hedging",
+      "budget",
+      "throttle",
+      "breaker",
+      "connections",
+      "policy"
+    },
+    advice = "set it for all calls to the callee, under this service's edges.NAME")
 public record CallSpec(
     @About("The endpoint: service/endpoint, or a service that has only one.")
         Optional<EndpointRef> call,

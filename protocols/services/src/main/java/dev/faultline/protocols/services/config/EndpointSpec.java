@@ -3,12 +3,20 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
 import java.util.List;
 
 /** What a request to an endpoint does, in the order of these components. */
+@KeyHint(
+    keys = {"latency", "duration", "time", "delay"},
+    advice = "write the CPU time of a request as cpu: 5ms, and its further time as wait: 20ms")
+@KeyHint(keys = "errorRate", advice = "write errors: 1%")
+@KeyHint(
+    keys = {"timeout", "retries"},
+    advice = "set it in the caller, under edges.NAME for this service")
 public record EndpointSpec(
     @About("The CPU time of a request.") Distribution cpu,
     @About("The share of requests that fail after their CPU work.") Share errors,

@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.Require;
 import java.util.Collections;
 import java.util.Map;
@@ -11,6 +12,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** One service: what its application does, and the Kubernetes Deployment that runs it. */
+@KeyHint(
+    keys = {"hpa", "autoscaling", "horizontalPodAutoscaler"},
+    advice = "write autoscaler: { maxReplicas: 10, cpuUtilization: 70 }")
+@KeyHint(
+    keys = {"pdb", "podDisruptionBudget"},
+    advice = "write disruptionBudget: { minAvailable: 1 }")
+@KeyHint(
+    keys = {"dependsOn", "depends_on", "dependencies"},
+    advice = "write the calls of an endpoint, as in endpoints: { get: { calls: [db] } }")
 public record ServiceSpec(
     @About("The number of pods; with an autoscaler, at the start. 0 to 10000.") int replicas,
     @About("What the service can be asked to do, by name.")

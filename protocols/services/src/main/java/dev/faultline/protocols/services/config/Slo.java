@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.KeyHint;
 import dev.faultline.values.Share;
 import dev.faultline.values.Shorthand;
 import java.time.Duration;
@@ -10,6 +11,12 @@ import java.util.Optional;
 
 /** A service level objective on the share of good requests. */
 @Shorthand("objective")
+@KeyHint(
+    keys = {"target", "availability"},
+    advice = "write objective: 99.9%")
+@KeyHint(
+    keys = {"window", "period"},
+    advice = "omit it: the burn-rate alerts assume 30 days")
 public record Slo(
     @About("The share of requests that must be good; below 100%.") Share objective,
     @About("Where the requests are counted: ingress, or the pods of a service.") String service,

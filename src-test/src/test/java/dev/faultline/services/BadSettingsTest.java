@@ -1,0 +1,97 @@
+package dev.faultline.services;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.scenario.ScenarioException;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Settings that are pasted from other tools, or lack a unit, get one line that names the fix. */
+class BadSettingsTest {
+
+  private static final String SCENARIO =
+      """
+      system:
+        protocol: services
+        config:
+          services:
+            db: {}
+            api: { %s }
+          %s
+      """;
+
+  private static void assertRefused(String ofApi, String ofConfig, String place, String message) {
+    assertThatThrownBy(
+            () -> ObservedRun.scenario(String.format(Locale.ROOT, SCENARIO, ofApi, ofConfig)))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageStartingWith(place)
+        .hasMessageContaining(message)
+        .message()
+        .doesNotContain("\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          readinessProbe: { httpGet: { path: /healthz } } | readinessProbe.httpGet: unknown key; omit it: a serving process passes the probe, unless endpoint names
+          livenessProbe: { tcpSocket: { port: 80 } }      | livenessProbe.tcpSocket: unknown key; omit it
+          startupProbe: { exec: { command: [ls] } }       | startupProbe.exec: unknown key; omit it
+          lifecycle: { preStop: {} }                      | lifecycle: unknown key; write the sleep of the preStop hook as preStop: 5s
+          containers: [{ name: api }]                     | or convert the manifest with faultline import kubernetes
+          hpa: {}                                         | hpa: unknown key; write autoscaler: { maxReplicas: 10, cpuUtilization: 70 }
+          autoscaler: { averageUtilization: 70 }          | as cpuUtilization: 70
+          topologySpreadConstraints: [{ labelSelector: {} }] | [0].labelSelector: unknown key; omit it
+          minAvailable: 1                                 | unknown key here, it belongs at system.config.services.api.disruptionBudget.minAvailable
+          strategy: { maxSurge: 1 }                       | it belongs at system.config.services.api.strategy.rollingUpdate.maxSurge
+          calls: [db]                                     | it belongs at system.config.services.api.endpoints.NAME.calls
+          endpoints: { get: { replicas: 2 } }             | it belongs at system.config.services.NAME.replicas
+          endpoints: { get: { calls: [{ call: db, retries: 3 }] } } | under this service's edges.NAME
+          endpoints: { get: { cpu: 500 } }                | get.cpu: expected a duration with a unit such as 150ms
+          resources: { requests: { cpu: 500 } }           | fits no host with cluster.hostCpu 4 and hostMemory 16Gi; did you mean 500m?
+          cache: { hitRate: 90 }                          | did you mean 90%?
+          endpoints: { get: { calls: [db/query] } }       | calls[0]: db declares no endpoints, got 'query'; call db, or declare the endpoint under services.db.endpoints
+          readinessProbe: { endpoint: /healthz }          | api declares no endpoints, got '/healthz'; omit this key
+          endpoints: { get: { calls: [api/got] } }        | expected api/get, got 'api/got'; did you mean 'api/get'?
+          endpoints: { get: { calls: [api] } }            | unbounded recursion: api/get → api/get
+          edges: { db: { timeout: 1s } }                  | edges.db: api never calls db; add it to the calls of an endpoint
+          """)
+  void inAService(String settings, String message) {
+    assertRefused(settings, "", "test:6:", message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          monitoring: { slo: 99.9 }                   | got 9990%; did you mean 99.9%?
+          monitoring: { slo: { target: 99.9% } }      | slo.target: unknown key; write objective: 99.9%
+          monitoring: { alerts: { A: { expr: up } } } | A.expr: unknown key; there is no PromQL
+          ingress: { retries: true }                  | it belongs at system.config.ingress.edges.NAME.retries
+          ingress: { edges: { db: { retries: true, hedging: true } } } | ingress.edges.db.hedging: expected either retries or hedging
+          cluster: { nodes: 5 }                       | write the number of hosts as system.nodes
+          """)
+  void besideTheServices(String settings, String message) {
+    assertRefused("", settings, "test:7:", message);
+  }
+
+  @Test
+  void aManifestIsNoScenario() {
+    assertThatThrownBy(() -> ObservedRun.scenario("{ apiVersion: apps/v1, kind: Deployment }"))
+        .hasMessage(
+            "test:1:1: expected a scenario, got a Kubernetes manifest; convert it with faultline import kubernetes");
+  }
+
+  @Test
+  void aServiceCannotHaveTheNameOfAPod() {
+    assertThatThrownBy(() ->
+            ObservedRun.scenario(
+                "system: { protocol: services, config: { services: { db: {}, db-2: {} } } }"))
+        .hasMessageEndingWith("services.db-2: a pod of db has this name; choose another");
+  }
+}
