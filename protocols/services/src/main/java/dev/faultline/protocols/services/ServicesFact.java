@@ -75,12 +75,20 @@ public sealed interface ServicesFact extends Fact {
    * A step of a rolling update, as the API server counts it.
    *
    * @param pods the pods that are not being deleted, after the step
-   * @param ready the pods that its controller may have seen as ready, after the step
+   * @param ready those of them that are ready
    * @param created the pods that the step created
    * @param terminatedReady the ready pods that it terminated
+   * @param lostUnseen the pods that have stopped being ready since the state on which the
+   *     controller based the step
    */
   record RolloutStepped(
-      NodeId service, int replicas, int pods, int ready, int created, int terminatedReady)
+      NodeId service,
+      int replicas,
+      int pods,
+      int ready,
+      int created,
+      int terminatedReady,
+      int lostUnseen)
       implements ServicesFact {
     @Override
     public String inWords() {

@@ -90,6 +90,9 @@ public sealed interface ServicesMessage {
   /** A kubelet's heartbeat, which the API server passes on to the node lifecycle controller. */
   record RenewLease(NodeId host) implements ServicesMessage {}
 
+  /** Asks the API server to mark a host as not ready, and to delete its pods. */
+  record ShuttingDown(NodeId host) implements ServicesMessage {}
+
   /** A metric that an autoscaler reads. */
   enum PodMetric {
     MILLICORES,

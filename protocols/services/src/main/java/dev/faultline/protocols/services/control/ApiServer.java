@@ -14,12 +14,13 @@ import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Evict;
 import dev.faultline.protocols.services.ServicesMessage.RenewLease;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
+import dev.faultline.protocols.services.ServicesMessage.ShuttingDown;
 import dev.faultline.protocols.services.ServicesMessage.Watch;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.ServicesMessage.Write;
 import dev.faultline.protocols.services.ServicesRules;
+import dev.faultline.protocols.services.config.DisruptionBudget;
 import dev.faultline.protocols.services.plan.Plan;
-import dev.faultline.protocols.services.plan.ServicePlan;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialState;
 import dev.faultline.values.NodeId;
@@ -58,8 +59,9 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
    * One version of an object. Each gets a revision of its own.
    *
    * @param routingRevision when a pod's place among the endpoints last changed
+   * @param healthyUntil the latest revision that changed a pod which was healthy before it
    */
-  record Stored(long revision, long routingRevision, ApiObject object) {}
+  record Stored(long revision, long routingRevision, long healthyUntil, ApiObject object) {}
 
   private static final class Watcher {
     private final Scope scope;
@@ -87,7 +89,7 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
     this.state = new ClusterState(initial.objects());
     this.reporter = new ChangeReporter(context, plan, state);
     this.flush = context.timer("watch", this::flush);
-    initial.objects().forEach(object -> objects.put(object.name(), new Stored(0, 0, object)));
+    initial.objects().forEach(object -> objects.put(object.name(), new Stored(0, 0, 0, object)));
   }
 
   @Override
@@ -101,6 +103,7 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
       case Watch watch -> onWatch(from, watch);
       case Write write -> onWrite(write);
       case Evict evict -> onEvict(evict.pod());
+      case ShuttingDown(NodeId host) -> onShuttingDown(host);
       case RenewLease lease -> context.send(Components.CONTROLLER_MANAGER, lease);
       default -> {} // No other message is sent to the API server.
     }
@@ -126,37 +129,58 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
       }
     }
     if (write.objects().getFirst() instanceof ServiceDeployment next) {
-      reporter.reportRolloutStep(next, write.objects(), changedPods(write.observed()));
+      reporter.reportRolloutStep(
+          next, write.objects(), () -> podsLostAfter(write.observed(), next.service()));
     }
     store(write.objects());
   }
 
-  private List<Pod> changedPods(long after) {
-    return byRevision.tailMap(after, false).values().stream()
-        .map(Stored::object)
-        .filter(Pod.class::isInstance)
-        .map(Pod.class::cast)
-        .toList();
+  /** Counts the pods of a service that were healthy at or after a revision, but are not now. */
+  private int podsLostAfter(long observed, int service) {
+    return (int)
+        byRevision.tailMap(observed, false).values().stream()
+            .filter(stored -> stored.healthyUntil() > observed)
+            .filter(stored ->
+                stored.object() instanceof Pod pod && pod.service() == service && !pod.isHealthy())
+            .count();
+  }
+
+  private void onEvict(NodeId name) {
+    Stored stored = objects.get(name);
+    if (stored != null && stored.object() instanceof Pod pod && pod.isActive() && mayEvict(pod)) {
+      store(List.of(pod.terminating()));
+      if (pod.isHealthy()) {
+        ServiceDeployment deployment = state.deployment(pod.service());
+        int ready = state.healthyPods(pod.service());
+        context.report(
+            new ServicesFact.PodEvicted(name, deployment.name(), deployment.replicas(), ready));
+      }
+    }
   }
 
   /** The Eviction API, with the default {@code unhealthyPodEvictionPolicy}, IfHealthyBudget. */
-  private void onEvict(NodeId name) {
-    Stored stored = objects.get(name);
-    if (stored == null || !(stored.object() instanceof Pod pod && pod.isActive())) {
-      return;
+  private boolean mayEvict(Pod pod) {
+    Optional<DisruptionBudget> budget = plan.service(pod.service()).spec().disruptionBudget();
+    if (budget.isEmpty() || !pod.status().isRunning()) {
+      return true;
     }
-    ServicePlan service = plan.service(pod.service());
-    int replicas = state.deployment(pod.service()).replicas();
-    int desired =
-        service.spec().disruptionBudget().map(budget -> budget.desiredHealthy(replicas)).orElse(0);
-    long counted = state.pods(pod.service()).stream().filter(rules::countsForBudget).count();
-    if (!pod.status().isRunning() || counted - (pod.isHealthy() ? 1 : 0) >= desired) {
-      store(List.of(pod.terminating()));
-      if (pod.isHealthy()) {
-        int ready = state.healthyPods(pod.service());
-        context.report(new ServicesFact.PodEvicted(name, service.id(), replicas, ready));
-      }
+    int desired = budget.get().desiredHealthy(state.deployment(pod.service()).replicas());
+    long healthy = state.pods(pod.service()).stream().filter(rules::countsForBudget).count();
+    return healthy > desired || (!pod.isHealthy() && healthy == desired && desired > 0);
+  }
+
+  /** The host is not ready before its pods are replaced, so it does not get the replacements. */
+  private void onShuttingDown(NodeId name) {
+    HostState host = state.host(name);
+    List<ApiObject> changes = new ArrayList<>();
+    if (host.isReady()) {
+      changes.add(new HostState(name, false, host.isCordoned()));
     }
+    state
+        .pods()
+        .filter(pod -> pod.isActive() && pod.isOn(name))
+        .forEach(pod -> changes.add(pod.terminating()));
+    store(changes);
   }
 
   private void store(List<ApiObject> changed) {
@@ -166,7 +190,12 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
       boolean reroutes =
           routing(object) != before.map(old -> routing(old.object())).orElse(Routing.NONE);
       long routingRevision = reroutes ? next : before.map(Stored::routingRevision).orElse(0L);
-      log.append(new Stored(next, routingRevision, object));
+      long healthyUntil =
+          before
+              .map(old ->
+                  old.object() instanceof Pod pod && pod.isHealthy() ? next : old.healthyUntil())
+              .orElse(0L);
+      log.append(new Stored(next, routingRevision, healthyUntil, object));
       before.ifPresent(old -> reporter.reportChange(old.object(), object, next));
     }
     reporter.reportReplicas(changed.stream().flatMapToInt(ApiServer::serviceOf).distinct());

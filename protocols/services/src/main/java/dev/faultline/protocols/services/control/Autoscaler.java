@@ -28,6 +28,7 @@ final class Autoscaler {
   private final AutoscalerSpec spec;
   private final PodMetrics metrics;
   private @Nullable ScalingLimiter limiter;
+  private long requestedNanos;
 
   Autoscaler(ControlLoop loop, ServicePlan service, PodMetrics metrics) {
     this.loop = loop;
@@ -50,13 +51,14 @@ final class Autoscaler {
     ScalingLimiter limits =
         Objects.requireNonNullElseGet(limiter, () -> new ScalingLimiter(spec, current, now));
     limiter = limits;
+    limits.observe(current, requestedNanos);
     int desired = Math.clamp(current, spec.lowestReplicas(), spec.maxReplicas());
     OptionalInt recommended = desired == current ? recommend(current) : OptionalInt.empty();
     if (recommended.isPresent()) {
       desired = limits.normalize(current, recommended.getAsInt(), now);
     }
     if (desired != current) {
-      limits.scaled(desired - current, now);
+      requestedNanos = now;
       loop.watch().write(List.of(deployment.scaledTo(desired)));
     }
   }

@@ -12,9 +12,8 @@ import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.values.NodeId;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SequencedSet;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /** Reports the changes that the API server stores as facts. */
@@ -77,20 +76,14 @@ final class ChangeReporter {
    * Reports a write of the Deployment controller that is about to be stored, if it moves replicas
    * between the versions of a rollout.
    *
-   * @param unseen the pods that have changed since the controller's view. Those that have run count
-   *     as ready, because the controller may have seen them so
+   * @param lostUnseen counts the pods that the controller may wrongly believe to be ready
    */
-  void reportRolloutStep(ServiceDeployment next, List<ApiObject> written, List<Pod> unseen) {
+  void reportRolloutStep(ServiceDeployment next, List<ApiObject> written, IntSupplier lostUnseen) {
     int service = next.service();
     DeploymentStatus before = state.deployment(service).status();
     if (next.isComplete() || before.scaledFor() != next.replicas() || written.size() == 1) {
       return;
     }
-    SequencedSet<NodeId> ready = new LinkedHashSet<>();
-    state.pods(service).stream().filter(Pod::isHealthy).forEach(pod -> ready.add(pod.name()));
-    unseen.stream()
-        .filter(pod -> pod.service() == service && pod.status().isRunning())
-        .forEach(pod -> ready.add(pod.name()));
     int pods = (int) state.pods(service).stream().filter(Pod::isActive).count();
     int created = 0;
     int terminatedReady = 0;
@@ -98,12 +91,19 @@ final class ChangeReporter {
       if (object instanceof Pod pod) {
         pods += pod.isActive() ? 1 : -1;
         created += pod.isActive() ? 1 : 0;
-        terminatedReady += ready.remove(pod.name()) ? 1 : 0;
+        terminatedReady +=
+            state.pod(service, pod.name()).filter(Pod::isHealthy).isPresent() ? 1 : 0;
       }
     }
     context.report(
         new ServicesFact.RolloutStepped(
-            next.name(), next.replicas(), pods, ready.size(), created, terminatedReady));
+            next.name(),
+            next.replicas(),
+            pods,
+            state.healthyPods(service) - terminatedReady,
+            created,
+            terminatedReady,
+            lostUnseen.getAsInt()));
   }
 
   void reportReplicas(IntStream services) {

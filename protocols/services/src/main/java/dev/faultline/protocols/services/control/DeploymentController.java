@@ -45,12 +45,13 @@ final class DeploymentController {
   /** The state of each rollout when it was last reconciled; never iterated. */
   private final Map<Integer, Progress> progress = new HashMap<>();
 
-  private record Progress(int revision, long updated, long old, long ready) {
+  private record Progress(int revision, long updated, long old, long ready, long available) {
     boolean isBeyond(Progress before) {
       return revision != before.revision
           || updated > before.updated
           || old < before.old
-          || ready > before.ready;
+          || ready > before.ready
+          || available > before.available;
     }
   }
 
@@ -196,7 +197,8 @@ final class DeploymentController {
             deployment.template().revision(),
             updated,
             active.size() - updated,
-            loop.state().healthyPods(service.index()));
+            loop.state().healthyPods(service.index()),
+            active.stream().filter(pod -> isAvailable(service, pod)).count());
     Progress before = progress.put(service.index(), now);
     if (before == null || now.isBeyond(before)) {
       progressDeadlines.set(

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.services.control;
 
 import dev.faultline.protocols.services.ApiObject.Pod;
+import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.PeriodicTimer;
 import dev.faultline.protocols.services.ServicesMessage.Ping;
 import dev.faultline.protocols.services.plan.ServicePlan;
@@ -15,8 +16,8 @@ import java.util.Optional;
 
 /**
  * Keeps one pod of a database the primary, as an operator or a managed service does. It promotes a
- * standby when the primary has not responded for the failover time, and at once when the primary is
- * being deleted.
+ * standby when the primary has been silent or unready for the failover time, and at once when the
+ * primary is being deleted.
  */
 final class FailoverController {
 
@@ -29,29 +30,41 @@ final class FailoverController {
   /** When each pod last responded; never iterated. */
   private final Map<NodeId, Long> responses = new HashMap<>();
 
-  private final long startNanos;
+  private Optional<NodeId> knownPrimary = Optional.empty();
+
+  /** When the primary last responded while it was ready, or else was first seen as the primary. */
+  private long servedNanos;
 
   FailoverController(ControlLoop loop, ServicePlan service) {
     this.loop = loop;
     this.service = service;
     this.failoverNanos = service.spec().database().orElseThrow().failover().toNanos();
-    this.startNanos = loop.context().nanoTime();
   }
 
   void start() {
     PeriodicTimer.start(loop.context(), "database monitor", PING_INTERVAL, this::monitor);
   }
 
-  void responded(NodeId pod) {
-    if (loop.state().pod(service.index(), pod).isPresent()) {
-      responses.put(pod, loop.context().nanoTime());
-    }
+  void responded(NodeId name) {
+    loop.state()
+        .pod(service.index(), name)
+        .ifPresent(pod -> {
+          responses.put(name, loop.context().nanoTime());
+          if (pod.routing() == Routing.READY) {
+            servedNanos = loop.context().nanoTime();
+          }
+        });
   }
 
   private void monitor() {
+    long now = loop.context().nanoTime();
     Collection<Pod> pods = loop.state().pods(service.index());
     Optional<Pod> primary = pods.stream().filter(pod -> !pod.isStandby()).findFirst();
-    if (primary.filter(pod -> pod.isActive() && silence(pod) < failoverNanos).isEmpty()) {
+    if (!primary.map(Pod::name).equals(knownPrimary)) {
+      knownPrimary = primary.map(Pod::name);
+      servedNanos = now;
+    }
+    if (primary.filter(Pod::isActive).isEmpty() || now - servedNanos >= failoverNanos) {
       pods.stream()
           .filter(pod -> pod.isStandby() && pod.isHealthy() && isResponding(pod))
           .findFirst()
@@ -69,10 +82,7 @@ final class FailoverController {
   }
 
   private boolean isResponding(Pod pod) {
-    return responses.containsKey(pod.name()) && silence(pod) < 2 * PING_INTERVAL.toNanos();
-  }
-
-  private long silence(Pod pod) {
-    return loop.context().nanoTime() - responses.getOrDefault(pod.name(), startNanos);
+    Long responded = responses.get(pod.name());
+    return responded != null && loop.context().nanoTime() - responded < 2 * PING_INTERVAL.toNanos();
   }
 }

@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 
 /**
  * Marks hosts whose lease has expired as not ready, taints them at a limited rate for each zone,
@@ -27,7 +29,7 @@ final class NodeLifecycleController {
   private static final Duration MONITOR_PERIOD = Duration.ofSeconds(5);
   private static final Duration TAINT_INTERVAL = Duration.ofSeconds(10);
   private static final Duration SECONDARY_TAINT_INTERVAL = Duration.ofSeconds(100);
-  private static final double UNHEALTHY_ZONE_THRESHOLD = 0.55;
+  private static final int UNHEALTHY_ZONE_PERCENT = 55;
   private static final int LARGE_ZONE_SIZE = 50;
 
   /** After so long a silence, missing leases say more about the API server than about hosts. */
@@ -46,6 +48,10 @@ final class NodeLifecycleController {
 
   private static final class Zone {
     private final List<NodeId> hosts = new ArrayList<>();
+
+    /** The unready hosts without a taint, in the order in which they failed. */
+    private final SequencedSet<NodeId> queue = new LinkedHashSet<>();
+
     private OptionalLong lastTaint = OptionalLong.empty();
   }
 
@@ -126,23 +132,20 @@ final class NodeLifecycleController {
   private void taintNext(Zone zone) {
     List<NodeId> unready =
         zone.hosts.stream().filter(host -> !loop.state().host(host).isReady()).toList();
+    zone.queue.removeIf(host -> loop.state().host(host).isReady());
+    unready.stream().filter(host -> !taints.containsKey(host)).forEach(zone.queue::add);
     boolean isPartlyDisrupted =
         unready.size() > 2
             && unready.size() < zone.hosts.size()
-            && unready.size() >= UNHEALTHY_ZONE_THRESHOLD * zone.hosts.size();
-    if (isPartlyDisrupted && zone.hosts.size() <= LARGE_ZONE_SIZE) {
+            && 100 * unready.size() >= UNHEALTHY_ZONE_PERCENT * zone.hosts.size();
+    if (zone.queue.isEmpty() || (isPartlyDisrupted && zone.hosts.size() <= LARGE_ZONE_SIZE)) {
       return;
     }
     long interval = (isPartlyDisrupted ? SECONDARY_TAINT_INTERVAL : TAINT_INTERVAL).toNanos();
     long now = context.nanoTime();
     if (zone.lastTaint.isEmpty() || now - zone.lastTaint.getAsLong() >= interval) {
-      unready.stream()
-          .filter(host -> !taints.containsKey(host))
-          .findFirst()
-          .ifPresent(host -> {
-            taints.put(host, now);
-            zone.lastTaint = OptionalLong.of(now);
-          });
+      taints.put(zone.queue.removeFirst(), now);
+      zone.lastTaint = OptionalLong.of(now);
     }
   }
 

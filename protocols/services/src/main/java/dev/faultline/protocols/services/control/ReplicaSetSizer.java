@@ -46,7 +46,7 @@ final class ReplicaSetSizer {
    * @param hasOldPods whether pods of other templates exist, even terminating ones
    */
   List<ReplicaSet> step(boolean hasOldPods) {
-    if (deployment.status().scaledFor() != desired) {
+    if (deployment.status().scaledFor() != desired && total() > 0) {
       scale();
     } else if (strategy.type() == Strategy.Type.RECREATE) {
       Arrays.fill(sizes, 0, newest, 0);
@@ -92,8 +92,8 @@ final class ReplicaSetSizer {
   private void scale() {
     List<Integer> active =
         IntStream.range(0, sizes.length).filter(i -> sizes[i] > 0).boxed().toList();
-    if (active.size() <= 1) {
-      sizes[active.isEmpty() ? newest : active.getFirst()] = desired;
+    if (active.size() == 1) {
+      sizes[active.getFirst()] = desired;
     } else if (sizes[newest] == desired && availableIn(newest) == desired) {
       Arrays.fill(sizes, 0, newest, 0);
     } else {

@@ -24,12 +24,14 @@ final class ScalingLimiter {
   private final AutoscalerSpec spec;
   private final Deque<Entry> recommendations = new ArrayDeque<>();
   private final Deque<Entry> changes = new ArrayDeque<>();
+  private int observed;
 
   private record Entry(long nanos, int value) {}
 
   /** Creates a limiter whose first recommendation is the current number of replicas. */
   ScalingLimiter(AutoscalerSpec spec, int current, long now) {
     this.spec = spec;
+    this.observed = current;
     recommendations.add(new Entry(now, current));
   }
 
@@ -43,9 +45,15 @@ final class ScalingLimiter {
     return Math.clamp(limited, spec.lowestReplicas(), spec.maxReplicas());
   }
 
-  /** Records a change of the number of replicas, which counts against the scaling policies. */
-  void scaled(int change, long now) {
-    add(changes, new Entry(now, change));
+  /**
+   * Notes the stored number of replicas. A change counts against the scaling policies from the time
+   * of its request, and a request that was never stored does not count.
+   */
+  void observe(int current, long requestedNanos) {
+    if (current != observed) {
+      add(changes, new Entry(requestedNanos, current - observed));
+      observed = current;
+    }
   }
 
   /** Unlike the variant with {@code behavior}, this window includes its start. */

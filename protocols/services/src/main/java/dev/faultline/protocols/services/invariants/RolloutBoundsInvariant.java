@@ -60,7 +60,7 @@ public record RolloutBoundsInvariant(Plan plan) implements Invariant {
           step.pods(),
           maxPods);
     }
-    if (step.terminatedReady() > 0 && step.ready() < minReady) {
+    if (step.terminatedReady() > 0 && step.ready() + step.lostUnseen() < minReady) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "the rollout of %s left %d pods ready, and maxUnavailable requires %d",

@@ -11,18 +11,29 @@ public final class BackOff {
 
   private static final Duration INITIAL = Duration.ofSeconds(10);
 
-  private Duration delay = Duration.ZERO;
+  private static final Duration EXPIRY = MAX.multipliedBy(2);
 
-  BackOff() {}
+  private final Duration first;
+  private Duration delay;
 
-  /** Returns the current delay, which is 0 at first, and raises it. */
-  Duration next() {
-    Duration current = delay;
-    delay = delay.isZero() ? INITIAL : Collections.min(List.of(delay.multipliedBy(2), MAX));
-    return current;
+  private BackOff(Duration first) {
+    this.first = first;
+    this.delay = first;
   }
 
-  void reset() {
-    delay = Duration.ZERO;
+  /** The first restart is immediate. */
+  static BackOff ofRestarts() {
+    return new BackOff(Duration.ZERO);
+  }
+
+  static BackOff ofImagePulls() {
+    return new BackOff(INITIAL);
+  }
+
+  /** Returns the delay after a failure. It starts over after ten minutes without one. */
+  Duration next(long quietNanos) {
+    Duration current = quietNanos > EXPIRY.toNanos() ? first : delay;
+    delay = current.isZero() ? INITIAL : Collections.min(List.of(current.multipliedBy(2), MAX));
+    return current;
   }
 }

@@ -23,8 +23,9 @@ final class ImagePuller {
   private final Timer timeout;
   private final Timer download;
   private final Timer retry;
-  private final BackOff backOff = new BackOff();
+  private final BackOff backOff = BackOff.ofImagePulls();
   private long pulls;
+  private long failedNanos;
 
   ImagePuller(HostServices host, Pod pod, PodSpec spec, Runnable done) {
     this.host = host;
@@ -35,7 +36,6 @@ final class ImagePuller {
     this.timeout = host.context().timer("image pull timeout", this::failed);
     this.download = host.context().timer("image pulled", this::pulled);
     this.retry = host.context().timer("image pull back-off", this::ensure);
-    backOff.next(); // Unlike the first restart, the first retry waits.
   }
 
   void ensure() {
@@ -74,7 +74,9 @@ final class ImagePuller {
 
   private void failed() {
     host.context().report(new ServicesFact.ImagePullFailed(pod));
-    retry.restart(backOff.next());
+    long now = host.context().nanoTime();
+    retry.restart(backOff.next(now - failedNanos));
+    failedNanos = now;
   }
 
   void cancel() {

@@ -20,6 +20,7 @@ import dev.faultline.protocols.services.ServicesMessage.ProbeResponse;
 import dev.faultline.protocols.services.ServicesMessage.PullImage;
 import dev.faultline.protocols.services.ServicesMessage.RenewLease;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
+import dev.faultline.protocols.services.ServicesMessage.ShuttingDown;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.ServicesRules;
 import dev.faultline.protocols.services.app.Application;
@@ -81,8 +82,8 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
     if (hasSynced) {
       pods.values().forEach(pod -> addWorker(pod).startWarm());
     }
-    renewLease();
-    PeriodicTimer.start(context, "lease", LEASE_RENEW_INTERVAL, this::renewLease);
+    sendHeartbeat();
+    PeriodicTimer.start(context, "lease", LEASE_RENEW_INTERVAL, this::sendHeartbeat);
     usageReadNanos = context.nanoTime();
     if (host.plan().services().stream().anyMatch(Kubelet::scalesOnCpu)) {
       PeriodicTimer.start(context, "cpu usage", Application.METRIC_RESOLUTION, this::reportUsage);
@@ -93,8 +94,10 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
     return service.spec().autoscaler().flatMap(AutoscalerSpec::cpuUtilization).isPresent();
   }
 
-  private void renewLease() {
-    context.send(Components.API_SERVER, new RenewLease(context.self()));
+  private void sendHeartbeat() {
+    NodeId self = context.self();
+    context.send(
+        Components.API_SERVER, shutdown == null ? new RenewLease(self) : new ShuttingDown(self));
   }
 
   private void reportUsage() {
@@ -124,6 +127,7 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
       }
     }
     List.copyOf(pods.values()).forEach(this::sync);
+    exitIfDone();
   }
 
   /** Makes a pod's container follow the API server, and the API server's status the container. */
@@ -134,18 +138,17 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
       workers.remove(pod.name());
       return;
     }
-    if (worker == null && shutdown == null) {
+    boolean shouldRun = pod.isActive() && shutdown == null;
+    if (worker == null) {
       worker = addWorker(pod);
-      if (pod.isActive()) {
+      if (shouldRun) {
         worker.start();
       }
     }
-    if (worker != null) {
-      if (!pod.isActive()) {
-        worker.terminate();
-      }
-      report(worker);
+    if (!shouldRun) {
+      worker.terminate();
     }
+    report(worker);
   }
 
   private PodWorker addWorker(Pod pod) {
@@ -165,7 +168,6 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
       }
       watch.write(actual.equals(stored) ? List.of() : List.of(actual));
     }
-    exitIfDone();
   }
 
   @Override
@@ -197,17 +199,17 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
     return Optional.ofNullable(workers.get(pod));
   }
 
-  /** Graceful node shutdown: deletes the pods, and exits when they have terminated. */
+  /** Graceful node shutdown: terminates the pods, and exits when they are deleted. */
   @Override
   public void stop(Shutdown signal) {
     shutdown = signal;
-    watch.write(pods.values().stream().filter(Pod::isActive).map(Pod::terminating).toList());
+    sendHeartbeat();
     workers.values().forEach(PodWorker::terminate);
     exitIfDone();
   }
 
   private void exitIfDone() {
-    if (shutdown != null && workers.values().stream().allMatch(PodWorker::hasTerminated)) {
+    if (shutdown != null && pods.isEmpty()) {
       shutdown.exit();
     }
   }

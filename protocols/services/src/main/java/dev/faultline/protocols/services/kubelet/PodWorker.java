@@ -29,9 +29,6 @@ import java.util.function.Consumer;
 /** Runs the container of one pod: starts it, probes it, restarts it and terminates it. */
 final class PodWorker {
 
-  /** A container that has run for longer restarts at once. */
-  private static final Duration BACK_OFF_RESET = BackOff.MAX.multipliedBy(2);
-
   /** The kubelet's {@code minimumGracePeriodInSeconds} between SIGTERM and SIGKILL. */
   private static final Duration MIN_GRACE = Duration.ofSeconds(2);
 
@@ -46,7 +43,7 @@ final class PodWorker {
   private final Container<ServicesMessage> container;
   private final ImagePuller image;
   private final Map<ProbeKind, Prober> probers = new EnumMap<>(ProbeKind.class);
-  private final BackOff backOff = new BackOff();
+  private final BackOff backOff = BackOff.ofRestarts();
   private final Timer restart;
   private final Timer preStop;
 
@@ -133,7 +130,7 @@ final class PodWorker {
     isReady |= !probers.containsKey(ProbeKind.READINESS);
     if (!isReady) {
       // The kubelet probes an unready container whenever it computes the pod's status.
-      context.timer("probe", () -> withProber(ProbeKind.READINESS, Prober::probeNow)).restart(0);
+      context.timer("probe", () -> withProber(ProbeKind.READINESS, Prober::trigger)).restart(0);
     }
   }
 
@@ -203,10 +200,7 @@ final class PodWorker {
     if (isTerminating) {
       stopProbers();
     } else {
-      if (context.nanoTime() - startedNanos > BACK_OFF_RESET.toNanos()) {
-        backOff.reset();
-      }
-      restart.restart(backOff.next());
+      restart.restart(backOff.next(context.nanoTime() - startedNanos));
     }
     host.statusChanged().accept(this);
   }

@@ -23,8 +23,12 @@ final class Prober {
   private final Timer timeout;
   private long earliestNanos;
   private boolean isEnabled;
+  private boolean isTickPending;
   private boolean lastWasHealthy;
+
+  /** How many results in a row were the same. A crash of the container does not reset it. */
   private int run;
+
   private long probes;
 
   interface Listener {
@@ -54,11 +58,11 @@ final class Prober {
     isEnabled = true;
     earliestNanos =
         context.nanoTime() - ageNanos + Duration.ofSeconds(spec.initialDelaySeconds()).toNanos();
-    run = 0;
   }
 
   void disable() {
     isEnabled = false;
+    isTickPending = false;
     timeout.cancel();
   }
 
@@ -67,13 +71,22 @@ final class Prober {
     ticker.cancel();
   }
 
-  private void tick() {
-    ticker.restart(Duration.ofSeconds(spec.periodSeconds()));
-    probeNow();
+  /** Probes out of turn, and counts the period from now on. */
+  void trigger() {
+    if (isEnabled) {
+      tick();
+    }
   }
 
-  void probeNow() {
-    if (isEnabled && !timeout.isRunning() && context.nanoTime() >= earliestNanos) {
+  private void tick() {
+    ticker.restart(Duration.ofSeconds(spec.periodSeconds()));
+    probe();
+  }
+
+  /** As with Go's tickers, one tick waits for a probe that takes longer than the period. */
+  private void probe() {
+    isTickPending = timeout.isRunning();
+    if (isEnabled && !isTickPending && context.nanoTime() >= earliestNanos) {
       context.send(pod, new ProbeRequest(kind, ++probes));
       timeout.restart(Duration.ofSeconds(spec.timeoutSeconds()));
     }
@@ -90,7 +103,13 @@ final class Prober {
     run = isHealthy == lastWasHealthy ? run + 1 : 1;
     lastWasHealthy = isHealthy;
     if (run >= (isHealthy ? spec.successThreshold() : spec.failureThreshold())) {
+      if (kind != ProbeKind.READINESS) {
+        run = 0;
+      }
       listener.concluded(kind, isHealthy);
+    }
+    if (isTickPending) {
+      probe();
     }
   }
 }

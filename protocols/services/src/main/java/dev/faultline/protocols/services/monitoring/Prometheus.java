@@ -15,6 +15,7 @@ import dev.faultline.protocols.services.ServicesMessage.RegisterTarget;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
 import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.monitoring.ScrapeJob.Origin;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.protocols.services.watch.ClusterState;
@@ -41,7 +42,7 @@ public final class Prometheus implements Node<ServicesMessage> {
   private final ClusterState state;
   private final ApiWatch watch;
   private final boolean isFirstIncarnation;
-  private final long startNanos;
+
   private final List<AlertState> alerts;
   private final Alarms<NodeId> scrapes;
   private final Timer evaluation;
@@ -52,6 +53,8 @@ public final class Prometheus implements Node<ServicesMessage> {
   /** Never iterated. */
   private final Map<NodeId, ScrapeJob> jobsByTarget = new HashMap<>();
 
+  private boolean hasSynced;
+
   private record View(int targets, List<String> firing) {}
 
   public Prometheus(Context<ServicesMessage> context, Plan plan, InitialState initial) {
@@ -61,7 +64,7 @@ public final class Prometheus implements Node<ServicesMessage> {
     this.state = new ClusterState(initial.objects());
     this.watch = new ApiWatch(context, Scope.ALL, this::changed);
     this.isFirstIncarnation = watch.isSynced();
-    this.startNanos = context.nanoTime();
+
     this.scrapes = new Alarms<>(context, "scrape", this::scrape);
     this.evaluation = context.timer("evaluate", this::evaluate);
     this.alerts = Rules.of(plan).stream().map(rule -> new AlertState(context, rule, spec)).toList();
@@ -76,7 +79,9 @@ public final class Prometheus implements Node<ServicesMessage> {
       jobs.computeIfAbsent(
           rule.service(), name -> new ScrapeJob(plan, rules, context.nanoTime(), firstEvaluation));
     }
-    state.pods().forEach(pod -> discover(pod, isFirstIncarnation));
+    if (isFirstIncarnation) {
+      discoverAll(Origin.TIME_ZERO);
+    }
     watch.start();
   }
 
@@ -85,7 +90,10 @@ public final class Prometheus implements Node<ServicesMessage> {
     switch (message) {
       case WatchEvents events -> watch.receive(events);
       case RegisterTarget(boolean isInitial) ->
-          addTarget(CallGraph.INGRESS, from, isInitial && isFirstIncarnation);
+          addTarget(
+              CallGraph.INGRESS,
+              from,
+              isInitial && isFirstIncarnation ? Origin.TIME_ZERO : Origin.BEFORE_START);
       case Metrics metrics -> {
         ScrapeJob job = jobsByTarget.get(from);
         if (job != null) {
@@ -99,29 +107,35 @@ public final class Prometheus implements Node<ServicesMessage> {
   private void changed(List<ApiObject> objects) {
     for (ApiObject object : objects) {
       state.put(object);
-      if (object instanceof Pod pod) {
-        discover(pod, false);
+      if (hasSynced && object instanceof Pod pod) {
+        discover(pod, Origin.AFTER_START);
       }
+    }
+    if (!hasSynced) {
+      discoverAll(Origin.BEFORE_START);
     }
   }
 
+  /** After a restart, the pods are unknown until the API server responds, however late that is. */
+  private void discoverAll(Origin origin) {
+    hasSynced = true;
+    state.pods().forEach(pod -> discover(pod, origin));
+  }
+
   /** A pod is a target from its first start until it is deleted, whether or not it is ready. */
-  private void discover(Pod pod, boolean isInitial) {
+  private void discover(Pod pod, Origin origin) {
     if (pod.lifecycle() == Lifecycle.DELETED) {
       Optional.ofNullable(jobsByTarget.remove(pod.name())).ifPresent(job -> job.remove(pod.name()));
       scrapes.cancel(pod.name());
     } else if (pod.status().isRunning()) {
-      addTarget(plan.service(pod.service()).name(), pod.name(), isInitial);
+      addTarget(plan.service(pod.service()).name(), pod.name(), origin);
     }
   }
 
-  private void addTarget(String jobName, NodeId target, boolean isInitial) {
+  private void addTarget(String jobName, NodeId target, Origin origin) {
     ScrapeJob job = jobs.get(jobName);
     if (job != null && jobsByTarget.putIfAbsent(target, job) == null) {
-      // After a restart, the ingresses announce themselves within one interval.
-      boolean isRediscovered =
-          !isFirstIncarnation && context.nanoTime() - startNanos <= spec.scrapeInterval().toNanos();
-      job.add(target, isInitial, isInitial || isRediscovered);
+      job.add(target, origin);
       scrapes.set(target, TimerPhase.firstDelay(context, spec.scrapeInterval()));
     }
   }
@@ -146,7 +160,7 @@ public final class Prometheus implements Node<ServicesMessage> {
       case Rule.TargetsDown(double above) -> job.shareDown(now) > above;
       case Rule.UnavailableReplicas(int service, double above) -> {
         int desired = state.deployment(service).replicas();
-        yield watch.isSynced() && desired - state.healthyPods(service) > above * desired;
+        yield watch.isSynced() && (double) (desired - state.healthyPods(service)) / desired > above;
       }
     };
   }

@@ -8,6 +8,7 @@ import dev.faultline.values.NodeId;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -33,13 +34,29 @@ final class ScrapeJob {
   /** The sum of the initial targets' request rates, per nanosecond. */
   private double rateBeforeStart;
 
+  /** Since when a target has existed. */
+  enum Origin {
+    /** Its counters are known to be 0 at time 0. */
+    TIME_ZERO,
+    /** It is older than this process. */
+    BEFORE_START,
+    AFTER_START
+  }
+
+  /** The result of the latest scrape that has ended. */
+  private enum Health {
+    UNKNOWN,
+    UP,
+    DOWN
+  }
+
   private static final class ScrapeTarget {
     private final boolean wasThereAtStart;
     private long observedSince;
     private long scrapes;
     private long scrapedNanos;
     private boolean isAwaited;
-    private boolean wasUp = true;
+    private Health health = Health.UNKNOWN;
     private long @Nullable [] sample;
     private long sampleNanos;
     private long requests;
@@ -66,11 +83,13 @@ final class ScrapeJob {
     this.history = new CounterHistory(origin, bucket, counters);
   }
 
-  /** Adds a target. The counters of an initial one are known to be 0 at time 0. */
-  void add(NodeId name, boolean isInitial, boolean wasThereAtStart) {
-    ScrapeTarget target = new ScrapeTarget(wasThereAtStart);
+  void add(NodeId name, Origin origin) {
+    ScrapeTarget target = new ScrapeTarget(origin != Origin.AFTER_START);
+    if (origin == Origin.TIME_ZERO) {
+      target.sample = new long[counters];
+      target.health = Health.UP;
+    }
     target.observedSince = startNanos;
-    target.sample = isInitial ? new long[counters] : null;
     target.sampleNanos = startNanos;
     targets.put(name, target);
   }
@@ -81,7 +100,9 @@ final class ScrapeJob {
 
   Scrape nextScrape(NodeId name, long now) {
     ScrapeTarget target = Objects.requireNonNull(targets.get(name));
-    target.wasUp = !target.isAwaited;
+    if (target.isAwaited) {
+      target.health = Health.DOWN;
+    }
     target.isAwaited = true;
     target.scrapedNanos = now;
     return new Scrape(++target.scrapes);
@@ -109,7 +130,7 @@ final class ScrapeJob {
       target.rate = rate;
     }
     target.isAwaited = false;
-    target.wasUp = true;
+    target.health = Health.UP;
     target.sample = sample;
     target.sampleNanos = target.scrapedNanos;
   }
@@ -118,13 +139,14 @@ final class ScrapeJob {
     return target.isAwaited && now - target.scrapedNanos > timeoutNanos;
   }
 
-  /** Returns the share of the targets whose latest scrape has failed; NaN without targets. */
+  /** Returns the share of the scraped targets whose latest scrape has failed; NaN without any. */
   double shareDown(long now) {
-    long down =
+    List<Health> results =
         targets.values().stream()
-            .filter(target -> !target.wasUp || hasTimedOut(target, now))
-            .count();
-    return (double) down / targets.size();
+            .map(target -> hasTimedOut(target, now) ? Health.DOWN : target.health)
+            .toList();
+    int down = Collections.frequency(results, Health.DOWN);
+    return (double) down / (down + Collections.frequency(results, Health.UP));
   }
 
   /** Returns the sum of some counters as a share of the requests in a window; NaN without any. */

@@ -80,7 +80,7 @@ class AutoscalingTest {
             List.of(new Limit(Limit.Type.PODS, 3, 60), new Limit(Limit.Type.PERCENT, 50, 60)));
     ScalingLimiter limiter = limiter(20, Optional.of(new ScalingBehavior(Rules.DEFAULT, slow)));
     assertThat(limiter.normalize(20, 5, 15 * SECOND)).isEqualTo(17);
-    limiter.scaled(-3, 15 * SECOND);
+    limiter.observe(17, 15 * SECOND);
     assertThat(limiter.normalize(17, 5, 60 * SECOND)).isEqualTo(17);
     assertThat(limiter.normalize(17, 5, 75 * SECOND)).isEqualTo(14);
   }

@@ -73,4 +73,9 @@ class ReplicaSetSizerTest {
     assertThat(step(RECREATE, 10, new Sizes(10, 0), new Sizes(10, 0))).isEqualTo(new Sizes(0, 0));
     assertThat(step(RECREATE, 10, new Sizes(0, 0), new Sizes(0, 0))).isEqualTo(new Sizes(0, 10));
   }
+
+  @Test
+  void scalingDoesNotEndTheWaitOfRecreate() {
+    assertThat(step(RECREATE, 15, new Sizes(0, 0), new Sizes(10, 0))).isEqualTo(new Sizes(0, 0));
+  }
 }
