@@ -45,7 +45,12 @@ public final class SweepCharts {
     }
     SweepBars bars = new SweepBars(view);
     Optional<SweepLines> lines = view.along().map(along -> new SweepLines(view, along));
-    layouts.put("sweep", lines.map(SweepLines::overview).orElseGet(bars::ranking));
+    layouts.put(
+        "sweep",
+        view.cases()
+            .map(cases -> new SweepCaseGrid(view, view.along().orElseThrow(), cases).layout())
+            .or(() -> lines.map(SweepLines::overview))
+            .orElseGet(bars::ranking));
     lines.ifPresent(each -> layouts.put("latency", each.latency()));
     layouts.put("distribution", new SweepLatencyPercentileChart(view).layout());
     layouts.put(

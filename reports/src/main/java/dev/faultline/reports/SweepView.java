@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param limits the latency limits of the checks, by percentile
  * @param availabilityLimit the minimum availability that the checks allow
  * @param gates the per-window and per-fault gates that were measured at every point
+ * @param cases present if the lines differ only in their faults, so that all of them must pass
  */
 public record SweepView(
     String scenario,
@@ -34,7 +35,34 @@ public record SweepView(
     Optional<String> at,
     Map<Double, Double> limits,
     Optional<Double> availabilityLimit,
-    List<Gate> gates) {
+    List<Gate> gates,
+    Optional<Cases> cases) {
+
+  /** Creates a view whose lines are not fault cases. */
+  public SweepView(
+      String scenario,
+      List<String> facts,
+      long seeds,
+      Optional<Along> along,
+      List<Line> lines,
+      List<Entry> compared,
+      Optional<String> at,
+      Map<Double, Double> limits,
+      Optional<Double> availabilityLimit,
+      List<Gate> gates) {
+    this(
+        scenario,
+        facts,
+        seeds,
+        along,
+        lines,
+        compared,
+        at,
+        limits,
+        availabilityLimit,
+        gates,
+        Optional.empty());
+  }
 
   /** Creates a view without an availability limit and without per-window or per-fault gates. */
   public SweepView(
@@ -57,6 +85,14 @@ public record SweepView(
    * @param limit a fraction in [0, 1], or nanoseconds
    */
   public record Gate(String key, WorstSpan.Measure measure, String heading, double limit) {}
+
+  /**
+   * The lines of a sweep over fault cases.
+   *
+   * @param answer describes the x values at which the checks pass in every case
+   * @param lines all lines, in the order of the command line
+   */
+  public record Cases(String answer, List<Line> lines) {}
 
   /** The x axis: a setting with at least two values, ascending. */
   public record Along(String name, List<Stop> stops) {}

@@ -1,6 +1,7 @@
 package dev.faultline.node;
 
 import dev.faultline.values.NodeId;
+import dev.faultline.work.ContainerCpu;
 import dev.faultline.work.CpuLimits;
 import dev.faultline.work.HostCpu;
 import java.util.ArrayList;
@@ -53,6 +54,12 @@ final class HostedContainers<M> implements ContainerRuntime<M> {
     if (container != null) {
       removed.put(id, container);
     }
+  }
+
+  SequencedMap<NodeId, ContainerCpu> cpus() {
+    SequencedMap<NodeId, ContainerCpu> cpus = new LinkedHashMap<>();
+    containers.forEach((id, container) -> cpus.put(id, container.cpu()));
+    return cpus;
   }
 
   void forEach(Consumer<Machine<M>> action) {

@@ -21,11 +21,14 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.ContainerCpu;
 import dev.faultline.work.LoadMeter;
 import dev.faultline.work.ServerLoad;
 import dev.faultline.work.WorkHost;
+import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -585,6 +588,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       containers = new HostedContainers<>(this, world, cores);
     }
     return containers;
+  }
+
+  /** Returns the CPUs of the containers that run on this machine, by container. */
+  public SequencedMap<NodeId, ContainerCpu> containerCpus() {
+    return containers == null ? new LinkedHashMap<>() : containers.cpus();
   }
 
   void runIn(SimulatedContainer<M> own) {

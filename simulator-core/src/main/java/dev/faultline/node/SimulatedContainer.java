@@ -241,4 +241,8 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
   Machine<M> host() {
     return host;
   }
+
+  ContainerCpu cpu() {
+    return cpu;
+  }
 }

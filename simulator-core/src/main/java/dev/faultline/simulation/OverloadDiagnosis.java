@@ -18,13 +18,24 @@ final class OverloadDiagnosis {
 
   private OverloadDiagnosis() {}
 
-  /** Describes the server with the longest backlog; empty if no server has one. */
+  /** Describes the server or container with the longest backlog; empty if none has one. */
   static Optional<String> backlog(Simulation simulation) {
     return simulation.cluster().servers().stream()
         .filter(server -> server.waiting() >= MIN_WAITING)
         .filter(server -> server.backlogNanos(0) >= MIN_NANOS)
         .max(Comparator.comparingLong(server -> server.backlogNanos(0)))
-        .map(OverloadDiagnosis::describe);
+        .map(OverloadDiagnosis::describe)
+        .or(() -> containerBacklog(simulation));
+  }
+
+  private static Optional<String> containerBacklog(Simulation simulation) {
+    return simulation.cluster().servers().stream()
+        .flatMap(host -> host.containerCpus().entrySet().stream())
+        .filter(each -> each.getValue().jobCount() >= MIN_WAITING)
+        .filter(each -> each.getValue().backlogNanos() >= MIN_NANOS)
+        .max(Comparator.comparingLong(each -> each.getValue().backlogNanos()))
+        .map(each ->
+            each.getValue().jobCount() + " requests compete for the CPU of " + each.getKey());
   }
 
   private static String describe(Machine<?> server) {

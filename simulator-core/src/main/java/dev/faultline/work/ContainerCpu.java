@@ -79,6 +79,17 @@ public final class ContainerCpu implements Receiver {
     return (long) (usedNanos + cores * (double) (engine.now() - since));
   }
 
+  /** Returns the number of jobs in progress. */
+  public int jobCount() {
+    return jobs.size();
+  }
+
+  /** Estimates the CPU time that the jobs in progress still need. */
+  public long backlogNanos() {
+    double done = progress + workPerNano * (double) (engine.now() - since);
+    return jobs.stream().mapToLong(job -> (long) Math.max(0, job.finish() - done)).sum();
+  }
+
   /** Applies a change of the machine's speed, a pause or the end of a pause. */
   public void paceChanged() {
     settle();

@@ -68,9 +68,19 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return isRate() || path.equals("workload.clients") || path.equals("workload.open");
   }
 
-  /** Returns whether the axis is a number of servers. */
+  /** Returns whether the axis is a number of servers or pods. */
   boolean isSize() {
-    return (path + ".").startsWith("system.nodes.");
+    return (path + ".").startsWith("system.nodes.") || isReplicas();
+  }
+
+  /** Returns whether the axis is a number of pods of a service. */
+  public boolean isReplicas() {
+    return path.matches("system\\.config\\.services\\..*\\.(r|minR|maxR)eplicas");
+  }
+
+  /** Returns whether the axis is a property of the faults, which is not the user's to choose. */
+  boolean isOfFaults() {
+    return path.matches("faults([.\\[].*)?");
   }
 
   /** A lower limit in words: {@code at least 11 servers}, {@code timeout at least 2s}. */

@@ -40,6 +40,7 @@ public final class Grid {
             .filter(Axis::isRate)
             .findFirst()
             .or(() -> ordered.stream().filter(Axis::isLoad).findFirst())
+            .or(() -> ordered.stream().filter(Axis::isReplicas).findFirst())
             .or(() -> ordered.stream().findFirst());
     along.ifPresent(axes::remove);
     along.ifPresent(axes::addLast);
@@ -63,6 +64,17 @@ public final class Grid {
   /** Returns all axes except the x-axis. Each combination of their values is one chart line. */
   public List<Axis> across() {
     return axes().subList(0, axes.size() - (along.isPresent() ? 1 : 0));
+  }
+
+  /**
+   * Returns whether the lines differ only in their faults, and the x-axis does not. Lines are then
+   * not alternatives to rank, but cases that must all pass.
+   */
+  public boolean hasFaultCases() {
+    List<Axis> varied = across().stream().filter(axis -> axis.values().size() > 1).toList();
+    return along.filter(axis -> !axis.isOfFaults()).isPresent()
+        && !varied.isEmpty()
+        && varied.stream().allMatch(Axis::isOfFaults);
   }
 
   int pointsPerLine() {

@@ -20,6 +20,14 @@ import java.util.stream.Stream;
  * @param seeds the planned number of runs
  */
 public record PointResult(Point point, List<RunSummary> runs, long seeds) {
+  /**
+   * Orders points by their check status, then unfinished after finished, then by lost operations.
+   */
+  static final Comparator<PointResult> BY_SEVERITY =
+      Comparator.comparing(PointResult::standing)
+          .thenComparing(PointResult::isOpen)
+          .thenComparingDouble(each -> each.hasTraffic() ? -each.availability().middle() : -1);
+
   /** Orders points best first: by violated invariants, then p99 latency, then availability. */
   static int rank(PointResult one, PointResult other) {
     return Comparator.comparing((PointResult each) -> each.standing() == Standing.BROKEN)

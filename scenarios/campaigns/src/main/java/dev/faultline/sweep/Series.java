@@ -2,7 +2,9 @@ package dev.faultline.sweep;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * One line in the chart of a sweep: the results of the grid points that differ only on the x-axis,
@@ -45,7 +47,8 @@ public record Series(String name, List<PointResult> points) {
       return along.isLoad() ? upTo + " (highest tried)" : "at every value tried";
     }
     if (isMonotone()) {
-      return upTo;
+      // "Up to" would present a number of replicas as a limit that must not be exceeded.
+      return along.isReplicas() ? holdsOnlyBelow() : upTo;
     }
     if (!along.isLoad()
         && points.getLast().holds()
@@ -68,6 +71,16 @@ public record Series(String name, List<PointResult> points) {
     return others.isEmpty()
         ? least
         : least + " (also " + others + ", but not at " + value(below.getLast()) + ")";
+  }
+
+  private String holdsOnlyBelow() {
+    Map<Boolean, String> values =
+        points.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    PointResult::holds,
+                    Collectors.mapping(Series::value, Collectors.joining(", "))));
+    return "at " + values.get(true) + " (but not at " + values.get(false) + ")";
   }
 
   private String passingRanges() {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The results of a possibly incomplete sweep, in grid order. */
@@ -93,6 +94,27 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
   /** Returns the lines, the best first, by their results at {@link Sweep#focus}. */
   public List<Series> ranking() {
     return lines.stream().sorted(Comparator.comparing(this::focus, PointResult::rank)).toList();
+  }
+
+  /**
+   * Returns a line of the worst point at each x-axis value, if the lines are {@linkplain
+   * Grid#hasFaultCases fault cases}. Its checks hold where those of all lines do.
+   */
+  public Optional<Series> worstCases() {
+    if (!sweep.grid().hasFaultCases()) {
+      return Optional.empty();
+    }
+    List<PointResult> worst =
+        IntStream.range(0, sweep.grid().pointsPerLine())
+            .mapToObj(place -> lines.stream().map(line -> line.points().get(place)))
+            .map(points -> points.max(PointResult.BY_SEVERITY).orElseThrow())
+            .toList();
+    return Optional.of(new Series("", worst));
+  }
+
+  /** Returns the name of the line that a point belongs to. */
+  public String lineName(PointResult point) {
+    return sweep.grid().lineName(point.point().values());
   }
 
   /** Returns whether any run unexpectedly ended with this status. */

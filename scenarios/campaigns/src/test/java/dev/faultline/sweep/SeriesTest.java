@@ -40,6 +40,9 @@ class SeriesTest {
           system.config.queue  | -- ++ ++ ++ | with queue at least 2
           system.config.queue  | ++ ++ -- ++ | up to 2, at 4
           system.nodes     | ++ ++ ++ ++ | at every value tried
+          system.config.services.api.replicas | -- -- ++ ++ | with at least 3 replicas
+          system.config.services.api.replicas | ++ -- ++ ++ | with at least 3 replicas (also at 1, but not at 2)
+          system.config.services.api.replicas | ++ ++ ++ -- | at 1, 2, 3 (but not at 4)
           """)
   void tellsWhereChecksHoldOnAllSeeds(String path, String standings, String words) {
     Axis axis = new Variation(path + "=1..4:4").axis();

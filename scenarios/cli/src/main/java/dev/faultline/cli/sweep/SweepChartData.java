@@ -104,7 +104,8 @@ final class SweepChartData {
         at(),
         limits(),
         common(scenarios().map(SweepChartData::availabilityLimit)).flatMap(limit -> limit),
-        gates);
+        gates,
+        report.answerForAllCases().map(this::cases));
   }
 
   /**
@@ -158,10 +159,16 @@ final class SweepChartData {
     return entries;
   }
 
+  private SweepView.Cases cases(String answer) {
+    Axis along = sweep.grid().along().orElseThrow();
+    return new SweepView.Cases(
+        answer, result.lines().stream().map(line -> line(line, along)).toList());
+  }
+
   private Line line(Series line, Axis along) {
     List<Measured> points =
         line.points().stream().filter(PointResult::hasTraffic).map(this::measured).toList();
-    return new Line(line.name(), number(line), points, line.holding(along));
+    return new Line(line.name(), Math.max(0, number(line)), points, line.holding(along));
   }
 
   /** Numbers a series in command-line order, so that its colour does not depend on its rank. */
@@ -171,7 +178,8 @@ final class SweepChartData {
 
   private Measured measured(PointResult point) {
     Map<String, SeedSpread> gateFigures = new TreeMap<>();
-    gates.forEach(gate -> gateFigures.put(gate.key(), point.aroundWorst(gate.key()).orElseThrow()));
+    gates.forEach(gate ->
+        point.aroundWorst(gate.key()).ifPresent(worst -> gateFigures.put(gate.key(), worst)));
     SortedMap<Double, SeedSpread> latency = new TreeMap<>();
     RunSummary.PERCENTILES.forEach(percent -> latency.put(percent, point.latency(percent)));
     return new Measured(
@@ -241,11 +249,12 @@ final class SweepChartData {
       caption.add("unfinished: " + report.progress());
     }
     if (shown.size() < result.lines().size()) {
-      caption.add("the best " + shown.size() + " of " + Figures.count(result.lines().size()));
+      String best = "the best " + shown.size() + " of " + Figures.count(result.lines().size());
+      caption.add(sweep.grid().hasFaultCases() ? "charts of lines show " + best : best);
     }
     common(result.points().flatMap(SweepChartData::servers).map(RunSummary.Servers::count))
         .or(() -> common(scenarios().map(scenario -> scenario.system().nodes().size())))
-        .ifPresent(count -> caption.add(Figures.count(count, "server")));
+        .ifPresent(count -> caption.add(Figures.count(count, nodeNoun())));
 
     common(scenarios().map(Scenario::duration))
         .ifPresent(length -> caption.add("runs of " + Figures.duration(length.toNanos())));
@@ -262,6 +271,13 @@ final class SweepChartData {
         .filter(override -> !override.startsWith("duration="))
         .forEach(caption::add);
     return caption;
+  }
+
+  /** The nodes of a system of services are hosts, which readers must not take for its pods. */
+  private String nodeNoun() {
+    return scenarios().allMatch(each -> each.system().protocol().equals("services"))
+        ? "host"
+        : "server";
   }
 
   /** Returns the latency limits by percentile, if all points have the same ones. */

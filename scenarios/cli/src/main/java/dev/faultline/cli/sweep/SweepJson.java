@@ -39,6 +39,13 @@ public final class SweepJson {
     json.writeEndObject();
     json.writeStringProperty("along", grid.along().map(Axis::path).orElse(null));
     JsonText.objects(json, "lines", result.ranking(), this::line);
+    result
+        .worstCases()
+        .ifPresent(worst -> {
+          json.writeObjectPropertyStart("allCases");
+          holding(worst);
+          json.writeEndObject();
+        });
     JsonText.objects(json, "examples", result.examples(), this::example);
     JsonText.strings(json, "notes", report.notes());
     JsonText.objects(json, "runs", result.rows().toList(), row -> table.write(row, json));
@@ -51,6 +58,10 @@ public final class SweepJson {
           grid.across().get(i).path(), result.focus(line).point().values().get(i));
     }
     json.writeEndObject();
+    holding(line);
+  }
+
+  private void holding(Series line) {
     json.writeBooleanProperty(
         "holdsEverywhere", line.points().stream().allMatch(PointResult::holds));
     if (grid.along().isPresent()) {

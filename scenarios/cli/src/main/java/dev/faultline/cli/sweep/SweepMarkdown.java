@@ -26,6 +26,13 @@ final class SweepMarkdown {
     blocks.add("# " + text(result.sweep().name()));
     blocks.add(report.extent() + " · faultline " + text(report.version()));
     blocks.add(code(report.command()));
+    report
+        .answerForAllCases()
+        .ifPresent(answer -> blocks.add("All checks hold " + text(answer) + "."));
+    SweepSummaryTable.cases(result)
+        .ifPresent(cases ->
+            blocks.addAll(
+                List.of(table(cases), SweepSummaryTable.MARK + ": not all checks hold.")));
     if (!result.sweep().isOneLine()) {
       blocks.add(table(SweepSummaryTable.overview(result)));
     }

@@ -4,11 +4,13 @@ import dev.faultline.cli.terminal.Clients;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.scenario.Check;
 import dev.faultline.sweep.Axis;
+import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -39,6 +41,28 @@ public record SweepReport(
         + " of "
         + Figures.count(result.sweep().size(), "run")
         + " done";
+  }
+
+  /**
+   * Says where all checks hold if the lines are fault cases: {@code for every target with at least
+   * 5 replicas}.
+   */
+  Optional<String> answerForAllCases() {
+    Grid grid = result.sweep().grid();
+    String varied =
+        grid.across().stream()
+                .filter(axis -> axis.values().size() > 1)
+                .map(Axis::key)
+                .distinct()
+                .toList()
+                .equals(List.of("target"))
+            ? "target"
+            : "fault";
+    return result
+        .worstCases()
+        .map(worst -> worst.holding(grid.along().orElseThrow()))
+        .map(holding ->
+            "for every " + varied + (holding.matches("(with|up to) .*") ? " " : ": ") + holding);
   }
 
   /** Returns the caveats that readers need to interpret the results. */

@@ -6,6 +6,7 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
 import java.util.List;
+import java.util.Optional;
 
 /** Formats the one-screen terminal summary of a sweep. */
 public final class SweepSummary {
@@ -24,10 +25,15 @@ public final class SweepSummary {
     Rows rows = new Rows(ink);
     String title = ink.strong(result.sweep().name()) + "  " + report.extent();
     rows.line(0, verdict(result, ink, failsOnMiss) + "  " + title).gap();
+    Optional<SweepSummaryTable> cases = SweepSummaryTable.cases(result);
+    cases.ifPresent(table -> table(table, rows, ink));
     SweepSummaryTable overview = SweepSummaryTable.overview(result);
     table(overview, rows, ink);
     SweepSummaryTable.worstSpans(result).ifPresent(spans -> table(spans, rows, ink));
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> table(impact, rows, ink));
+    if (cases.isPresent() && result.points().anyMatch(point -> point.standing() != Standing.HOLD)) {
+      rows.row(SweepSummaryTable.MARK, "not all checks hold");
+    }
     if (overview.rows().stream().anyMatch(row -> row.contains(SweepSummaryTable.FAILED))) {
       rows.row(SweepSummaryTable.FAILED, "too few operations succeeded to reach this percentile");
     }
@@ -36,6 +42,7 @@ public final class SweepSummary {
           "checks hold",
           result.lines().getFirst().holding(result.sweep().grid().along().orElseThrow()));
     }
+    report.answerForAllCases().ifPresent(answer -> rows.row("checks hold", answer));
     if (failsOnMiss && result.failures() > 0) {
       rows.row(
           "fail on miss",

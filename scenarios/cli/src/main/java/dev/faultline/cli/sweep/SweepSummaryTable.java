@@ -4,10 +4,12 @@ import dev.faultline.cli.terminal.Figures;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.reports.WorstSloGateMeasurement;
+import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Harm;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Series;
+import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +30,9 @@ record SweepSummaryTable(List<List<String>> rows) {
   /** The cell of a latency percentile that too few operations succeeded to reach. */
   static final String FAILED = "failed";
 
+  /** Marks a point at which not all checks hold. */
+  static final String MARK = "!";
+
   private static final List<String> MEASURES =
       List.of("p50", "p99", "p99.9", "available", "outages");
   private static final String NONE = "-";
@@ -46,11 +51,49 @@ record SweepSummaryTable(List<List<String>> rows) {
     }
   }
 
-  /** Returns a row per series, the best first; or a row per point if there is only one series. */
+  /**
+   * Returns the availability at every point, if the series are fault cases or run along replicas.
+   */
+  static Optional<SweepSummaryTable> cases(SweepResult result) {
+    Grid grid = result.sweep().grid();
+    boolean isSizing =
+        grid.along().filter(Axis::isReplicas).isPresent() && !result.sweep().isOneLine();
+    if (!grid.hasFaultCases() && !isSizing) {
+      return Optional.empty();
+    }
+    Axis along = grid.along().orElseThrow();
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row("available by " + grid.name(along), along.values(), "all checks hold"));
+    for (Series line : result.lines()) {
+      rows.add(
+          row(
+              line.name(),
+              line.points().stream().map(SweepSummaryTable::cell).toList(),
+              line.holding(along)));
+    }
+    return Optional.of(new SweepSummaryTable(rows));
+  }
+
+  private static String cell(PointResult point) {
+    return (point.standing() == Standing.HOLD ? "" : MARK + " ")
+        + (point.hasTraffic() ? Figures.percent(point.availability().middle()) : NONE);
+  }
+
+  /**
+   * Returns a row per series, the best first; a row per point if there is only one series; or the
+   * worst fault case at each x-axis value.
+   */
   static SweepSummaryTable overview(SweepResult result) {
     Grid grid = result.sweep().grid();
     if (result.sweep().isOneLine()) {
       return of(result.lines().getFirst(), grid);
+    }
+    if (grid.hasFaultCases()) {
+      List<List<String>> rows = new ArrayList<>();
+      rows.add(row(grid.name(grid.along().orElseThrow()) + ", worst case", MEASURES, "checks"));
+      overviewPoints(result)
+          .forEach((name, point) -> rows.add(row(name, measures(point), point.checks())));
+      return new SweepSummaryTable(rows);
     }
     String names = grid.across().stream().map(grid::name).collect(Collectors.joining(", "));
     List<List<String>> rows = new ArrayList<>();
@@ -126,6 +169,10 @@ record SweepSummaryTable(List<List<String>> rows) {
           .getFirst()
           .points()
           .forEach(point -> points.put(point.point().values().getLast(), point));
+    } else if (result.sweep().grid().hasFaultCases()) {
+      for (PointResult point : result.worstCases().orElseThrow().points()) {
+        points.put(point.point().values().getLast() + ", " + result.lineName(point), point);
+      }
     } else {
       result.ranking().forEach(line -> points.put(line.name(), result.focus(line)));
     }
