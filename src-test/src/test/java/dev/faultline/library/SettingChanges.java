@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SettingChanges {
   /**
-   * The mappings of {@code services} whose keys the user invents; no one run exercises them all.
+   * The mappings of {@code services} whose keys the user invents. No one run exercises them all, so
+   * {@code EverySettingTakesEffectTest} has a situation for each of their settings.
    */
   private static final Set<String> ARCHITECTURE =
       Set.of("services", "ingress.routes", "ingress.edges", "monitoring.alerts");

@@ -47,7 +47,7 @@ public final class Names {
     if (!isServiceName(name)) {
       throw new IllegalArgumentException(
           name.matches("[a-z][a-z0-9-]{0," + (MAX_SERVICE_LENGTH - 1) + "}")
-              ? "this name is reserved; choose another, such as " + name + "-svc"
+              ? "expected a name that is not reserved, such as " + name + "-svc"
               : "expected a name of up to "
                   + MAX_SERVICE_LENGTH
                   + " lower-case letters, digits and hyphens, a letter first");
