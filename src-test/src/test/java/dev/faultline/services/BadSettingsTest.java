@@ -82,9 +82,13 @@ class BadSettingsTest {
 
   @Test
   void aManifestIsNoScenario() {
-    assertThatThrownBy(() -> ObservedRun.scenario("{ apiVersion: apps/v1, kind: Deployment }"))
-        .hasMessage(
-            "test:1:1: expected a scenario, got a Kubernetes manifest; convert it with faultline import kubernetes");
+    String manifest = "{ apiVersion: apps/v1, kind: Deployment }";
+    String advice = "; convert Kubernetes manifests with faultline import kubernetes";
+
+    assertThatThrownBy(() -> ObservedRun.scenario(manifest))
+        .hasMessage("test:1:1: expected a scenario, got a manifest" + advice);
+    assertThatThrownBy(() -> ObservedRun.scenario(manifest + "\n---\n" + manifest))
+        .hasMessageEndingWith("here a second begins" + advice);
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
 import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.KubernetesManifests;
 import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree;
 import java.util.LinkedHashMap;
@@ -53,9 +54,8 @@ final class MisplacedKeys {
 
   /** Throws an {@link InputException} at the first misplaced key. */
   static void refuse(Value root, Protocols protocols, Forms forms) {
-    if (root.get("apiVersion").isPresent() && root.get("kind").isPresent()) {
-      throw root.error(
-          "expected a scenario, got a Kubernetes manifest; convert it with faultline import kubernetes");
+    if (KubernetesManifests.isOne(root.tree())) {
+      throw root.error("expected a scenario, got a manifest; " + KubernetesManifests.ADVICE);
     }
     Optional<Record> config =
         ProtocolOverrideAdapter.protocol(root.tree(), protocols)

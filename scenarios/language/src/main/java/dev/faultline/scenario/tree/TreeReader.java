@@ -101,7 +101,9 @@ public final class TreeReader {
     Tree tree = value(first);
     if (parser.nextToken() != null) {
       throw new InputException(
-          place(), "a scenario is one YAML document, and here a second begins");
+          place(),
+          "a scenario is one YAML document, and here a second begins"
+              + (KubernetesManifests.isOne(tree) ? "; " + KubernetesManifests.ADVICE : ""));
     }
     return Optional.of(tree);
   }
