@@ -172,7 +172,9 @@ class ImportCommandTest {
   @Test
   void aSlipOfTheUnitKeepsItsMeaningAndGetsAWarning() {
     String slips = "resources: { requests: { cpu: 500, memory: 512m }, limits: { memory: 1024 } }";
-    assertThat(imported(workload("api", 1, slips)))
+    Answer answer = importing(workload("api", 1, slips));
+    assertThat(answer.err()).hasLineCount(3).startsWith("faultline: warning: standard input:7:");
+    assertThat(answer.out())
         .contains(
             "requests: { cpu: 500, memory: 1 }",
             "# warning: requests.cpu: 500 of container main means 500 cores; did you mean 500m?",
@@ -212,9 +214,13 @@ class ImportCommandTest {
         """;
     assertThat(imported(workload("api", 1, "resources: { requests: { cpu: 1 } }") + autoscaler))
         .contains("maxReplicas: 4, cpuUtilization: 55");
-    assertThat(imported(workload("api", 1, "") + autoscaler))
-        .contains("because the pods request no CPU")
-        .doesNotContain("autoscaler:");
+    for (String containers : List.of("", "resources: { requests: { cpu: 1 } } }, { name: proxy")) {
+      Answer answer = importing(workload("api", 1, containers) + autoscaler);
+      assertThat(answer.err()).contains("unless every container requests CPU");
+      assertThat(answer.out())
+          .containsOnlyOnce("HorizontalPodAutoscaler")
+          .doesNotContain("autoscaler:");
+    }
   }
 
   @Test
@@ -276,6 +282,175 @@ class ImportCommandTest {
   }
 
   @Test
+  void tracedServicesFindTheirWorkloadsOrGetValidNames() {
+    List<String> names =
+        List.of(
+            "Cart Service",
+            "reviews.default",
+            "pay",
+            "till",
+            "My.Shop",
+            "my-shop",
+            "h1",
+            "7",
+            "日本",
+            "a\\nb: c",
+            "x".repeat(80));
+    StringBuilder traces = new StringBuilder();
+    names.forEach(name -> traces.append(trace(names.indexOf(name) + 1, name, 1000)));
+    String manifests =
+        workload("cart", 1, "")
+            + workload("reviews", 1, "")
+            + workload("prod-pay", 1, "")
+            + workload("checkout", 1, "env: [{ name: OTEL_SERVICE_NAME, value: till }]");
+
+    String scenario =
+        shell
+            .typing(manifests)
+            .run(
+                "import",
+                "kubernetes",
+                "-",
+                "--traces",
+                shell.write("t.json", traces.toString()).toString())
+            .out();
+
+    assertThat(scenario).doesNotContain("No trace shows").contains(" h1-svc:\n", " svc-7:\n");
+    assertPasses(scenario);
+  }
+
+  @Test
+  void aRareSlowRequestKeepsTheMeanTime() {
+    StringBuilder traces = new StringBuilder();
+    for (int id = 1; id <= 4; id++) {
+      traces.append(trace(id, "api", id < 4 ? 1000 : 9_000_000));
+    }
+
+    String scenario =
+        shell.run("import", "traces", shell.write("t.json", traces.toString()).toString()).out();
+
+    assertThat(scenario).contains("wait: { empirical: [900us, 900us, 900us, 9s] }");
+  }
+
+  @Test
+  void whatAnApiServerAddsIsNeitherListedNorCopied() {
+    String scenario =
+        imported(
+            """
+            kind: List
+            items:
+            - kind: StatefulSetList
+              items:
+              - metadata:
+                  name: db
+                  namespace: shop
+                  annotations: { kubectl.kubernetes.io/last-applied-configuration: '{"password":"hunter2"}' }
+                  managedFields: [{ fieldsV1: { "f:spec": { ".": {} } } }]
+                spec:
+                  updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: 0 } }
+                  template:
+                    metadata: { creationTimestamp: null, labels: { app: db } }
+                    spec:
+                      hostIPC: false
+                      schedulerName: default-scheduler
+                      containers: [{ name: db, image: "db:1", resources: {}, ports: [{ containerPort: 80 }] }]
+                status: { replicas: 1 }
+            - { kind: Pod, metadata: { name: db-0, ownerReferences: [{ kind: StatefulSet }] } }
+            - { kind: Pod, metadata: { name: check, annotations: { helm.sh/hook: test } } }
+            - { kind: Service, metadata: { name: kubernetes, namespace: default } }
+            """);
+
+    assertThat(scenario).doesNotContain("ignored", "hunter");
+    assertPasses(scenario);
+  }
+
+  @Test
+  void routesExposeTheirBackendsAndListWhatIsNotSimulated() {
+    String routes =
+        """
+        kind: Ingress
+        metadata: { name: a, annotations: { nginx.ingress.kubernetes.io/proxy-read-timeout: hunter2 } }
+        spec: { rules: [{ host: a, http: { paths: [{ path: /, backend: { service: { name: a } } }] } }] }
+        ---
+        kind: HTTPRoute
+        metadata: { name: b }
+        spec: { parentRefs: [{ name: g }], rules: [{ backendRefs: [{ name: b }], timeouts: { request: 1s } }] }
+        """;
+
+    assertThat(
+            imported(workload("a", 1, "") + workload("b", 1, "") + workload("z", 1, "") + routes))
+        .contains(
+            "a/default: 50%",
+            "b/default: 50%",
+            "Ingress a: the annotation nginx.ingress.kubernetes.io/proxy-read-timeout",
+            "HTTPRoute b: spec.rules[0].timeouts")
+        .doesNotContain("Ingress a\n", "hunter");
+  }
+
+  @Test
+  void sidecarsHostPortsAndLongerHooksAreNoticed() {
+    String manifests =
+        """
+        { kind: Namespace, metadata: { name: shop, labels: { istio-injection: enabled } } }
+        ---
+        kind: Deployment
+        metadata: { name: api, namespace: shop }
+        spec:
+          template:
+            metadata: { annotations: { kubectl.kubernetes.io/default-container: app } }
+            spec:
+              initContainers:
+              - { name: migrate, resources: { requests: { cpu: 50m } } }
+              - { name: proxy, restartPolicy: Always, resources: { requests: { cpu: 100m } } }
+              containers:
+              - { name: logs, ports: [{ containerPort: 80, hostPort: 80 }] }
+              - name: app
+                resources: { requests: { cpu: 200m } }
+                lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 9 && nginx -s quit"] } } }
+        """;
+
+    assertThat(imported(manifests))
+        .contains(
+            "requests: { cpu: 300m }",
+            "preStop: 9s",
+            "after the sleep of preStop",
+            "ignored: spec.template.spec.initContainers[0]\n",
+            "ignored: spec.template.spec.containers[0].ports",
+            "service mesh")
+        .doesNotContain("initContainers[1]");
+  }
+
+  @Test
+  void addressesAreFoundInTheirUsualForms() {
+    String db = workload("db", 1, "");
+    for (String container :
+        List.of(
+            "command: [app, --db-host, db]",
+            "env: [{ name: N, value: db }, { name: A, value: 'http://$(N):80' }]",
+            "env: [{ name: A, value: 'dns:///db.shop:80' }]",
+            "env: [{ name: A, value: 'db-0.db.shop.svc.cluster.local' }]",
+            "env: [{ name: A, value: 'db-0.db.shop.svc' }]",
+            "env: [{ name: A, value: 'db.svc' }, { name: B, value: 'unix:///run/x' }]",
+            "env: [{ name: DB_URL, value: 'jdbc:postgresql://db/x?schema=public' }]",
+            "env: [{ name: A, value: 'db:1' }, { name: LOG_HOSTNAME, value: 'false' }]",
+            "args: [\"db:1\\n# see https://example.com\"]")) {
+      assertThat(imported(db + workload("api", 1, container)))
+          .as(container)
+          .contains("- db # guess")
+          .doesNotContain("ignored");
+    }
+  }
+
+  @Test
+  void aKustomizationGetsAWarning() {
+    shell.write("shop.yaml", SHOP);
+    shell.write("kustomization.yaml", "resources: [shop.yaml]");
+
+    assertThat(shell.run("import", "kubernetes", folder.toString()).err())
+        .contains("kustomization is not applied");
+  }
+
+  @Test
   void aFolderIsWrittenToANewFileOnly() {
     shell.write("shop.yaml", SHOP);
     Path file = folder.resolve("out.yaml");
@@ -327,8 +502,24 @@ class ImportCommandTest {
     return workload("store", 2, "").replace("main:1", image);
   }
 
+  private Answer importing(String manifests) {
+    return shell.typing(manifests).run("import", "kubernetes", "-");
+  }
+
+  /** Returns a trace in Jaeger's JSON with one root span. */
+  private static String trace(int id, String service, long micros) {
+    return ("{'processes': {'p': {'serviceName': '"
+            + service
+            + "'}}, 'spans': [{'traceID': '"
+            + id
+            + "', 'spanID': '1', 'processID': 'p', 'startTime': 1, 'duration': "
+            + micros
+            + "}]}\n")
+        .replace('\'', '"');
+  }
+
   private String imported(String manifests) {
-    Answer answer = shell.typing(manifests).run("import", "kubernetes", "-");
+    Answer answer = importing(manifests);
     assertThat(answer.err()).isEmpty();
     return answer.out();
   }
@@ -340,7 +531,7 @@ class ImportCommandTest {
   }
 
   private void assertRefused(String manifests, String problem) {
-    Answer answer = shell.typing(manifests).run("import", "kubernetes", "-");
+    Answer answer = importing(manifests);
     assertThat(answer.code()).isEqualTo(64);
     assertThat(answer.out()).isEmpty();
     assertThat(answer.err()).hasLineCount(1).startsWith("standard input").contains(problem);

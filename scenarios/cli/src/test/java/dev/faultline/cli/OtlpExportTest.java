@@ -1,15 +1,18 @@
 package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.entry;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.faultline.cli.importer.traces.ObservedCallGraph;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
 import dev.faultline.cli.importer.traces.TraceReader;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -48,19 +51,70 @@ class OtlpExportTest {
   void theTracesOfARunShowItsCallGraph() {
     ObservedCallGraph graph = TraceReader.read(export(SHOP));
 
-    assertThat(graph.routes()).containsExactly(entry("api/order", 1.0));
+    assertThat(graph.routes()).containsExactly(new Call("api", "order", 1, 1, false, false, 1));
     assertThat(graph.services()).containsOnlyKeys("api", "auth", "price", "stock");
     Endpoint order = endpoint(graph, "api", "order");
     assertThat(order.steps()).hasSize(2);
-    assertThat(order.steps().getFirst()).containsExactly(new Call("auth", "check", 2, 1, false));
+    assertThat(order.steps().getFirst())
+        .containsExactly(new Call("auth", "check", 2, 1, false, false, 1));
     assertThat(order.steps().getLast())
         .containsExactlyInAnyOrder(
-            new Call("price", "get", 1, 1, false), new Call("stock", "get", 1, 1, false));
-    assertThat(order.selfMedian()).isBetween(Duration.ofMillis(3), Duration.ofMillis(4));
+            new Call("price", "get", 1, 1, false, false, 1),
+            new Call("stock", "get", 1, 1, false, false, 1));
+    assertThat(order.selfNanos(50)).isBetween(3_000_000L, 4_000_000L);
     assertThat(order.errorShare()).isZero();
     assertThat(endpoint(graph, "stock", "get").errorShare()).isBetween(0.1, 0.5);
     assertThat(graph.requestsPerSecond()).isEmpty();
     assertThat(graph.warnings()).anyMatch(warning -> warning.contains("overstated"));
+  }
+
+  /** Fewer than 100 requests, so that the file has them all. */
+  @Test
+  void theImportOfItsTracesBehavesLikeTheRun() {
+    String original =
+        """
+        name: shop
+        seed: 1
+        duration: 4s
+        system:
+          protocol: services
+          config:
+            traceSampling: 100%
+            services:
+              api:
+                edges: { pay: { retries: { attempts: 6, backoff: 0s } } }
+                endpoints:
+                  order: { calls: [{ call: ads, optional: true }, { call: item, times: 20 }, pay] }
+              ads: { endpoints: { get: { errors: 20% } } }
+              item: { endpoints: { get: { cpu: 100us } } }
+              pay: { endpoints: { get: { wait: 10ms, errors: 30% } } }
+        network: { latency: 100us }
+        workload: { clients: 1, rate: 20/s, timeout: 1s }
+        """;
+    Shell shell = Shell.in(folder);
+    Shell.Answer imported = shell.run("import", "traces", export(original).toString());
+
+    assertThat(imported.err()).contains("warning: ", "overstated");
+    assertThat(imported.out())
+        .contains(
+            "{ call: ads/get, optional: true }", "edges: { pay: { retries: {", "latency: 100us");
+    Pattern figures = Pattern.compile("(?s)p50 ([0-9.]+) ms.*?availability +([0-9.]+) %");
+    List<MatchResult> runs =
+        Stream.of(original, imported.out())
+            .map(text ->
+                shell
+                    .run(
+                        "run",
+                        shell.write("again.yaml", text).toString(),
+                        "--no-files",
+                        "--set",
+                        "duration=20s")
+                    .out())
+            .map(summary -> figures.matcher(summary).results().findFirst().orElseThrow())
+            .toList();
+    assertThat(Double.valueOf(runs.getLast().group(1)))
+        .isCloseTo(Double.valueOf(runs.getFirst().group(1)), withinPercentage(10));
+    assertThat(Double.valueOf(runs.getLast().group(2))).isGreaterThan(95);
   }
 
   @Test

@@ -1,11 +1,14 @@
 package dev.faultline.cli.importer;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,136 +17,148 @@ import java.util.stream.Stream;
  */
 final class Addresses {
 
-  private static final Pattern ADDRESS_KEY =
-      Pattern.compile(
-          "(?i)(host|hostname|addr|address|addresses|url|uri|endpoint|server|service|broker|upstream|backend)s?$");
-  private static final Pattern WORD = Pattern.compile("[^\\s,;=\"'()\\[\\]{}<>]++");
-  private static final Pattern HOST =
-      Pattern.compile(
-          "([a-z][a-z0-9.-]{0,252}+|[0-9]{1,3}(?:\\.[0-9]{1,3}){3})(:[0-9]{1,5}+)?(?:[/?].*)?");
+  private static final Pattern REFERENCE = Pattern.compile("\\$\\(([\\w.-]{1,253})\\)");
+  private static final int MAX_EXPANSION = 300;
 
-  private final Manifest workload;
-  private final ServiceDraft caller;
   private final Map<Manifest, List<ServiceDraft>> backends;
-  private final List<Manifest> configMaps;
-  private final Set<String> notes = new LinkedHashSet<>();
+  private final Map<String, List<Manifest>> services;
+  private final Map<String, List<Manifest>> configMaps;
 
-  Addresses(
-      Manifest workload,
-      ServiceDraft caller,
-      Map<Manifest, List<ServiceDraft>> backends,
-      List<Manifest> configMaps) {
-    this.workload = workload;
-    this.caller = caller;
+  /** Many workloads can share a large ConfigMap, so each is read and searched once. */
+  private final Map<Manifest, Map<String, String>> data = new HashMap<>();
+
+  private final Map<Manifest, List<HostMention>> mentions = new HashMap<>();
+
+  Addresses(Map<Manifest, List<ServiceDraft>> backends, List<Manifest> configMaps) {
     this.backends = backends;
-    this.configMaps = configMaps;
+    this.services = backends.keySet().stream().collect(Collectors.groupingBy(Manifest::name));
+    this.configMaps = configMaps.stream().collect(Collectors.groupingBy(Manifest::name));
   }
 
-  /** Adds the callees, and returns what could not be followed. */
-  Set<String> findCallees() {
-    for (Field container : workload.pod().get("containers").items()) {
-      container.get("env").items().forEach(this::variable);
-      container.get("args").items().forEach(argument -> scan("args", argument.freeText()));
+  /** Adds the callees of a workload, and returns what could not be followed. */
+  Set<String> findCallees(Manifest workload, ServiceDraft caller) {
+    Search search = new Search(workload.namespace(), caller);
+    workload.containers().forEach(search::container);
+    workload.pod().get("volumes").items().forEach(search::volume);
+    return search.notes;
+  }
+
+  private Map<String, String> data(Manifest configMap) {
+    return data.computeIfAbsent(configMap, absent -> configMap.root().get("data").texts());
+  }
+
+  private List<HostMention> mentions(Manifest configMap) {
+    return mentions.computeIfAbsent(
+        configMap,
+        absent ->
+            data(configMap).entrySet().stream()
+                .flatMap(entry -> HostMention.in(entry.getKey(), entry.getValue()).stream())
+                .toList());
+  }
+
+  private final class Search {
+    private final String namespace;
+    private final ServiceDraft caller;
+    private final Set<String> notes = new LinkedHashSet<>();
+
+    Search(String namespace, ServiceDraft caller) {
+      this.namespace = namespace;
+      this.caller = caller;
+    }
+
+    void container(Field container) {
+      Map<String, String> variables = new HashMap<>();
+      for (Field variable : container.get("env").items()) {
+        variable.use();
+        String name = variable.get("name").text();
+        Field reference = variable.get("valueFrom", "configMapKeyRef");
+        String value =
+            configMap(reference)
+                .map(configMap -> data(configMap).getOrDefault(reference.get("key").text(), ""))
+                .orElse(expanded(ManifestFiles.requireRendered(variable.get("value")), variables));
+        variables.put(name, value);
+        HostMention.in(name, value).forEach(this::follow);
+        secret(variable.get("valueFrom", "secretKeyRef"));
+      }
+      Optional.ofNullable(variables.get("OTEL_SERVICE_NAME")).ifPresent(caller.tracedNames::add);
+      for (String key : List.of("command", "args")) {
+        // Joined, because an option and its value are often two items.
+        String line =
+            container.get(key).items().stream()
+                .map(Field::freeText)
+                .collect(Collectors.joining(" "));
+        HostMention.in(key, expanded(line, variables)).forEach(this::follow);
+      }
       for (Field source : container.get("envFrom").items()) {
         source.use();
-        configMap(source.get("configMapRef")).forEach(this::scan);
-        secret(source.get("secretRef"));
+        source(source.get("configMapRef"), source.get("secretRef"));
       }
     }
-    for (Field volume : workload.pod().get("volumes").items()) {
-      configMap(volume.get("configMap")).forEach(this::scan);
-      secret(volume.get("secret"));
+
+    void volume(Field volume) {
+      source(volume.get("configMap"), volume.get("secret"));
+      for (Field source : volume.get("projected", "sources").items()) {
+        source(source.get("configMap"), source.get("secret"));
+      }
       if (Stream.of("configMap", "secret", "emptyDir", "projected", "downwardAPI")
           .anyMatch(type -> volume.get(type).isPresent())) {
         volume.use();
       }
     }
-    return notes;
-  }
 
-  private void variable(Field variable) {
-    variable.use();
-    String name = variable.get("name").text();
-    Field reference = variable.get("valueFrom", "configMapKeyRef");
-    scan(name, ManifestFiles.requireRendered(variable.get("value")));
-    scan(name, configMap(reference).getOrDefault(reference.get("key").text(), ""));
-    secret(variable.get("valueFrom", "secretKeyRef"));
-  }
-
-  private void secret(Field reference) {
-    if (reference.isPresent()) {
-      notes.add("addresses in Secrets, which are not read");
+    private void source(Field configMap, Field secret) {
+      configMap(configMap).ifPresent(found -> mentions(found).forEach(this::follow));
+      secret(secret);
     }
-  }
 
-  private Map<String, String> configMap(Field reference) {
-    if (!reference.isPresent()) {
-      return Map.of();
-    }
-    String name = reference.get("name").text();
-    for (Manifest configMap : configMaps) {
-      if (configMap.name().equals(name) && configMap.isIn(workload.namespace())) {
-        return configMap.root().get("data").texts();
+    private void secret(Field reference) {
+      if (reference.isPresent()) {
+        notes.add("addresses in Secrets, which are not read");
       }
     }
-    notes.add("addresses in ConfigMap " + name + ", which is not in the manifests");
-    return Map.of();
-  }
 
-  private void scan(String key, String value) {
-    boolean isAddressKey = ADDRESS_KEY.matcher(key).find();
-    Matcher words = WORD.matcher(value);
-    String previous = "";
-    while (words.find()) {
-      String word = words.group();
-      int scheme = word.indexOf("://");
-      String address =
-          word.substring(Math.max(scheme < 0 ? 0 : scheme + 3, word.lastIndexOf('@') + 1));
-      Matcher host = HOST.matcher(address.replaceFirst("^/", scheme < 0 ? "/" : ""));
-      if (host.matches()) {
-        // A bare word is a host only under a fitting key: POSTGRES_USER=postgres is not a call.
-        boolean isAddress = scheme >= 0 || host.group(2) != null || host.group(1).contains(".svc");
-        if (isAddress || isAddressKey || ADDRESS_KEY.matcher(previous.replace(":", "")).find()) {
-          follow(key, host.group(1), isAddress || isAddressKey);
+    private Optional<Manifest> configMap(Field reference) {
+      String name = reference.get("name").text();
+      Optional<Manifest> found =
+          configMaps.getOrDefault(name, List.of()).stream()
+              .filter(each -> each.isIn(namespace))
+              .findFirst();
+      if (reference.isPresent() && found.isEmpty()) {
+        notes.add("addresses in ConfigMap " + name + ", which is not in the manifests");
+      }
+      return found;
+    }
+
+    private void follow(HostMention mention) {
+      List<ServiceDraft> found =
+          services.getOrDefault(mention.service(), List.of()).stream()
+              .filter(service -> service.isIn(mention.namespace().orElse(namespace)))
+              .flatMap(service -> backends.getOrDefault(service, List.of()).stream())
+              .toList();
+      if (found.isEmpty()) {
+        if (mention.isCertain()) {
+          notes.add(mention.key() + " names a host that is not a workload of these manifests");
+        }
+      } else if (!found.contains(caller)) {
+        caller.callees.putIfAbsent(found.getFirst(), mention.key());
+        if (found.size() > 1) {
+          notes.add(
+              mention.key()
+                  + " names a Service of several workloads; only "
+                  + found.getFirst().name
+                  + " is called");
         }
       }
-      previous = word;
     }
   }
 
-  private void follow(String key, String host, boolean isReported) {
-    String name = host.replaceFirst("\\.svc(\\..*)?$", "");
-    List<ServiceDraft> found =
-        backends.entrySet().stream()
-            .filter(entry -> isNameOf(entry.getKey(), name))
-            .flatMap(entry -> entry.getValue().stream())
-            .toList();
-    if (found.isEmpty()) {
-      if (isReported && !Set.of("localhost", "127.0.0.1", "0.0.0.0").contains(host)) {
-        notes.add(key + " names a host that is not a workload of these manifests");
-      }
-    } else if (!found.contains(caller)) {
-      caller.callees.putIfAbsent(found.getFirst(), key);
-      if (found.size() > 1) {
-        notes.add(
-            key
-                + " names a Service of several workloads; only "
-                + found.getFirst().name
-                + " is called");
-      }
-    }
-  }
-
-  /** Accepts service, service.namespace, and either after the name of a StatefulSet's pod. */
-  private boolean isNameOf(Manifest service, String host) {
-    String name = host.replaceFirst("^[a-z0-9-]+-[0-9]+\\.", "");
-    return Stream.of(host, name)
-        .anyMatch(candidate -> {
-          int dot = candidate.indexOf('.');
-          String namespace = dot < 0 ? workload.namespace() : candidate.substring(dot + 1);
-          return (dot < 0 ? candidate : candidate.substring(0, dot)).equals(service.name())
-              && !namespace.matches(".*\\..*|com|org|net|io")
-              && service.isIn(namespace);
+  /** Replaces $(NAME), as the kubelet does; only by short values, so that the text stays small. */
+  private static String expanded(String text, Map<String, String> variables) {
+    return REFERENCE
+        .matcher(text)
+        .replaceAll(reference -> {
+          String value = variables.getOrDefault(reference.group(1), reference.group());
+          return Matcher.quoteReplacement(value.length() <= MAX_EXPANSION ? value : "");
         });
   }
 }

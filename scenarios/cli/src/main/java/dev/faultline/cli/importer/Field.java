@@ -33,7 +33,6 @@ final class Field {
           "terminationMessagePath",
           "terminationMessagePolicy",
           "ports",
-          "command",
           "workingDir",
           "volumeMounts",
           "stdin",
@@ -45,7 +44,7 @@ final class Field {
           "allocateLoadBalancerNodePorts",
           "persistentVolumeClaimRetentionPolicy");
 
-  /** Defaults that the API server fills in and that the simulation follows. */
+  /** Defaults that the API server fills in and that the simulation follows, besides false. */
   private static final Map<String, String> DEFAULTS =
       Map.of(
           "dnsPolicy",
@@ -63,11 +62,7 @@ final class Field {
           "unhealthyPodEvictionPolicy",
           "IfHealthyBudget",
           "partition",
-          "0",
-          "hostNetwork",
-          "false",
-          "publishNotReadyAddresses",
-          "false");
+          "0");
 
   private final @Nullable Tree value;
   private final Place place;
@@ -105,13 +100,19 @@ final class Field {
   }
 
   private Field child(String key) {
+    Field known = children.get(key);
+    if (known != null) {
+      return known;
+    }
     Tree child =
         entries().stream()
             .filter(entry -> entry.key().equals(key))
             .map(Tree.Entry::value)
             .findFirst()
             .orElse(null);
-    return children.computeIfAbsent(key, absent -> new Field(child, place, pathOf(key)));
+    Field field = new Field(child, place, pathOf(key));
+    children.put(key, field);
+    return field;
   }
 
   private String pathOf(String key) {
@@ -227,9 +228,11 @@ final class Field {
       for (Tree.Entry entry : mapping.entries()) {
         boolean isDefault =
             entry.value() instanceof Tree.Scalar scalar
-                && scalar.text().equals(DEFAULTS.get(entry.key()));
-        if (!isDefault && !IRRELEVANT.contains(entry.key())) {
-          child(entry.key()).collectIgnored(paths);
+                && (scalar.text().equals("false")
+                    || scalar.text().equals(DEFAULTS.get(entry.key())));
+        Field child = child(entry.key());
+        if (!isDefault && (child.isIgnored || !IRRELEVANT.contains(entry.key()))) {
+          child.collectIgnored(paths);
         }
       }
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,7 +49,9 @@ final class GuessedCalls {
         "guess: equal shares for the services that "
             + (exposed.isEmpty() ? "no other service calls" : "are exposed outside the cluster"),
         graph.rate(entries),
-        "guess: a light load");
+        "guess: a light load",
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static List<ServiceDraft> uncalled(List<ServiceDraft> services) {

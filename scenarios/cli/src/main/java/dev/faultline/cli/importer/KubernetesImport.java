@@ -7,6 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Joins workloads with the Services, autoscalers and disruption budgets that refer to them. */
@@ -29,16 +31,23 @@ final class KubernetesImport {
           "ClusterRoleBinding",
           "CustomResourceDefinition",
           "Endpoints",
+          "Lease",
           "EndpointSlice",
           "Event");
 
+  /** Annotations of a Service or an Ingress that change routing, timeouts or retries. */
+  private static final Pattern ROUTING =
+      Pattern.compile("topology-|ingress\\.|load-balancer|backend-config");
+
   private final List<Manifest> objects;
+  private final Map<String, List<Manifest>> byKind;
   private final Map<Manifest, ServiceDraft> workloads = new LinkedHashMap<>();
   private final Map<Manifest, List<ServiceDraft>> backends = new LinkedHashMap<>();
   private final Set<Manifest> used = new LinkedHashSet<>();
 
   KubernetesImport(List<Manifest> objects) {
     this.objects = objects;
+    this.byKind = objects.stream().collect(Collectors.groupingBy(Manifest::kind));
   }
 
   /**
@@ -47,7 +56,10 @@ final class KubernetesImport {
    * @param guessesCalls whether the calls are taken from the manifests, for want of traces
    */
   List<ServiceDraft> services(ServiceNames names, boolean guessesCalls, List<String> ignored) {
-    for (Manifest workload : ofKind("Deployment", "StatefulSet")) {
+    for (Manifest workload : objects) {
+      if (!workload.kind().matches("Deployment|StatefulSet")) {
+        continue;
+      }
       if (workload.name().isEmpty() || workloads.size() == ServicesConfig.MAX_SERVICES) {
         throw workload
             .root()
@@ -59,10 +71,12 @@ final class KubernetesImport {
       workloads.put(workload, translate(workload, names.claim(workload.name())));
     }
     ofKind("Service").forEach(this::connect);
-    ofKind("Ingress").forEach(this::expose);
-    List<Manifest> configMaps = ofKind("ConfigMap");
+    Stream.of("Ingress", "HTTPRoute", "GRPCRoute")
+        .flatMap(kind -> ofKind(kind).stream())
+        .forEach(this::expose);
+    Addresses addresses = new Addresses(backends, ofKind("ConfigMap"));
     workloads.forEach((workload, service) -> {
-      Set<String> notes = new Addresses(workload, service, backends, configMaps).findCallees();
+      Set<String> notes = addresses.findCallees(workload, service);
       if (guessesCalls) {
         notes.forEach(service::ignored);
       }
@@ -71,22 +85,27 @@ final class KubernetesImport {
     for (Manifest object : objects) {
       if (used.contains(object)) {
         object.spec().ignored().forEach(path -> ignored.add(object + ": " + path));
+        object.annotations().keySet().stream()
+            .filter(ROUTING.asPredicate())
+            .forEach(key -> ignored.add(object + ": the annotation " + key));
       } else if (!workloads.containsKey(object)
           && !IRRELEVANT.contains(object.kind())
-          && !isReplica(object)) {
+          && !isDerived(object)) {
         ignored.add(object.toString());
       }
     }
     return List.copyOf(workloads.values());
   }
 
-  private static boolean isReplica(Manifest object) {
-    return Set.of("Pod", "ReplicaSet", "ControllerRevision").contains(object.kind())
-        && object.root().get("metadata", "ownerReferences").isPresent();
+  /** Returns whether the cluster itself has created an object. */
+  private static boolean isDerived(Manifest object) {
+    return object.toString().equals("Service default/kubernetes")
+        || (Set.of("Pod", "ReplicaSet", "ControllerRevision").contains(object.kind())
+            && object.root().get("metadata", "ownerReferences").isPresent());
   }
 
-  private List<Manifest> ofKind(String... kinds) {
-    return objects.stream().filter(object -> List.of(kinds).contains(object.kind())).toList();
+  private List<Manifest> ofKind(String kind) {
+    return byKind.getOrDefault(kind, List.of());
   }
 
   private ServiceDraft translate(Manifest workload, String name) {
@@ -98,8 +117,10 @@ final class KubernetesImport {
     ofKind("HorizontalPodAutoscaler").stream()
         .filter(replicas::isScaledBy)
         .findFirst()
-        .filter(replicas::autoscaler)
-        .ifPresent(used::add);
+        .ifPresent(autoscaler -> {
+          replicas.autoscaler(autoscaler);
+          used.add(autoscaler);
+        });
     ofKind("PodDisruptionBudget").stream()
         .filter(budget ->
             budget.isIn(workload.namespace())
@@ -111,12 +132,7 @@ final class KubernetesImport {
             service.guess(budget + " covers several workloads; here each has its own");
           }
         });
-    Map<String, String> annotations =
-        workload.spec().get("template", "metadata", "annotations").texts();
-    if (Stream.of(annotations, workload.podLabels())
-        .anyMatch(keys ->
-            "true".equals(keys.get("sidecar.istio.io/inject"))
-                || "enabled".equals(keys.get("linkerd.io/inject")))) {
+    if (hasInjectedProxy(workload)) {
       service.ignored("the proxy that a service mesh injects");
     }
     service.maxReplicas = Math.max(service.maxReplicas, service.replicas);
@@ -125,6 +141,30 @@ final class KubernetesImport {
         ServiceDraft.comment(
             (name.equals(workload.name()) ? "from " : "renamed from ") + workload));
     return service;
+  }
+
+  /** The pod's own setting overrides that of its namespace. */
+  private boolean hasInjectedProxy(Manifest workload) {
+    List<Map<String, String>> settings =
+        new ArrayList<>(List.of(workload.podLabels(), workload.podAnnotations()));
+    for (Manifest namespace : ofKind("Namespace")) {
+      if (workload.isIn(namespace.name())) {
+        settings.add(namespace.root().get("metadata", "labels").texts());
+        settings.add(namespace.annotations());
+      }
+    }
+    return settings.stream()
+        .flatMap(keys ->
+            Stream.of(
+                    "sidecar.istio.io/inject",
+                    "istio-injection",
+                    "istio.io/rev",
+                    "linkerd.io/inject")
+                .filter(keys::containsKey)
+                .map(keys::get))
+        .findFirst()
+        .filter(value -> !value.matches("false|disabled"))
+        .isPresent();
   }
 
   private void connect(Manifest service) {
@@ -147,17 +187,30 @@ final class KubernetesImport {
     backends.put(service, selected);
   }
 
-  private void expose(Manifest ingress) {
-    List<Field> targets = new ArrayList<>(List.of(ingress.spec().get("defaultBackend")));
-    for (Field rule : ingress.spec().get("rules").items()) {
-      rule.get("http", "paths").items().forEach(path -> targets.add(path.get("backend")));
-    }
-    List<String> names =
-        targets.stream().map(target -> target.get("service", "name").text()).toList();
-    backends.forEach((service, selected) -> {
-      if (names.contains(service.name()) && service.isIn(ingress.namespace())) {
-        selected.forEach(draft -> draft.isExposed = true);
+  /** Marks the backends of an Ingress, or of a route of the Gateway API, as entries. */
+  private void expose(Manifest route) {
+    Field spec = route.spec();
+    List<Field> targets = new ArrayList<>(List.of(spec.get("defaultBackend", "service")));
+    for (Field rule : spec.get("rules").items()) {
+      for (Field path : rule.get("http", "paths").items()) {
+        targets.add(path.get("backend", "service"));
+        path.use();
       }
-    });
+      targets.addAll(rule.get("backendRefs").items());
+      Stream.of("host", "matches").forEach(key -> rule.get(key).use());
+    }
+    Stream.of("ingressClassName", "tls", "parentRefs", "hostnames")
+        .forEach(key -> spec.get(key).use());
+    for (Field target : targets) {
+      target.use();
+      String name = target.get("name").text();
+      String namespace = target.get("namespace").as(text -> text).orElse(route.namespace());
+      backends.forEach((service, selected) -> {
+        if (service.name().equals(name) && service.isIn(namespace) && !selected.isEmpty()) {
+          selected.forEach(draft -> draft.isExposed = true);
+          used.add(route);
+        }
+      });
+    }
   }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.cli.importer;
 
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A Kubernetes object.
@@ -19,6 +21,28 @@ record Manifest(String kind, String namespace, String name, Field root) {
 
   Map<String, String> podLabels() {
     return root.get("spec", "template", "metadata", "labels").texts();
+  }
+
+  Map<String, String> annotations() {
+    return root.get("metadata", "annotations").texts();
+  }
+
+  Map<String, String> podAnnotations() {
+    return root.get("spec", "template", "metadata", "annotations").texts();
+  }
+
+  /**
+   * Returns the containers that run as long as the pod: with those init containers that restart.
+   */
+  List<Field> containers() {
+    return Stream.concat(
+            pod().get("containers").items().stream(),
+            pod().get("initContainers").items().stream().filter(Manifest::isSidecar))
+        .toList();
+  }
+
+  static boolean isSidecar(Field initContainer) {
+    return initContainer.get("restartPolicy").text().equals("Always");
   }
 
   /** Returns whether it can be in a namespace. Charts often name it in only some objects. */

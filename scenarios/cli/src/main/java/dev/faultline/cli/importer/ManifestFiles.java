@@ -34,22 +34,30 @@ final class ManifestFiles {
 
   private final Map<String, Manifest> objects = new LinkedHashMap<>();
   private final List<String> ignored;
+  private final List<String> warnings;
   private int remainingBytes = MAX_MEBIBYTES << 20;
 
-  private ManifestFiles(List<String> ignored) {
+  private ManifestFiles(List<String> ignored, List<String> warnings) {
     this.ignored = ignored;
+    this.warnings = warnings;
   }
 
   /** Reads the sources, and adds the documents that are not objects to {@code ignored}. */
-  static List<Manifest> read(List<String> sources, InputStream in, List<String> ignored)
+  static List<Manifest> read(
+      List<String> sources, InputStream in, List<String> ignored, List<String> warnings)
       throws IOException {
-    ManifestFiles files = new ManifestFiles(ignored);
+    ManifestFiles files = new ManifestFiles(ignored, warnings);
     for (String source : sources) {
       if (source.equals("-")) {
         files.parse("standard input", in);
         continue;
       }
       for (Path file : filesOf(Path.of(source))) {
+        if (String.valueOf(file.getFileName()).matches("kustomization\\.ya?ml")) {
+          warnings.add(
+              file + ": this kustomization is not applied; import the output of kubectl kustomize");
+          continue;
+        }
         try (InputStream bytes = Files.newInputStream(file)) {
           files.parse(file.toString(), bytes);
         }
@@ -93,7 +101,7 @@ final class ManifestFiles {
     } catch (CharacterCodingException e) {
       throw new InputException(Place.whole(file), "expected text in UTF-8");
     }
-    documents(file, text).forEach(this::add);
+    documents(file, text).forEach(document -> add(document, ""));
   }
 
   /** Rendered ConfigMaps can hold templates too, so braces count only where the YAML is broken. */
@@ -116,21 +124,28 @@ final class ManifestFiles {
     }
   }
 
-  private void add(Tree document) {
+  /** The items of a list such as DeploymentList leave out their kind, which is {@code implied}. */
+  private void add(Tree document, String implied) {
     Field root = Field.of(document);
     if (!root.isPresent() || (document instanceof Tree.Scalar scalar && scalar.text().isEmpty())) {
       return;
     }
-    if (!(document instanceof Tree.Mapping mapping) || !root.get("kind").isPresent()) {
+    if (!(document instanceof Tree.Mapping mapping)
+        || (implied.isEmpty() && !root.get("kind").isPresent())) {
       ignored.add(document.place() + ": not a Kubernetes object");
       return;
     }
-    String kind = root.get("kind").text();
+    String kind = root.get("kind").isPresent() ? root.get("kind").text() : implied;
     if (kind.endsWith("List")
         && mapping.find("items").map(Tree.Entry::value).orElse(null)
             instanceof Tree.Sequence list) {
-      list.items().forEach(this::add);
+      list.items().forEach(item -> add(item, kind.replaceFirst("List$", "")));
       return;
+    }
+    if (root.get("metadata", "annotations", "helm.sh/hook")
+        .freeText()
+        .matches("test(-success|-failure)?")) {
+      return; // Only helm test creates it.
     }
     // Knative has a kind Service that is not the one of Kubernetes.
     boolean isKnative = root.get("apiVersion").text().contains("knative");

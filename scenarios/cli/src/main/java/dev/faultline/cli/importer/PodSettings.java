@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 final class PodSettings {
 
   private static final Pattern SLEEP =
-      Pattern.compile("(?:\\S*sh -c )?(?:\\S*/)?sleep ([0-9]{1,5})s?;?");
+      Pattern.compile(
+          "(?:\\S*sh -c )?(?:\\S*/)?sleep ([0-9]{1,5})s?(?:;|\\s*+(?:;|&&|\\n)(.+))?",
+          Pattern.DOTALL);
   private static final String HOST = "kubernetes.io/hostname";
   private static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -29,13 +31,27 @@ final class PodSettings {
 
   void translate() {
     Field pod = workload.pod();
-    List<Field> containers = pod.get("containers").items();
-    if (containers.isEmpty()) {
+    if (pod.get("containers").items().isEmpty()) {
       throw pod.get("containers").invalid("expected at least one container");
     }
+    List<Field> containers = workload.containers();
+    pod.get("initContainers").items().stream()
+        .filter(container -> !Manifest.isSidecar(container))
+        .forEach(Field::ignore);
+    for (Field container : containers) {
+      // Two pods with the same host port cannot share a host.
+      if (container.get("ports").items().stream()
+          .anyMatch(port -> port.get("hostPort").isPresent())) {
+        container.get("ports").ignore();
+      }
+    }
+    String mainName =
+        workload
+            .podAnnotations()
+            .getOrDefault("kubectl.kubernetes.io/default-container", workload.name());
     Field main =
         containers.stream()
-            .filter(container -> container.get("name").text().equals(workload.name()))
+            .filter(container -> container.get("name").text().equals(mainName))
             .findFirst()
             .orElse(containers.getFirst());
     if (containers.size() > 1) {
@@ -76,12 +92,8 @@ final class PodSettings {
     service.cpuRequest = request(containers, "cpu", cpu);
     service.cpuLimit = limit(containers, "cpu", cpu);
     service.memoryRequest = request(containers, "memory", memory);
-    for (Field container : containers) {
-      // Memory use is not simulated, so a limit counts only as the default of the request.
-      if (container.get("resources", "requests", "memory").isPresent()) {
-        container.get("resources", "limits", "memory").ignore();
-      }
-    }
+    // Memory use is not simulated, so a limit counts only as the default of the request.
+    containers.forEach(container -> container.get("resources", "limits", "memory").ignore());
     FlowMapping requests = new FlowMapping();
     FlowMapping limits = new FlowMapping();
     if (service.cpuRequest > 0 || service.cpuLimit > 0) {
@@ -164,6 +176,9 @@ final class PodSettings {
             : hook.get("sleep", "seconds").integer();
     if (seconds.isPresent()) {
       service.set("preStop", seconds.get() + "s");
+      if (command.matches() && command.group(2) != null) {
+        service.guess("the commands after the sleep of preStop take no time");
+      }
       hook.use();
     } else {
       hook.ignore();

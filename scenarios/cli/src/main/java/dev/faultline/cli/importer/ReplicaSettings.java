@@ -3,6 +3,7 @@ package dev.faultline.cli.importer;
 import dev.faultline.protocols.services.config.PodCount;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Translates what governs the number of pods: the strategy, the autoscaler and the budget. */
 final class ReplicaSettings {
@@ -23,6 +24,8 @@ final class ReplicaSettings {
     if (workload.kind().equals("StatefulSet")) {
       service.guess("the StatefulSet runs as a Deployment that replaces one pod at a time");
       service.set("strategy", "{ rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }");
+      // Looking into it lets the default partition pass unreported.
+      spec.get("updateStrategy", "rollingUpdate", "partition");
       Field type = spec.get("updateStrategy", "type");
       if (type.text().equals("OnDelete")) {
         type.ignore();
@@ -61,8 +64,8 @@ final class ReplicaSettings {
         && target.get("name").text().equals(workload.name());
   }
 
-  /** Adds an autoscaler, and returns whether it could be translated. */
-  boolean autoscaler(Manifest autoscaler) {
+  /** Adds an autoscaler, or says why it is ignored. */
+  void autoscaler(Manifest autoscaler) {
     Field spec = autoscaler.spec();
     int min = spec.get("minReplicas").integer().orElse(1);
     int max =
@@ -72,17 +75,24 @@ final class ReplicaSettings {
             .orElseThrow(() -> spec.get("maxReplicas").invalid("expected at least minReplicas"));
     if (service.replicas == 0) {
       service.ignored(autoscaler + ", which is inactive at 0 replicas");
-      return false;
+      spec.use();
+      return;
     }
     service.replicas = Math.clamp(service.replicas, min, max);
     Optional<Integer> target = cpuTarget(spec);
-    if (target.isEmpty() || service.cpuRequest == 0) {
-      service.ignored(
+    if (target.isEmpty()) {
+      service.ignored(autoscaler + ", which has no target for CPU utilization");
+      spec.use();
+      return;
+    }
+    if (service.cpuRequest == 0
+        || !workload.containers().stream().allMatch(ReplicaSettings::requestsCpu)) {
+      service.warning(
+          autoscaler.root().place(),
           autoscaler
-              + (target.isEmpty()
-                  ? ", which has no target for CPU utilization"
-                  : ", because the pods request no CPU"));
-      return false;
+              + " is left out: Kubernetes cannot compute a utilization unless every container requests CPU");
+      spec.use();
+      return;
     }
     service.maxReplicas = max;
     FlowMapping settings =
@@ -105,11 +115,15 @@ final class ReplicaSettings {
               .put("scaleDown", rules(behavior.get("scaleDown"), 300, "")));
     }
     service.set("autoscaler", settings);
-    if (autoscaler.root().get("metadata", "annotations").texts().keySet().stream()
+    if (autoscaler.annotations().keySet().stream()
         .anyMatch(key -> key.matches("autoscaling.alpha.kubernetes.io/(metrics|behavior)"))) {
       service.ignored(autoscaler + ": the metrics and behavior in its annotations");
     }
-    return true;
+  }
+
+  private static boolean requestsCpu(Field container) {
+    return Stream.of("requests", "limits")
+        .anyMatch(bound -> container.get("resources", bound, "cpu").isPresent());
   }
 
   private static Optional<Integer> cpuTarget(Field spec) {

@@ -25,18 +25,26 @@ public final class ScenarioImporter {
   private ScenarioImporter() {}
 
   /**
+   * An imported scenario.
+   *
+   * @param warnings one line each, starting with its place; the text has them as comments
+   */
+  public record Imported(String text, List<String> warnings) {}
+
+  /**
    * Returns the scenario.
    *
    * @param manifests files, folders, or {@code -} for {@code in}; may be empty if there are traces
    * @throws InputException if the input is invalid or describes what cannot be simulated
    */
-  public static String scenario(List<String> manifests, Optional<Path> traces, InputStream in)
+  public static Imported scenario(List<String> manifests, Optional<Path> traces, InputStream in)
       throws IOException {
     List<String> ignored = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     ServiceNames names = new ServiceNames();
     List<ServiceDraft> services =
         new ArrayList<>(
-            new KubernetesImport(ManifestFiles.read(manifests, in, ignored))
+            new KubernetesImport(ManifestFiles.read(manifests, in, ignored, warnings))
                 .services(names, traces.isEmpty(), ignored));
     if (services.isEmpty() && !manifests.isEmpty()) {
       throw new InputException(
@@ -46,16 +54,17 @@ public final class ScenarioImporter {
                   .collect(Collectors.joining(", "))),
           "found no Deployment and no StatefulSet");
     }
-    List<String> remarks = new ArrayList<>();
-    ignored.forEach(what -> remarks.add("ignored: " + what));
     Traffic traffic;
     if (traces.isPresent()) {
       ObservedCallGraph graph = TraceReader.read(traces.get());
-      graph.warnings().forEach(warning -> remarks.add("traces: " + warning));
+      warnings.addAll(graph.warnings());
       traffic = TracedCalls.write(graph, Place.whole(traces.get().toString()), services, names);
     } else {
       traffic = GuessedCalls.write(services);
     }
+    List<String> remarks = new ArrayList<>();
+    warnings.forEach(warning -> remarks.add("warning: " + warning));
+    ignored.forEach(what -> remarks.add("ignored: " + what));
     List<String> lines = ScenarioText.lines(services, traffic, remarks);
     String text = String.join("\n", lines) + "\n";
     try {
@@ -63,7 +72,8 @@ public final class ScenarioImporter {
     } catch (ScenarioException invalid) {
       throw atSource(String.valueOf(invalid.getMessage()), lines, services);
     }
-    return text;
+    services.forEach(service -> warnings.addAll(service.warnings));
+    return new Imported(text, warnings);
   }
 
   /** Moves an error from the text, which the user has not seen, to the workload behind it. */

@@ -54,14 +54,17 @@ final class ScenarioText {
               + BigDecimal.valueOf(share, 4).stripTrailingZeros().toPlainString()
               + "%");
     }
+    traffic.edges().ifPresent(line -> lines.add("      " + line));
     lines.add("    services:");
     for (ServiceDraft service : services) {
       lines.add(heading(service));
       service.lines.forEach(line -> lines.add("        " + line));
     }
+    lines.add("network:");
+    lines.add("  zones: " + cluster.zoneNames() + " # guess: the zones of the cluster");
+    traffic.latency().ifPresent(line -> lines.add("  " + line));
     lines.addAll(
         List.of(
-            "network: { zones: " + cluster.zoneNames() + " } # guess: the input names no zones",
             "workload:",
             "  clients: 2 # guess: the number of ingress proxies",
             "  rate: " + rounded(traffic.requestsPerSecond()) + "/s # " + traffic.rateComment(),

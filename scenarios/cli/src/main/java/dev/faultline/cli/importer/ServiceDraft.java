@@ -20,6 +20,12 @@ final class ServiceDraft {
   /** The names by which other pods reach it. */
   final Set<String> hostNames = new LinkedHashSet<>();
 
+  /** The names that its configuration gives it in traces. They are compared, never written. */
+  final Set<String> tracedNames = new LinkedHashSet<>();
+
+  /** Warnings with their places, for the terminal. */
+  final List<String> warnings = new ArrayList<>();
+
   /** The services that its configuration names, each with the variable that names it. */
   final Map<ServiceDraft, String> callees = new LinkedHashMap<>();
 
@@ -66,7 +72,8 @@ final class ServiceDraft {
     }
   }
 
-  void warning(String text) {
+  void warning(Place source, String text) {
+    warnings.add(source + ": " + text);
     lines.add(comment("warning: " + text));
   }
 

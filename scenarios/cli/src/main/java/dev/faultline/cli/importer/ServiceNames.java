@@ -13,10 +13,12 @@ final class ServiceNames {
   private final Set<String> taken = new LinkedHashSet<>();
 
   String claim(String wanted) {
-    String stem = wanted.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    String stem =
+        wanted.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
     String name = stem;
     stem = stem.substring(0, Math.min(stem.length(), MAX_STEM_LENGTH));
-    stem = Names.isServiceName(stem + "-svc") ? stem + "-svc" : "svc-" + stem;
+    stem =
+        Names.isServiceName(stem + "-svc") ? stem + "-svc" : ("svc-" + stem).replaceFirst("-$", "");
     for (int attempt = 1; !isFree(name); attempt++) {
       name = attempt == 1 ? stem : stem + attempt;
     }

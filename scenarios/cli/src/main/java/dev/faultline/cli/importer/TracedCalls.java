@@ -1,22 +1,28 @@
 package dev.faultline.cli.importer;
 
 import dev.faultline.cli.importer.traces.ObservedCallGraph;
+import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
+import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
 import dev.faultline.scenario.tree.Place;
-import dev.faultline.values.Durations;
-import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** Writes the endpoints that traces show, into the workloads of the same name or new services. */
 final class TracedCalls {
 
-  private static final Duration MAX_CPU = Duration.ofMillis(1);
   private static final double DEFAULT_RATE = 10;
+  private static final double MIN_RATE = 1;
+
+  /** The limit of a retry policy. */
+  private static final int MAX_ATTEMPTS = 100;
 
   private final Map<String, ServiceDraft> byTracedName = new LinkedHashMap<>();
 
@@ -26,9 +32,16 @@ final class TracedCalls {
   static Traffic write(
       ObservedCallGraph graph, Place file, List<ServiceDraft> services, ServiceNames names) {
     TracedCalls calls = new TracedCalls();
+    calls.match(graph, services, (traced, service) -> service.tracedNames.contains(traced));
     calls.match(graph, services, (traced, service) -> service.name.equals(traced));
     calls.match(graph, services, (traced, service) -> service.hostNames.contains(traced));
     calls.match(graph, services, (traced, service) -> stem(service.name).equals(stem(traced)));
+    // Istio appends the namespace, and Helm prepends the release.
+    calls.match(
+        graph,
+        services,
+        (traced, service) -> service.hostNames.contains(traced.replaceFirst("\\.[^.]*$", "")));
+    calls.match(graph, services, (traced, service) -> service.name.endsWith("-" + traced));
     for (ServiceDraft service : services) {
       if (!calls.byTracedName.containsValue(service)) {
         service.lines.add("# No trace shows this service, so it gets no requests.");
@@ -39,84 +52,81 @@ final class TracedCalls {
         ServiceDraft service = new ServiceDraft(names.claim(traced), file);
         service.replicas = 2;
         service.maxReplicas = 2;
-        service.set("replicas", "2 # guess: no manifest describes " + traced);
+        service.set(
+            "replicas", "2 " + ServiceDraft.comment("guess: no manifest describes " + traced));
         services.add(service);
         calls.byTracedName.put(traced, service);
       }
     }
     graph.services().forEach(calls::endpoints);
     Map<String, Double> routes = new LinkedHashMap<>();
-    graph
-        .routes()
-        .forEach((route, share) -> {
-          int slash = route.indexOf('/');
-          routes.put(calls.service(route.substring(0, slash)).name + route.substring(slash), share);
-        });
+    graph.routes().forEach(route -> routes.put(calls.target(route), route.probability()));
+    double rate = graph.requestsPerSecond().orElse(0);
     return new Traffic(
         routes,
         "the shares in the traces",
-        graph.requestsPerSecond().orElse(DEFAULT_RATE),
-        graph.requestsPerSecond().isPresent()
-            ? "guess: the rate of the traces; divide it by their sampling rate"
-            : "guess: the traces show no rate");
+        rate >= MIN_RATE ? rate : DEFAULT_RATE,
+        rate >= MIN_RATE
+            ? "guess: the rate of the traces; too low if they are sampled and do not say so"
+            : "guess: the traces show no rate, or less than one request per second",
+        calls.edges(graph.routes().stream()),
+        Optional.of(
+            graph
+                .roundTrip()
+                .map(time ->
+                    "latency: "
+                        + SelfTimes.format(Math.max(1000, time.toNanos() / 2.0))
+                        + " # half the median difference between client and server spans")
+                .orElse("latency: 50us # guess: the times of the spans include the network")));
   }
 
   private void match(
       ObservedCallGraph graph,
       List<ServiceDraft> services,
       BiPredicate<String, ServiceDraft> isSame) {
+    List<ServiceDraft> free = new ArrayList<>(services);
+    free.removeIf(service -> service.replicas == 0 || byTracedName.containsValue(service));
     for (String traced : graph.services().keySet()) {
-      for (ServiceDraft service : services) {
-        if (!byTracedName.containsKey(traced)
-            && service.replicas > 0
-            && isSame.test(traced, service)
-            && !byTracedName.containsValue(service)) {
-          byTracedName.put(traced, service);
-          if (!service.name.equals(traced)) {
-            service.guess("this is " + traced + " in the traces");
-          }
+      Optional<ServiceDraft> same =
+          free.stream().filter(service -> isSame.test(traced, service)).findFirst();
+      if (same.isPresent() && byTracedName.putIfAbsent(traced, same.get()) == null) {
+        free.remove(same.get());
+        if (!same.get().name.equals(traced)) {
+          same.get().guess("this is " + traced + " in the traces");
         }
       }
     }
   }
 
   private static String stem(String name) {
-    return name.replace("-", "").replaceFirst("(service|svc)$", "");
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]|(service|svc)$", "");
   }
 
   private ServiceDraft service(String traced) {
     return Objects.requireNonNull(byTracedName.get(traced));
   }
 
-  private void endpoints(String traced, Map<String, ObservedCallGraph.Endpoint> endpoints) {
+  private void endpoints(String traced, Map<String, Endpoint> endpoints) {
     ServiceDraft service = service(traced);
-    if (endpoints.values().stream().anyMatch(ObservedCallGraph.Endpoint::isDatabase)) {
+    if (endpoints.values().stream().anyMatch(Endpoint::isDatabase)) {
       service.database("the traces show queries");
     }
+    edges(
+            endpoints.values().stream()
+                .flatMap(endpoint -> endpoint.steps().stream())
+                .flatMap(List::stream))
+        .ifPresent(service.lines::add);
     service.guess(
         "traces do not separate CPU from waiting; cpu is 10% of the self time, at most 1ms");
     service.lines.add("endpoints:");
     endpoints.forEach((name, endpoint) -> {
-      Duration cpu = Collections.min(List.of(MAX_CPU, endpoint.selfMedian().dividedBy(10)));
-      String median = Durations.format(endpoint.selfMedian().minus(cpu));
-      boolean varies =
-          endpoint.selfMedian().isPositive()
-              && endpoint.selfP99().compareTo(endpoint.selfMedian()) > 0;
       service.lines.add(
           "  "
               + (name.matches("(?i)[0-9_].*|true|false|null") ? '"' + name + '"' : name)
               + ": # spans: "
               + endpoint.samples());
-      service.lines.add("    cpu: " + Durations.format(cpu));
-      service.lines.add(
-          "    wait: "
-              + (varies
-                  ? "{ lognormal: { median: "
-                      + median
-                      + ", p99: "
-                      + Durations.format(endpoint.selfP99().minus(cpu))
-                      + " } }"
-                  : median));
+      service.lines.add("    cpu: " + SelfTimes.cpu(endpoint));
+      service.lines.add("    wait: " + SelfTimes.waitTime(endpoint));
       if (endpoint.errorShare() > 0) {
         service.lines.add("    errors: " + percent(endpoint.errorShare()));
       }
@@ -127,25 +137,49 @@ final class TracedCalls {
     });
   }
 
-  private String step(List<ObservedCallGraph.Call> calls) {
-    ObservedCallGraph.Call first = calls.getFirst();
-    return calls.size() > 1 || (first.isConcurrent() && first.times() > 1)
-        ? "parallel: " + calls.stream().map(this::call).toList()
-        : call(first);
+  /** Without its retries, a caller would pass on errors that users did not see. */
+  private Optional<String> edges(Stream<Call> calls) {
+    Map<String, Integer> attempts = new TreeMap<>();
+    calls
+        .filter(call -> call.attempts() > 1)
+        .forEach(call ->
+            attempts.merge(
+                service(call.service()).name, Math.min(call.attempts(), MAX_ATTEMPTS), Math::max));
+    FlowMapping edges = new FlowMapping();
+    attempts.forEach(
+        (callee, most) -> edges.put(callee, "{ retries: { attempts: " + most + " } }"));
+    return edges.isEmpty()
+        ? Optional.empty()
+        : Optional.of("edges: " + edges + " # guess: the most attempts in the traces");
   }
 
-  private String call(ObservedCallGraph.Call call) {
-    String target = service(call.service()).name + "/" + call.endpoint();
-    if (call.times() == 1 && call.probability() >= 1) {
-      return target;
+  private String step(List<Call> calls) {
+    Call first = calls.getFirst();
+    String step =
+        calls.size() > 1 || (first.isConcurrent() && first.times() > 1)
+            ? "parallel: " + calls.stream().map(this::call).toList()
+            : call(first);
+    return calls.stream().anyMatch(Call::isOptional)
+        ? step + " # guess: optional, because requests succeeded without it"
+        : step;
+  }
+
+  private String call(Call call) {
+    if (call.times() == 1 && call.probability() >= 1 && !call.isOptional()) {
+      return target(call);
     }
     return new FlowMapping()
-        .put("call", target)
+        .put("call", target(call))
         .putIfPresent("times", Optional.of(call.times()).filter(times -> times > 1))
         .putIfPresent(
             "probability",
             Optional.of(call.probability()).filter(share -> share < 1).map(TracedCalls::percent))
+        .putIfPresent("optional", Optional.of(true).filter(optional -> call.isOptional()))
         .toString();
+  }
+
+  private String target(Call call) {
+    return service(call.service()).name + "/" + call.endpoint();
   }
 
   private static String percent(double share) {

@@ -1,6 +1,7 @@
 package dev.faultline.cli.importer;
 
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The requests that enter the system.
@@ -8,9 +9,13 @@ import java.util.Map;
  * @param routes the weight of each {@code service/endpoint}, in any unit
  * @param routesComment where the routes come from
  * @param rateComment where the rate comes from
+ * @param edges the line with the edges of the ingress, if it has settings for any
+ * @param latency the line with the latency of the network, unless that is the default
  */
 record Traffic(
     Map<String, Double> routes,
     String routesComment,
     double requestsPerSecond,
-    String rateComment) {}
+    String rateComment,
+    Optional<String> edges,
+    Optional<String> latency) {}

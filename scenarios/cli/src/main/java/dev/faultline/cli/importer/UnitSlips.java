@@ -15,7 +15,9 @@ final class UnitSlips {
       String of = " of container " + container.get("name").text() + " means ";
       String cpu = amounts.get("cpu").freeText();
       if (cpu.matches("[0-9]{1,4}") && Integer.parseInt(cpu) >= SUSPICIOUS_CORES) {
-        service.warning(bound + ".cpu: " + cpu + of + cpu + " cores; did you mean " + cpu + "m?");
+        service.warning(
+            amounts.get("cpu").place(),
+            bound + ".cpu: " + cpu + of + cpu + " cores; did you mean " + cpu + "m?");
       }
       // Longer numbers are no slips: the API server writes 1.2Gi as 1288490188800m.
       String memory = amounts.get("memory").freeText();
@@ -23,6 +25,7 @@ final class UnitSlips {
         String number = memory.replace("m", "");
         String unit = memory.endsWith("m") ? " thousandths of a byte" : " bytes";
         service.warning(
+            amounts.get("memory").place(),
             bound + ".memory: " + memory + of + number + unit + "; did you mean " + number + "Mi?");
       }
     }

@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.reference;
 
 import dev.faultline.cli.importer.ScenarioImporter;
+import dev.faultline.cli.importer.traces.TraceReader;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
@@ -35,6 +36,8 @@ import picocli.CommandLine.Parameters;
     })
 public final class ImportCommand implements Callable<Integer> {
 
+  private static final int MAX_WARNINGS = 10;
+
   private ImportCommand() {}
 
   public static CommandLine withSubcommands(CliEnvironment environment) {
@@ -68,7 +71,10 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
         names = "--traces",
         paramLabel = "FILE",
-        description = "OTLP or Jaeger JSON that gives the calls and their times")
+        description =
+            "OTLP or Jaeger JSON that gives the calls and their times, at most "
+                + TraceReader.MAX_MEBIBYTES
+                + " MiB")
     private @Nullable Path traces;
 
     @Mixin private Output output = new Output();
@@ -90,7 +96,10 @@ public final class ImportCommand implements Callable<Integer> {
   static final class Traces implements Callable<Integer> {
     private final CliEnvironment environment;
 
-    @Parameters(paramLabel = "FILE", description = "traces as OTLP or Jaeger JSON")
+    @Parameters(
+        paramLabel = "FILE",
+        description =
+            "traces as OTLP or Jaeger JSON, at most " + TraceReader.MAX_MEBIBYTES + " MiB")
     private @Nullable Path traces;
 
     @Option(
@@ -123,21 +132,27 @@ public final class ImportCommand implements Callable<Integer> {
       if (file != null && Files.exists(file)) {
         throw new ScenarioException(file + " is already there; nothing was written");
       }
-      String scenario;
+      ScenarioImporter.Imported imported;
       try {
-        scenario = ScenarioImporter.scenario(manifests, traces, environment.in());
+        imported = ScenarioImporter.scenario(manifests, traces, environment.in());
       } catch (InputException invalid) {
         throw new ScenarioException(invalid.line());
       }
+      List<String> warnings = imported.warnings();
+      warnings.stream().limit(MAX_WARNINGS).forEach(environment::warn);
+      if (warnings.size() > MAX_WARNINGS) {
+        environment.warn((warnings.size() - MAX_WARNINGS) + " more are comments in the scenario");
+      }
       if (file == null) {
-        environment.print(scenario);
+        environment.print(imported.text());
         return ExitCode.AS_EXPECTED;
       }
       Path folder = file.getParent();
       if (folder != null) {
         Files.createDirectories(folder);
       }
-      Files.writeString(file, scenario, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+      Files.writeString(
+          file, imported.text(), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
       Rows rows = new Rows(environment.ink());
       environment.print(
           rows.whole("wrote", file.toString())

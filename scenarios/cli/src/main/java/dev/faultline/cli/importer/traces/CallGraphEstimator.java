@@ -3,6 +3,8 @@ package dev.faultline.cli.importer.traces;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
 import dev.faultline.cli.importer.traces.Request.Address;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Place;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,56 +12,90 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Summarizes requests by endpoint, and cuts the calls that a scenario cannot express. */
 final class CallGraphEstimator {
   /** The deepest nesting of calls that the protocol accepts. */
   private static final int MAX_DEPTH = 100;
 
+  /** The most calls that the protocol lets one request cause, whatever their probability. */
+  private static final long MAX_CALLS = 100_000;
+
   private final SortedMap<Address, List<Request>> requests = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, Endpoint>> services = new TreeMap<>();
+  private final long roundTripNanos;
   private final Warnings warnings;
   private final Set<Address> path = new HashSet<>();
+  private final Map<Address, Extent> extents = new HashMap<>();
 
-  /** The levels of calls below each finished endpoint. */
-  private final Map<Address, Integer> heights = new HashMap<>();
+  /**
+   * What a request to a finished endpoint can cause.
+   *
+   * @param calls at most
+   * @param fewestCalls at most, if every call is repeated only as often as its mean requires
+   */
+  private record Extent(int depth, double calls, double fewestCalls) {
+    static final Extent NONE = new Extent(0, 0, 0);
+  }
 
-  private CallGraphEstimator(Warnings warnings) {
+  private CallGraphEstimator(RequestAssembler assembled, Warnings warnings) {
+    this.roundTripNanos = assembled.roundTrip().orElse(Duration.ZERO).toNanos();
     this.warnings = warnings;
-  }
-
-  static ObservedCallGraph estimate(
-      List<Address> entries, List<Request> all, OptionalDouble rate, Warnings warnings) {
-    CallGraphEstimator graph = new CallGraphEstimator(warnings);
-    for (Request request : all) {
-      graph.requests.computeIfAbsent(request.address(), key -> new ArrayList<>()).add(request);
+    for (Request request : assembled.all()) {
+      requests.computeIfAbsent(request.address(), key -> new ArrayList<>()).add(request);
     }
-    // From the entries first, so that a cycle is cut at the call that leads back.
-    new TreeSet<>(entries).forEach(graph::visit);
-    graph.requests.keySet().forEach(graph::visit);
-    SortedMap<String, Double> routes = new TreeMap<>();
-    entries.forEach(entry -> routes.merge(entry.toString(), 1.0, Double::sum));
-    routes.replaceAll((route, count) -> count / entries.size());
-    return new ObservedCallGraph(graph.services, routes, rate, warnings.lines());
   }
 
-  private void visit(Address address) {
-    if (heights.containsKey(address)) {
-      return;
+  /** Returns the endpoints of each service. */
+  static SortedMap<String, SortedMap<String, Endpoint>> estimate(
+      RequestAssembler assembled, List<Call> routes, Place file, Warnings warnings) {
+    CallGraphEstimator graph = new CallGraphEstimator(assembled, warnings);
+    // From the entries first, so that a cycle is cut at the call that leads back.
+    routes.forEach(route -> graph.visit(route.address()));
+    graph.requests.keySet().forEach(graph::visit);
+    if (graph.extents.values().stream().anyMatch(extent -> extent.calls() > MAX_CALLS)) {
+      warnings.add(
+          file,
+          "a request could cause more than "
+              + MAX_CALLS
+              + " calls, so repeated calls keep only their mean number");
+      graph
+          .services
+          .values()
+          .forEach(endpoints -> endpoints.replaceAll((name, each) -> withFewestCalls(each)));
+    }
+    return graph.services;
+  }
+
+  private Extent visit(Address address) {
+    Extent known = extents.get(address);
+    if (known != null) {
+      return known;
     }
     List<Request> samples = Objects.requireNonNull(requests.get(address));
+    Place place = samples.getFirst().span().place();
     path.add(address);
-    heights.put(address, 0);
+    Extent extent = Extent.NONE;
     List<List<Call>> steps = new ArrayList<>();
     for (List<Call> step : StepEstimator.steps(samples, warnings)) {
       List<Call> kept = new ArrayList<>();
       for (Call call : step) {
-        if (follow(address, new Address(call.service(), call.endpoint()))) {
+        String cut = "the call from " + address + " to " + call.address() + " is left out: ";
+        if (path.contains(call.address())) {
+          warnings.add(place, cut + "it is recursive");
+        } else if (path.size() + extents.getOrDefault(call.address(), Extent.NONE).depth()
+            >= MAX_DEPTH) {
+          warnings.add(place, cut + "calls nest too deeply");
+        } else {
+          Extent below = visit(call.address());
+          extent =
+              new Extent(
+                  Math.max(extent.depth(), 1 + below.depth()),
+                  extent.calls() + call.times() * (1 + below.calls()),
+                  extent.fewestCalls() + fewest(call).times() * (1 + below.fewestCalls()));
           kept.add(call);
         }
       }
@@ -67,41 +103,72 @@ final class CallGraphEstimator {
         steps.add(List.copyOf(kept));
       }
     }
+    if (extent.fewestCalls() > MAX_CALLS) {
+      throw new InputException(
+          place,
+          "one request to "
+              + address
+              + " could cause more than "
+              + MAX_CALLS
+              + " calls; import the traces of fewer operations");
+    }
     path.remove(address);
+    extents.put(address, extent);
     services
         .computeIfAbsent(address.service(), service -> new TreeMap<>())
         .put(address.endpoint(), endpoint(samples, steps));
+    return extent;
   }
 
-  /** Visits a callee, and returns whether the call is kept. */
-  private boolean follow(Address caller, Address callee) {
-    String cut = "the call from " + caller + " to " + callee + " is left out: ";
-    if (path.contains(callee)) {
-      warnings.add(cut + "it is recursive");
-      return false;
-    }
-    if (path.size() + heights.getOrDefault(callee, 0) >= MAX_DEPTH) {
-      warnings.add(cut + "calls nest too deeply");
-      return false;
-    }
-    visit(callee);
-    heights.merge(caller, heights.getOrDefault(callee, 0) + 1, Math::max);
-    return true;
-  }
-
-  private static Endpoint endpoint(List<Request> samples, List<List<Call>> steps) {
-    long[] self = samples.stream().mapToLong(Request::selfNanos).sorted().toArray();
+  private Endpoint endpoint(List<Request> samples, List<List<Call>> steps) {
+    Set<Address> required = new HashSet<>();
+    steps.stream()
+        .flatMap(List::stream)
+        .filter(call -> !call.isOptional())
+        .forEach(call -> required.add(call.address()));
+    long errors =
+        samples.stream()
+            .filter(request ->
+                request.failed()
+                    && Request.calls(request.attempts()).stream()
+                        .noneMatch(call -> call.failed() && required.contains(call.callee())))
+            .count();
+    List<Request> clean = samples.stream().filter(Request::isClean).toList();
     return new Endpoint(
-        percentile(self, 50),
-        percentile(self, 99),
-        (double) samples.stream().filter(Request::failedItself).count() / samples.size(),
+        (clean.isEmpty() ? samples : clean).stream().map(this::selfNanos).sorted().toList(),
+        (double) errors / samples.size(),
         samples.size(),
         List.copyOf(steps),
-        samples.stream().anyMatch(Request::isDatabase));
+        samples.stream().anyMatch(request -> request.span().callsOnePrimary()));
   }
 
-  /** Uses the nearest rank. */
-  private static Duration percentile(long[] sorted, int percent) {
-    return Duration.ofNanos(sorted[Math.ceilDiv(sorted.length * percent, 100) - 1]);
+  /** A client span includes the network, which the simulation adds again. */
+  private long selfNanos(Request request) {
+    boolean isClient = request.span().kind() == RecordedSpan.Kind.CLIENT;
+    return Math.max(0, request.selfNanos() - (isClient ? roundTripNanos : 0));
+  }
+
+  private static Endpoint withFewestCalls(Endpoint endpoint) {
+    return new Endpoint(
+        endpoint.selfNanos(),
+        endpoint.errorShare(),
+        endpoint.samples(),
+        endpoint.steps().stream()
+            .map(step -> step.stream().map(CallGraphEstimator::fewest).toList())
+            .toList(),
+        endpoint.isDatabase());
+  }
+
+  private static Call fewest(Call call) {
+    double mean = call.times() * call.probability();
+    int times = (int) Math.ceil(mean);
+    return new Call(
+        call.service(),
+        call.endpoint(),
+        times,
+        mean / times,
+        call.isConcurrent(),
+        call.isOptional(),
+        call.attempts());
   }
 }

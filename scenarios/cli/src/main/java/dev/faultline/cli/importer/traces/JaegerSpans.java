@@ -39,8 +39,7 @@ final class JaegerSpans {
         start,
         start + span.get("duration").nanos(MICROSECOND),
         "true".equals(tags.get("error")) || "ERROR".equals(tags.get("otel.status_code")),
-        Map.copyOf(tags),
-        "faultline".equals(tags.get("otel.scope.name")));
+        Map.copyOf(tags));
   }
 
   private static JsonValue process(JsonValue span, JsonValue trace) {

@@ -13,6 +13,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
@@ -36,10 +37,13 @@ final class JsonValue {
         action.accept(read(parser, file, "the document"));
       }
     } catch (JacksonException e) {
+      // The parser's own message quotes the text, which may be a secret.
       String problem =
-          e instanceof UnexpectedEndOfInputException
-              ? "the file ends too early"
-              : e.getOriginalMessage();
+          switch (e) {
+            case UnexpectedEndOfInputException early -> "the file ends too early";
+            case StreamConstraintsException limit -> "a value is too long or nested too deeply";
+            default -> "expected OTLP or Jaeger JSON, neither compressed nor as protobuf";
+          };
       throw new InputException(at(file, e.getLocation()), "invalid JSON: " + problem);
     }
   }
@@ -136,7 +140,6 @@ final class JsonValue {
   }
 
   InputException expected(String what) {
-    String got = content instanceof String text ? ", got '" + text + "'" : "";
-    return new InputException(place, key + ": expected " + what + got);
+    return new InputException(place, key + ": expected " + what);
   }
 }

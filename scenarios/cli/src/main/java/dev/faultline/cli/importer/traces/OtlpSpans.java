@@ -16,19 +16,23 @@ final class OtlpSpans {
     String service = resource.getOrDefault("service.name", "unknown_service");
     List<RecordedSpan> spans = new ArrayList<>();
     for (JsonValue scope : resourceSpans.get("scopeSpans", "instrumentationLibrarySpans").items()) {
-      boolean isSimulated = scope.get("scope").get("name").text().equals("faultline");
-      scope.get("spans").items().forEach(span -> spans.add(span(span, service, isSimulated)));
+      String scopeName = scope.get("scope").get("name").text();
+      scope.get("spans").items().forEach(span -> spans.add(span(span, service, scopeName)));
     }
     return spans;
   }
 
-  private static RecordedSpan span(JsonValue span, String service, boolean isSimulated) {
+  private static RecordedSpan span(JsonValue span, String service, String scope) {
     long start = span.get("startTimeUnixNano").nanos(1);
     long end = span.get("endTimeUnixNano").nanos(1);
     if (end < start) {
       throw span.get("endTimeUnixNano").expected("a time that is not before the start");
     }
     String status = span.get("status").get("code").text();
+    Map<String, String> attributes = attributes(span);
+    attributes.put("otel.scope.name", scope);
+    attributes.put("otel.status_description", span.get("status").get("message").text());
+    attributes.put("w3c.tracestate", span.get("traceState").text());
     return new RecordedSpan(
         span.place(),
         RecordedSpan.id(span.get("traceId").requiredText()),
@@ -40,8 +44,7 @@ final class OtlpSpans {
         start,
         end,
         status.equals("2") || status.equals("STATUS_CODE_ERROR"),
-        attributes(span),
-        isSimulated);
+        Map.copyOf(attributes));
   }
 
   /** A producer does not wait for its consumer, so its span is the service's own time. */
@@ -58,8 +61,10 @@ final class OtlpSpans {
   private static Map<String, String> attributes(JsonValue owner) {
     Map<String, String> attributes = new HashMap<>();
     for (JsonValue attribute : owner.get("attributes").items()) {
-      attributes.put(attribute.get("key").text(), attribute.get("value").get("stringValue").text());
+      attributes.put(
+          attribute.get("key").text(),
+          attribute.get("value").get("stringValue", "intValue").text());
     }
-    return Map.copyOf(attributes);
+    return attributes;
   }
 }

@@ -4,13 +4,16 @@ import dev.faultline.scenario.tree.Place;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A span of a file, in either format. Times are nanoseconds.
  *
  * @param parent empty for a root
- * @param isSimulated whether Faultline exported it
+ * @param hasErrorStatus see {@link #failed}
+ * @param attributes with the scope, the status message and the trace state under Jaeger's keys
  */
 record RecordedSpan(
     Place place,
@@ -22,9 +25,19 @@ record RecordedSpan(
     String name,
     long start,
     long end,
-    boolean failed,
-    Map<String, String> attributes,
-    boolean isSimulated) {
+    boolean hasErrorStatus,
+    Map<String, String> attributes) {
+
+  /** Errors for the client that are answers for the server, in the semantic conventions. */
+  private static final Pattern HTTP_ANSWER = Pattern.compile("(?!408|429)4[0-9][0-9]");
+
+  private static final Pattern GRPC_ANSWER = Pattern.compile("3|5|6|7|9|11|16");
+  private static final Pattern ONE_PRIMARY =
+      Pattern.compile("postgres(ql)?|mariadb|mongodb|oracle.*|.*sql(_server)?");
+
+  /** OpenTelemetry's rejection threshold: the leading hexadecimal digits of a fraction. */
+  private static final Pattern THRESHOLD =
+      Pattern.compile("\\bot=(?:[^,]{0,256};)?th:([0-9a-f]{1,14})");
 
   enum Kind {
     INTERNAL,
@@ -52,15 +65,53 @@ record RecordedSpan(
     return attribute("db.system.name", "db.system", "db.type");
   }
 
-  /** Returns the operation without the ids that would make each request an endpoint of its own. */
-  String operation() {
-    Optional<String> method = attribute("http.request.method", "http.method");
-    String operation =
-        attribute("http.route")
-            .map(route -> method.map(verb -> verb + " " + route).orElse(route))
-            .orElse(name.startsWith(service + "/") ? name.substring(service.length() + 1) : name);
-    return operation
-        .replaceFirst("\\?.*", "")
-        .replaceAll("(?<=/)([0-9]+|[0-9a-fA-F-]{16,})(?=/|$)", "id");
+  long nanos() {
+    return end - start;
+  }
+
+  /** Returns whether it failed; an answer such as "not found" is no failure. */
+  boolean failed() {
+    return hasErrorStatus
+        && attribute("http.response.status_code", "http.status_code")
+            .filter(HTTP_ANSWER.asMatchPredicate())
+            .isEmpty()
+        && attribute("rpc.grpc.status_code").filter(GRPC_ANSWER.asMatchPredicate()).isEmpty();
+  }
+
+  boolean isCancelled() {
+    return "1".equals(attributes.get("rpc.grpc.status_code"))
+        || "cancelled".equals(attributes.get("otel.status_description"));
+  }
+
+  boolean isHealthCheck() {
+    return name.contains("grpc.health.v1.Health/")
+        || attribute("user_agent.original", "http.user_agent").orElse("").startsWith("kube-probe/");
+  }
+
+  /** Returns whether Faultline exported it. */
+  boolean isSimulated() {
+    return "faultline".equals(attributes.get("otel.scope.name"));
+  }
+
+  /** Returns whether it queries a kind of database that usually has one primary. */
+  boolean callsOnePrimary() {
+    return kind == Kind.CLIENT
+        && databaseSystem().filter(ONE_PRIMARY.asMatchPredicate()).isPresent();
+  }
+
+  /** Returns the inverse of the sampling probability that it states, or else 1. */
+  double weight() {
+    Matcher threshold = THRESHOLD.matcher(attributes.getOrDefault("w3c.tracestate", ""));
+    if (threshold.find()) {
+      long whole = 1L << (4 * threshold.group(1).length());
+      return (double) whole / (whole - Long.parseLong(threshold.group(1), 16));
+    }
+    return attribute("sampler.param")
+        .filter(share -> "probabilistic".equals(attributes.get("sampler.type")))
+        .filter(share -> share.matches("[0-9]{1,3}(\\.[0-9]{1,30})?([eE]-[0-9]{1,2})?"))
+        .map(Double::valueOf)
+        .filter(share -> share > 0 && share <= 1)
+        .map(share -> 1 / share)
+        .orElse(1.0);
   }
 }

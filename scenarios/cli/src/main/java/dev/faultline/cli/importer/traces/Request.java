@@ -1,20 +1,28 @@
 package dev.faultline.cli.importer.traces;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Queue;
 
-/** The handling of one request by one endpoint, with the calls that it made in order of start. */
-record Request(
-    Address address, RecordedSpan span, boolean isDatabase, List<Request.Attempt> attempts) {
+/**
+ * The handling of one request by one endpoint.
+ *
+ * @param failed as the endpoint or its caller saw it, so also after a timeout
+ * @param attempts the calls that it made, in order of start
+ */
+record Request(Address address, RecordedSpan span, boolean failed, List<Request.Attempt> attempts) {
 
-  /** An endpoint, by names that are valid in a scenario. */
   record Address(String service, String endpoint) implements Comparable<Address> {
+    private static final Comparator<Address> ORDER =
+        Comparator.comparing(Address::service).thenComparing(Address::endpoint);
+
     @Override
     public int compareTo(Address other) {
-      return toString().compareTo(other.toString());
+      return ORDER.compare(this, other);
     }
 
     @Override
@@ -24,11 +32,19 @@ record Request(
   }
 
   /**
-   * A call, on the caller's clock if it recorded a client span.
+   * An attempt of a call, on the caller's clock.
    *
-   * @param callee empty if the file does not show which endpoint was called
+   * @param number 1, or more for a retry
    */
-  record Attempt(long start, long end, boolean failed, Optional<Address> callee) {}
+  record Attempt(long start, long end, boolean failed, Address callee, int number) {
+    long nanos() {
+      return end - start;
+    }
+
+    boolean overlaps(Attempt other) {
+      return start < other.end && other.start < end;
+    }
+  }
 
   /** Returns the time in which no call was open. */
   long selfNanos() {
@@ -41,20 +57,39 @@ record Request(
     return self + Math.max(0, span.end() - cursor);
   }
 
-  boolean failedItself() {
-    return span.failed() && withoutRetried(attempts).stream().noneMatch(Attempt::failed);
+  /** Returns whether its times are free of early exits, timeouts and backoffs. */
+  boolean isClean() {
+    return !failed && attempts.stream().noneMatch(Attempt::failed);
   }
 
-  /** Returns the attempts without the failed ones that were repeated after they had ended. */
-  static List<Attempt> withoutRetried(List<Attempt> attempts) {
-    List<Attempt> kept = new ArrayList<>();
-    Map<Optional<Address>, Attempt> next = new HashMap<>();
-    for (Attempt attempt : attempts.reversed()) {
-      Attempt later = next.put(attempt.callee(), attempt);
-      if (!attempt.failed() || later == null || later.start() < attempt.end()) {
-        kept.add(attempt);
+  /**
+   * Returns one attempt for each call, with the start of the first and the outcome of the last. An
+   * attempt is a retry if it starts after one to the same endpoint has failed.
+   */
+  static List<Attempt> calls(List<Attempt> attempts) {
+    List<Attempt> calls = new ArrayList<>();
+    Map<Address, Queue<Integer>> failed = new HashMap<>();
+    for (Attempt attempt : attempts) {
+      Queue<Integer> open = failed.computeIfAbsent(attempt.callee(), callee -> new ArrayDeque<>());
+      int index = calls.size();
+      if (!open.isEmpty() && calls.get(open.element()).end() <= attempt.start()) {
+        index = open.remove();
+        Attempt earlier = calls.get(index);
+        calls.set(
+            index,
+            new Attempt(
+                earlier.start(),
+                attempt.end(),
+                attempt.failed(),
+                attempt.callee(),
+                earlier.number() + 1));
+      } else {
+        calls.add(attempt);
+      }
+      if (attempt.failed()) {
+        open.add(index);
       }
     }
-    return kept.reversed();
+    return calls;
   }
 }

@@ -17,75 +17,89 @@ import java.util.function.BiPredicate;
 final class StepEstimator {
   private static final int MAX_TIMES = 1000;
 
+  /** The share of a request's time by which the steps may differ from it without a warning. */
+  private static final double TOLERANCE = 0.2;
+
   private StepEstimator() {}
 
-  /** The calls to one endpoint, by the number of the request that made them. */
-  private record Usage(Address callee, SortedMap<Integer, List<Attempt>> byRequest) {
-    /** Sums the votes of the requests that called both endpoints; each votes 1 or -1. */
-    int vote(Usage other, BiPredicate<List<Attempt>, List<Attempt>> holds) {
+  /** The calls to one endpoint. */
+  private static final class Usage {
+    private final Address callee;
+
+    /** By the index of the request that made them, among those that count. */
+    private final SortedMap<Integer, List<Attempt>> byRequest = new TreeMap<>();
+
+    /** The requests that survived a failure of this call, minus those that did not. */
+    private int survivals;
+
+    private int attempts;
+
+    Usage(Address callee) {
+      this.callee = callee;
+    }
+
+    /** Returns whether it holds for the first calls in most requests that called both endpoints. */
+    boolean mostly(Usage other, BiPredicate<Attempt, Attempt> holds) {
       int votes = 0;
       for (Map.Entry<Integer, List<Attempt>> mine : byRequest.entrySet()) {
         List<Attempt> theirs = other.byRequest.get(mine.getKey());
         if (theirs != null) {
-          votes += holds.test(mine.getValue(), theirs) ? 1 : -1;
+          votes += holds.test(mine.getValue().getFirst(), theirs.getFirst()) ? 1 : -1;
         }
       }
-      return votes;
+      return votes > 0;
     }
 
     boolean precedes(Usage other) {
-      return vote(other, (mine, theirs) -> mine.getFirst().start() < theirs.getFirst().start()) > 0;
+      return mostly(other, (mine, theirs) -> mine.start() < theirs.start());
     }
 
     boolean overlaps(Usage other) {
-      return vote(other, (mine, theirs) -> overlap(mine.getFirst(), theirs.getFirst())) > 0;
+      return mostly(other, Attempt::overlaps);
     }
 
     boolean isConcurrent() {
       return byRequest.values().stream()
               .filter(calls -> calls.size() > 1)
-              .mapToInt(calls -> overlap(calls.get(0), calls.get(1)) ? 1 : -1)
+              .mapToInt(calls -> calls.get(0).overlaps(calls.get(1)) ? 1 : -1)
               .sum()
           > 0;
     }
   }
 
   static List<List<Call>> steps(List<Request> requests, Warnings warnings) {
-    // A failed request stops early, which would make its later calls look optional.
-    boolean anySucceeded = requests.stream().anyMatch(request -> !request.span().failed());
-    List<Request> counted =
-        requests.stream().filter(request -> !anySucceeded || !request.span().failed()).toList();
+    // A failed request stops early, which would make its later calls look occasional.
+    boolean allFailed = requests.stream().allMatch(Request::failed);
+    List<Request> counted = new ArrayList<>();
+    Map<Address, Usage> usages = new LinkedHashMap<>();
+    for (Request request : requests) {
+      boolean counts = allFailed || !request.failed();
+      for (Attempt call : Request.calls(request.attempts())) {
+        Usage usage = usages.computeIfAbsent(call.callee(), Usage::new);
+        usage.attempts = Math.max(usage.attempts, call.number());
+        if (call.failed()) {
+          usage.survivals += request.failed() ? -1 : 1;
+        }
+        if (counts) {
+          usage.byRequest.computeIfAbsent(counted.size(), index -> new ArrayList<>()).add(call);
+        }
+      }
+      if (counts) {
+        counted.add(request);
+      }
+    }
+    usages.values().removeIf(usage -> usage.byRequest.isEmpty());
     List<List<Usage>> steps = new ArrayList<>();
-    for (Usage usage : ordered(usages(counted, warnings))) {
+    for (Usage usage : ordered(usages.values())) {
       if (steps.isEmpty() || steps.getLast().stream().noneMatch(usage::overlaps)) {
         steps.add(new ArrayList<>());
       }
       steps.getLast().add(usage);
     }
+    compareTimes(steps, counted, warnings);
     return steps.stream()
-        .map(step -> step.stream().map(usage -> call(usage, counted.size(), warnings)).toList())
+        .map(step -> step.stream().map(usage -> call(usage, counted, warnings)).toList())
         .toList();
-  }
-
-  private static Collection<Usage> usages(List<Request> requests, Warnings warnings) {
-    Map<Address, Usage> usages = new LinkedHashMap<>();
-    for (int i = 0; i < requests.size(); i++) {
-      Request request = requests.get(i);
-      List<Attempt> calls = Request.withoutRetried(request.attempts());
-      warnings.addIf(
-          calls.size() < request.attempts().size(),
-          request.address() + " retries failed calls; each counts as one call");
-      for (Attempt call : calls) {
-        if (call.callee().isPresent()) {
-          usages
-              .computeIfAbsent(call.callee().get(), callee -> new Usage(callee, new TreeMap<>()))
-              .byRequest()
-              .computeIfAbsent(i, number -> new ArrayList<>())
-              .add(call);
-        }
-      }
-    }
-    return usages.values();
   }
 
   /** Sorts by insertion, because majorities need not be transitive. */
@@ -101,22 +115,49 @@ final class StepEstimator {
     return ordered;
   }
 
-  private static Call call(Usage usage, int requests, Warnings warnings) {
-    IntSummaryStatistics counts =
-        usage.byRequest().values().stream().mapToInt(List::size).summaryStatistics();
-    warnings.addIf(
-        counts.getMax() > MAX_TIMES,
-        "the calls of one request to " + usage.callee() + " are limited to " + MAX_TIMES);
-    int times = Math.min(counts.getMax(), MAX_TIMES);
-    return new Call(
-        usage.callee().service(),
-        usage.callee().endpoint(),
-        times,
-        Math.min(1, (double) counts.getSum() / requests / times),
-        usage.isConcurrent());
+  /**
+   * Warns if steps cannot express the calls, as for a pool of workers or a call in the background.
+   */
+  private static void compareTimes(
+      List<List<Usage>> steps, List<Request> requests, Warnings warnings) {
+    double recorded = requests.stream().mapToDouble(request -> request.span().nanos()).sum();
+    double written = requests.stream().mapToDouble(Request::selfNanos).sum();
+    for (List<Usage> step : steps) {
+      boolean isParallel = step.size() > 1 || step.getFirst().isConcurrent();
+      Map<Integer, Long> times = new TreeMap<>();
+      for (Usage usage : step) {
+        usage.byRequest.forEach((request, calls) ->
+            calls.forEach(
+                call -> times.merge(request, call.nanos(), isParallel ? Math::max : Long::sum)));
+      }
+      written += times.values().stream().mapToDouble(Long::doubleValue).sum();
+    }
+    if (recorded > 0 && Math.abs(written - recorded) > TOLERANCE * recorded) {
+      warnings.add(
+          requests.getFirst().span().place(),
+          requests.getFirst().address()
+              + " will take "
+              + Math.round(100 * written / recorded)
+              + "% of its recorded time, because its calls overlap only in part or are not awaited");
+    }
   }
 
-  private static boolean overlap(Attempt one, Attempt other) {
-    return one.start() < other.end() && other.start() < one.end();
+  private static Call call(Usage usage, List<Request> requests, Warnings warnings) {
+    IntSummaryStatistics counts =
+        usage.byRequest.values().stream().mapToInt(List::size).summaryStatistics();
+    if (counts.getMax() > MAX_TIMES) {
+      warnings.add(
+          requests.getFirst().span().place(),
+          "the calls of one request to " + usage.callee + " are limited to " + MAX_TIMES);
+    }
+    int times = Math.min(counts.getMax(), MAX_TIMES);
+    return new Call(
+        usage.callee.service(),
+        usage.callee.endpoint(),
+        times,
+        Math.min(1, (double) counts.getSum() / requests.size() / times),
+        usage.isConcurrent(),
+        usage.survivals > 0,
+        usage.attempts);
   }
 }

@@ -1,5 +1,8 @@
 package dev.faultline.cli.importer.traces;
 
+import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
+import dev.faultline.cli.importer.traces.Request.Address;
+import dev.faultline.cli.importer.traces.RequestAssembler.Arrival;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
@@ -9,12 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads OTLP JSON, JSON Lines of it, and the JSON of Jaeger's query service. */
 public final class TraceReader {
   /** The size limit of a file, which takes about ten times its size in memory. */
   public static final int MAX_MEBIBYTES = 32;
+
+  /** Fewer requests show no rate: two that are a millisecond apart are not 1000 per second. */
+  private static final int MIN_ARRIVALS = 20;
 
   private TraceReader() {}
 
@@ -32,15 +41,52 @@ public final class TraceReader {
     }
     Warnings warnings = new Warnings();
     RequestAssembler requests = new RequestAssembler(spans, warnings);
-    if (requests.entries().isEmpty()) {
+    if (requests.arrivals().isEmpty()) {
       throw new InputException(place, "no request in these traces reaches a service");
     }
     boolean isSelection = spans.stream().anyMatch(RecordedSpan::isSimulated);
-    warnings.addIf(
-        isSelection,
-        "the traces of a run favour failed and slow requests, so errors and times are overstated");
-    OptionalDouble rate = isSelection ? OptionalDouble.empty() : requests.perSecond();
-    return CallGraphEstimator.estimate(requests.entries(), requests.all(), rate, warnings);
+    if (isSelection) {
+      warnings.add(
+          place,
+          "the traces of a run favour failed and slow requests, so errors and times are overstated");
+    }
+    List<Call> routes = routes(requests.arrivals());
+    return new ObservedCallGraph(
+        CallGraphEstimator.estimate(requests, routes, place, warnings),
+        routes,
+        isSelection ? OptionalDouble.empty() : perSecond(requests.arrivals()),
+        requests.roundTrip(),
+        warnings.lines());
+  }
+
+  private static List<Call> routes(List<Arrival> arrivals) {
+    SortedMap<Address, List<Arrival>> byCallee = new TreeMap<>();
+    for (Arrival arrival : arrivals) {
+      byCallee.computeIfAbsent(arrival.call().callee(), callee -> new ArrayList<>()).add(arrival);
+    }
+    double total = weight(arrivals);
+    List<Call> routes = new ArrayList<>();
+    byCallee.forEach((callee, own) -> {
+      int attempts = own.stream().mapToInt(arrival -> arrival.call().number()).max().orElse(1);
+      routes.add(
+          new Call(
+              callee.service(), callee.endpoint(), 1, weight(own) / total, false, false, attempts));
+    });
+    return routes;
+  }
+
+  private static OptionalDouble perSecond(List<Arrival> arrivals) {
+    LongSummaryStatistics starts =
+        arrivals.stream().mapToLong(arrival -> arrival.call().start()).summaryStatistics();
+    if (arrivals.size() < MIN_ARRIVALS || starts.getMax() == starts.getMin()) {
+      return OptionalDouble.empty();
+    }
+    double sampled = (arrivals.size() - 1) * 1e9 / (starts.getMax() - starts.getMin());
+    return OptionalDouble.of(sampled * weight(arrivals) / arrivals.size());
+  }
+
+  private static double weight(List<Arrival> arrivals) {
+    return arrivals.stream().mapToDouble(Arrival::weight).sum();
   }
 
   private static byte[] contents(Path file, Place place) {
@@ -63,8 +109,11 @@ public final class TraceReader {
         bytes,
         file,
         document -> {
-          // Tempo calls the list batches; Jaeger's API v3 wraps the document in a result.
-          JsonValue otlp = document.has("result") ? document.get("result") : document;
+          // Jaeger's API v3 wraps it in a result; Tempo wraps it in a trace, or says batches.
+          JsonValue otlp =
+              document.has("result") || document.has("trace")
+                  ? document.get("result", "trace")
+                  : document;
           if (otlp.has("resourceSpans") || otlp.has("batches")) {
             for (JsonValue resource : otlp.get("resourceSpans", "batches").items()) {
               spans.addAll(OtlpSpans.of(resource));

@@ -1,27 +1,32 @@
 package dev.faultline.cli.importer.traces;
 
+import dev.faultline.scenario.tree.Place;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects warnings, and counts the repetitions of each. */
+/** Collects warnings, each with the place of its first occurrence and the number of all. */
 final class Warnings {
-  private final Map<String, Integer> counts = new LinkedHashMap<>();
+  private final Map<String, Occurrences> occurrences = new LinkedHashMap<>();
 
-  void add(String warning) {
-    counts.merge(warning, 1, Integer::sum);
-  }
+  private record Occurrences(Place first, int count) {}
 
-  void addIf(boolean applies, String warning) {
-    if (applies) {
-      add(warning);
-    }
+  void add(Place place, String warning) {
+    occurrences.merge(
+        warning,
+        new Occurrences(place, 1),
+        (earlier, next) -> new Occurrences(earlier.first(), earlier.count() + 1));
   }
 
   List<String> lines() {
-    return counts.entrySet().stream()
-        .map(
-            each -> each.getKey() + (each.getValue() > 1 ? " (" + each.getValue() + " times)" : ""))
-        .toList();
+    List<String> lines = new ArrayList<>();
+    occurrences.forEach((warning, seen) ->
+        lines.add(
+            seen.first()
+                + ": "
+                + warning
+                + (seen.count() > 1 ? " (" + seen.count() + " times)" : "")));
+    return lines;
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
-import dev.faultline.protocols.services.config.Names;
 import dev.faultline.scenario.tree.InputException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -17,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,11 +48,12 @@ class TraceReaderTest {
     assertThat(graph.services()).containsOnlyKeys("api", "auth", "price", "stock");
     assertThat(graph.services().get("api")).containsOnlyKeys("order");
     Endpoint order = endpoint(graph, "api", "order");
-    assertThat(order.selfMedian()).isEqualTo(Duration.ofMillis(50));
+    assertThat(selfMedian(order)).isEqualTo(Duration.ofMillis(50));
     assertThat(order.steps())
         .containsExactly(List.of(once("auth")), List.of(once("stock"), once("price")));
-    assertThat(endpoint(graph, "auth", "get").selfMedian()).isEqualTo(Duration.ofMillis(8));
+    assertThat(selfMedian(endpoint(graph, "auth", "get"))).isEqualTo(Duration.ofMillis(8));
     assertThat(graph.requestsPerSecond()).isEmpty();
+    assertThat(graph.roundTrip()).contains(Duration.ofMillis(2));
     assertThat(graph.warnings()).isEmpty();
   }
 
@@ -63,11 +65,42 @@ class TraceReaderTest {
 
     ObservedCallGraph graph = read();
 
-    assertThat(graph.routes()).containsExactly(entry("api/read", 0.8), entry("api/write", 0.2));
+    assertThat(shares(graph)).containsOnly(entry("api/read", 0.8), entry("api/write", 0.2));
     assertThat(graph.requestsPerSecond()).hasValue(50);
-    assertThat(endpoint(graph, "api", "read"))
-        .isEqualTo(
-            new Endpoint(Duration.ofMillis(50), Duration.ofMillis(99), 0, 100, List.of(), false));
+    assertThat(selfMedian(endpoint(graph, "api", "read"))).isEqualTo(Duration.ofMillis(50));
+    assertThat(endpoint(graph, "api", "read").selfNanos(99)).isEqualTo(99_000_000);
+  }
+
+  @Test
+  void theSamplingThatSpansStateScalesTheRateAndTheShares() throws IOException {
+    for (trace = 1; trace <= 20; trace++) {
+      String quarter = ",'traceState':'a=b,ot=rv:1;th:c'";
+      String sixteenth = attribute("sampler.type", "probabilistic", "sampler.param", "0.0625");
+      span(
+          0,
+          SERVER,
+          "api",
+          trace <= 10 ? "read" : "write",
+          trace * 100,
+          trace * 100,
+          trace <= 10 ? sixteenth : quarter);
+    }
+
+    ObservedCallGraph graph = read();
+
+    assertThat(graph.requestsPerSecond()).hasValue(100);
+    assertThat(shares(graph)).containsOnly(entry("api/read", 0.8), entry("api/write", 0.2));
+  }
+
+  @Test
+  void aFewRequestsShowNoRateAndHealthChecksNoRoute() throws IOException {
+    span(0, SERVER, "api", "get", 0, 1, "");
+    span(0, SERVER, "api", "get", 1, 2, "");
+    span(0, SERVER, "api", "grpc.health.v1.Health/Check", 0, 1, "");
+    span(0, SERVER, "api", "GET /up", 0, 1, attribute("user_agent.original", "kube-probe/1.34"));
+
+    assertThat(read().requestsPerSecond()).isEmpty();
+    assertThat(shares(read())).containsOnlyKeys("api/get");
   }
 
   @Test
@@ -83,8 +116,8 @@ class TraceReaderTest {
 
     assertThat(endpoint(read(), "api", "order").steps())
         .containsExactly(
-            List.of(new Call("shard", "get", 2, 0.5, true)),
-            List.of(new Call("item", "get", 2, 0.75, false)));
+            List.of(new Call("shard", "get", 2, 0.5, true, false, 1)),
+            List.of(new Call("item", "get", 2, 0.75, false, false, 1)));
   }
 
   @Test
@@ -102,9 +135,105 @@ class TraceReaderTest {
 
     assertThat(endpoint(graph, "api", "order").errorShare()).isEqualTo(0.25);
     assertThat(endpoint(graph, "pay", "get").errorShare()).isEqualTo(0.6);
+    assertThat(endpoint(graph, "api", "order").steps())
+        .containsExactly(List.of(new Call("pay", "get", 1, 1, false, false, 2)));
+  }
+
+  @Test
+  void aCallIsOptionalIfRequestsSurviveItsFailure() throws IOException {
+    call(span(0, SERVER, "api", "order", 0, 100, ""), "ads", 10, 20, FAILED);
+    call(span(0, SERVER, "api", "order", 0, 100, ""), "ads", 10, 20, FAILED);
+    call(span(0, SERVER, "api", "order", 0, 100, ""), "ads", 10, 20, "");
+    call(span(0, SERVER, "api", "order", 0, 100, FAILED), "ads", 10, 20, FAILED);
+
+    Endpoint order = endpoint(read(), "api", "order");
+
+    assertThat(order.steps())
+        .containsExactly(List.of(new Call("ads", "get", 1, 1, false, true, 1)));
+    assertThat(order.errorShare()).isEqualTo(0.25);
+  }
+
+  @Test
+  void aTimeoutIsAnErrorOfTheCalleeButNotFoundIsNone() throws IOException {
+    int timedOut =
+        span(span(0, SERVER, "api", "order", 0, 20, FAILED), CLIENT, "api", "", 0, 20, FAILED);
+    span(timedOut, SERVER, "pay", "get", 1, 90, "");
+    String notFound =
+        FAILED + ",'attributes':[{'key':'http.response.status_code','value':{'intValue':404}}]";
+    int answered =
+        span(span(0, SERVER, "api", "order", 0, 20, ""), CLIENT, "api", "", 0, 9, notFound);
+    span(answered, SERVER, "pay", "get", 1, 8, "");
+
+    ObservedCallGraph graph = read();
+
+    assertThat(endpoint(graph, "pay", "get").errorShare()).isEqualTo(0.5);
+    assertThat(endpoint(graph, "pay", "get").selfNanos()).containsExactly(7_000_000L);
     assertThat(endpoint(graph, "api", "order").steps()).containsExactly(List.of(once("pay")));
-    assertThat(graph.warnings())
-        .containsExactly("api/order retries failed calls; each counts as one call (2 times)");
+  }
+
+  @Test
+  void aCancelledHedgeIsNoCall() throws IOException {
+    int root = span(0, SERVER, "api", "order", 0, 30, "");
+    call(root, "pay", 0, 30, "");
+    call(root, "pay", 20, 30, FAILED + attribute("rpc.grpc.status_code", "1"));
+
+    assertThat(endpoint(read(), "api", "order").steps()).containsExactly(List.of(once("pay")));
+  }
+
+  @Test
+  void skewedClocksDoNotChangeSelfTimes() throws IOException {
+    int root = span(0, SERVER, "api", "order", 100, 200, "");
+    int client = span(root, CLIENT, "api", "call", 100, 130, "");
+    span(client, CLIENT, "api", "dns", 100, 101, "");
+    span(client, SERVER, "auth", "get", 0, 28, "");
+    span(root, SERVER, "pay", "get", 900, 950, "");
+
+    ObservedCallGraph graph = read();
+
+    assertThat(selfMedian(endpoint(graph, "api", "order"))).isEqualTo(Duration.ofMillis(20));
+    assertThat(graph.warnings()).singleElement().asString().contains("clock skew");
+  }
+
+  @Test
+  void callsThatStepsCannotExpressGetAWarning() throws IOException {
+    int root = span(0, SERVER, "api", "order", 0, 40, "");
+    for (int call = 0; call < 8; call++) {
+      call(root, "route", call / 2 * 10L, call / 2 * 10L + 10, "");
+    }
+
+    assertThat(read().warnings())
+        .singleElement()
+        .asString()
+        .contains("api/order will take 25% of its recorded time");
+  }
+
+  @Test
+  void rareRepetitionsKeepTheirMeanWithinTheLimitOfCalls() throws IOException {
+    for (int level = 0; level < 3; level++) {
+      int root = span(0, SERVER, "s" + level, "get", 0, 100, "");
+      for (int call = 0; call < 50; call++) {
+        span(root, SERVER, "s" + (level + 1), "get", call, call + 1, "");
+      }
+    }
+
+    ObservedCallGraph graph = read();
+
+    assertThat(endpoint(graph, "s1", "get").steps())
+        .containsExactly(List.of(new Call("s2", "get", 1, 50.0 / 51, false, false, 1)));
+    assertThat(graph.warnings()).singleElement().asString().contains("more than 100000 calls");
+  }
+
+  @Test
+  void tooManyPathsAreRefused() {
+    for (int caller = 0; caller < 18; caller++) {
+      int root = span(0, SERVER, "s" + caller, "get", 0, 100, "");
+      for (int callee = caller + 1; callee < 18; callee++) {
+        span(root, SERVER, "s" + callee, "get", callee, callee + 1, "");
+      }
+    }
+
+    assertThatThrownBy(this::read)
+        .hasMessageContaining("one request to s0/get could cause more than 100000 calls");
   }
 
   @Test
@@ -113,15 +242,78 @@ class TraceReaderTest {
     span(root, CLIENT, "api", "SELECT", 0, 10, attribute("db.system", "postgresql"));
     span(root, CLIENT, "api", "charge", 10, 40, attribute("peer.service", "Billing"));
     span(root, CLIENT, "api", "unknown", 40, 50, "");
+    span(
+        root,
+        CLIENT,
+        "api",
+        "GET",
+        50,
+        60,
+        attribute("db.system", "redis", "server.address", "carts.shop.svc.cluster.local"));
+    span(root, CLIENT, "api", "GET", 60, 70, attribute("server.address", "api.shop.svc"));
 
     ObservedCallGraph graph = read();
 
-    assertThat(graph.services()).containsOnlyKeys("api", "billing", "postgresql");
+    assertThat(graph.services()).containsOnlyKeys("api", "Billing", "carts", "postgresql");
+    assertThat(endpoint(graph, "carts", "query").isDatabase()).isFalse();
     assertThat(endpoint(graph, "postgresql", "query").isDatabase()).isTrue();
-    assertThat(endpoint(graph, "billing", "charge").isDatabase()).isFalse();
-    assertThat(endpoint(graph, "billing", "charge").selfMedian()).isEqualTo(Duration.ofMillis(30));
-    assertThat(endpoint(graph, "api", "order").selfMedian()).isEqualTo(Duration.ofMillis(50));
+    assertThat(endpoint(graph, "Billing", "charge").isDatabase()).isFalse();
+    assertThat(selfMedian(endpoint(graph, "Billing", "charge"))).isEqualTo(Duration.ofMillis(30));
+    assertThat(selfMedian(endpoint(graph, "api", "order"))).isEqualTo(Duration.ofMillis(50));
     assertThat(graph.warnings()).singleElement().asString().contains("has no server span");
+  }
+
+  @Test
+  void aClientSpanUnderTheNameOfItsCalleeKeepsItsTimeWithoutTheNetwork() throws IOException {
+    int root = span(0, SERVER, "api", "order", 0, 100, "");
+    call(root, "auth", 0, 10, "");
+    span(root, CLIENT, "mysql", "SELECT", 10, 40, attribute("peer.service", "mysql"));
+
+    assertThat(selfMedian(endpoint(read(), "mysql", "SELECT"))).isEqualTo(Duration.ofMillis(28));
+  }
+
+  @Test
+  void namesOmitWhatCanBeASecret() throws IOException {
+    int root = span(0, SERVER, "api", "GET /reset/a8hunter2Zk1/ann@hunter.org?p=hunter", 0, 9, "");
+    span(
+        root,
+        CLIENT,
+        "api",
+        "POST /hooks/hunter",
+        1,
+        2,
+        attribute("server.address", "me:hunter@chat.example.com:443"));
+    span(
+        root,
+        CLIENT,
+        "api",
+        "AUTH hunter",
+        2,
+        3,
+        attribute("db.system", "redis", "db.operation", "AUTH hunter"));
+    span(0, SERVER, "api", "GET https://me:hunter@api/v1/cart", 0, 1, "");
+    span(0, INTERNAL, "api", "UPDATE users SET password=hunter", 0, 1, "");
+
+    ObservedCallGraph graph = read();
+
+    assertThat(graph.toString()).doesNotContain("hunter");
+    assertThat(graph.services()).containsOnlyKeys("api", "chat.example.com", "redis");
+    assertThat(graph.services().get("api")).containsKeys("GET-reset-id-id", "GET-https-v1-cart");
+    assertThatThrownBy(() -> read("{'a': hunter}")).message().doesNotContain("hunter");
+    assertThatThrownBy(() -> read("{'data': 'hunter'}")).message().doesNotContain("hunter");
+  }
+
+  @Test
+  void theNumberOfEndpointsIsBounded() throws IOException {
+    for (int i = 0; i < 150; i++) {
+      span(0, SERVER, "api", "GET /users/" + "x".repeat(i), 0, 1, "");
+    }
+    assertThat(endpoint(read(), "api", "other").samples()).isEqualTo(50);
+
+    for (int i = 0; i < 1000; i++) {
+      span(0, SERVER, "s" + i, "get", 0, 1, "");
+    }
+    assertThatThrownBy(this::read).hasMessageContaining("at most 1000 services");
   }
 
   @Test
@@ -134,21 +326,20 @@ class TraceReaderTest {
     assertThat(endpoint(graph, "web", "get").steps()).hasSize(1);
     assertThat(endpoint(graph, "api", "get").steps()).isEmpty();
     assertThat(graph.warnings())
-        .containsExactly("the call from api/get to web/get is left out: it is recursive");
+        .singleElement()
+        .asString()
+        .endsWith("the call from api/get to web/get is left out: it is recursive");
   }
 
   @Test
-  void namesBecomeValidAndStayDistinct() throws IOException {
-    List<String> names =
-        List.of("My.Shop", "my-shop", "monitoring", "h1", "c1-store", "7", "日本", "x".repeat(80));
-    names.forEach(name -> span(0, SERVER, name, "/", 0, 1, ""));
+  void endpointsGetValidNames() throws IOException {
+    span(0, SERVER, "my-shop", "/", 0, 1, "");
     span(0, SERVER, "my-shop", "GET /users/17?full=1", 0, 1, "");
     span(0, SERVER, "my-shop", "GET /users/18", 0, 1, "");
     span(0, SERVER, "my-shop", "GET", 0, 1, attribute("http.route", "/carts/{cart}"));
 
     ObservedCallGraph graph = read();
 
-    assertThat(graph.services().keySet()).hasSameSizeAs(names).allMatch(Names::isServiceName);
     assertThat(graph.services().get("my-shop"))
         .containsOnlyKeys("root", "GET-users-id", "carts-cart");
   }
@@ -159,13 +350,21 @@ class TraceReaderTest {
 
     ObservedCallGraph graph = read();
 
-    assertThat(graph.routes()).containsOnlyKeys("api/get", "mail/send");
+    assertThat(shares(graph)).containsOnlyKeys("api/get", "mail/send");
     assertThat(endpoint(graph, "api", "get").steps()).isEmpty();
     assertThat(graph.warnings())
         .hasSize(2)
         .first()
         .asString()
-        .contains("parent of a span is missing");
+        .matches(".*traces.json:1:[0-9]+: the parent of a span is missing.*");
+  }
+
+  @Test
+  void anOrphanOfATraceWithARootIsNoRoute() throws IOException {
+    span(0, SERVER, "api", "get", 0, 10, "");
+    span(99, SERVER, "db", "get", 1, 9, "");
+
+    assertThat(shares(read())).containsOnlyKeys("api/get");
   }
 
   @Test
@@ -196,14 +395,15 @@ class TraceReaderTest {
                'tags':[{'key':'error','type':'bool','value':true}]}]}]}
             """);
 
-    assertThat(endpoint(graph, "api", "order").selfMedian()).isEqualTo(Duration.ofMillis(7));
-    assertThat(endpoint(graph, "api", "order").steps()).containsExactly(List.of(once("auth")));
+    assertThat(selfMedian(endpoint(graph, "api", "order"))).isEqualTo(Duration.ofMillis(7));
+    assertThat(endpoint(graph, "api", "order").steps())
+        .containsExactly(List.of(new Call("auth", "get", 1, 1, false, true, 1)));
     assertThat(endpoint(graph, "auth", "get").errorShare()).isEqualTo(1);
   }
 
   @Test
   void malformedInputNamesItsPlace() {
-    assertRejected("{\n'resourceSpans': 3}", ":2:18: resourceSpans: expected a list, got '3'");
+    assertRejected("{\n'resourceSpans': 3}", ":2:18: resourceSpans: expected a list");
     assertRejected("{\n\n'resourceSpans': [", ":3:19: invalid JSON: the file ends too early");
     assertRejected("[]", ":1:1: the document: expected an object");
     assertRejected("[".repeat(5000), "invalid JSON");
@@ -238,7 +438,7 @@ class TraceReaderTest {
   }
 
   private static Call once(String service) {
-    return new Call(service, "get", 1, 1, false);
+    return new Call(service, "get", 1, 1, false, false, 1);
   }
 
   private static Endpoint endpoint(ObservedCallGraph graph, String service, String name) {
@@ -273,8 +473,26 @@ class TraceReaderTest {
     return id;
   }
 
-  private static String attribute(String key, String value) {
-    return ",'attributes':[{'key':'" + key + "','value':{'stringValue':'" + value + "'}}]";
+  private static String attribute(String... keysAndValues) {
+    StringJoiner attributes = new StringJoiner(",", ",'attributes':[", "]");
+    for (int i = 0; i < keysAndValues.length; i += 2) {
+      attributes.add(
+          "{'key':'"
+              + keysAndValues[i]
+              + "','value':{'stringValue':'"
+              + keysAndValues[i + 1]
+              + "'}}");
+    }
+    return attributes.toString();
+  }
+
+  private static Duration selfMedian(Endpoint endpoint) {
+    return Duration.ofNanos(endpoint.selfNanos(50));
+  }
+
+  private static Map<String, Double> shares(ObservedCallGraph graph) {
+    return graph.routes().stream()
+        .collect(Collectors.toMap(route -> route.address().toString(), Call::probability));
   }
 
   private ObservedCallGraph read() throws IOException {

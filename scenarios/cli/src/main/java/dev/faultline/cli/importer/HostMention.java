@@ -1,0 +1,64 @@
+package dev.faultline.cli.importer;
+
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A host in the value of a variable, an argument or an entry of a ConfigMap.
+ *
+ * @param key the name of that variable or entry
+ * @param service the Service that it would be; empty if it is outside any cluster
+ * @param isCertain whether it is a host even if no Service has its name
+ */
+record HostMention(String key, String service, Optional<String> namespace, boolean isCertain) {
+
+  private static final Pattern ADDRESS_KEY =
+      Pattern.compile(
+          "(?i)(host|hostname|addr|address|addresses|url|uri|endpoint|server|service|broker|upstream|backend)s?:?$");
+  private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*+(#|//|-- ).*");
+  private static final Pattern WORD = Pattern.compile("[^\\s,;=\"'()\\[\\]{}<>]++");
+  private static final Pattern HOST =
+      Pattern.compile(
+          "([a-z][a-z0-9.-]{0,252}+|[0-9]{1,3}(?:\\.[0-9]{1,3}){3})(:[0-9]{1,5}+)?(?:[/?].*)?");
+
+  /** A Service, with the name of a StatefulSet's pod before it, or its namespace after it. */
+  private static final Pattern IN_CLUSTER =
+      Pattern.compile(
+          "(?:[a-z0-9-]+-[0-9]+\\.(?![a-z0-9-]+\\.svc\\b))?([a-z0-9-]++)(?:\\.(?!(?:com|org|net|io)$)([a-z0-9-]++))??(?:\\.svc(?:\\..*)?)?");
+
+  private static final Set<String> NOT_REMOTE =
+      Set.of("localhost", "127.0.0.1", "0.0.0.0", "true", "false", "yes", "no");
+
+  static Set<HostMention> in(String key, String value) {
+    Set<HostMention> mentions = new LinkedHashSet<>();
+    // In a URL, bare words are the values of its parameters.
+    boolean isAddressKey = ADDRESS_KEY.matcher(key).find() && !value.contains("://");
+    Matcher words = WORD.matcher(COMMENT.matcher(value).replaceAll(""));
+    String previous = "";
+    while (words.find()) {
+      String word = words.group();
+      int scheme = word.indexOf("://");
+      // The targets of gRPC have an empty authority before the host.
+      int start = scheme < 0 ? 0 : scheme + (word.matches("(dns|xds|kubernetes):///.*") ? 4 : 3);
+      Matcher host = HOST.matcher(word.substring(Math.max(start, word.lastIndexOf('@') + 1)));
+      if (host.matches() && !NOT_REMOTE.contains(host.group(1))) {
+        // A bare word is a host only under a fitting key: POSTGRES_USER=postgres is not a call.
+        boolean isCertain =
+            isAddressKey || scheme >= 0 || host.group(2) != null || host.group(1).contains(".svc");
+        if (isCertain || ADDRESS_KEY.matcher(previous).find()) {
+          Matcher name = IN_CLUSTER.matcher(host.group(1));
+          mentions.add(
+              name.matches()
+                  ? new HostMention(
+                      key, name.group(1), Optional.ofNullable(name.group(2)), isCertain)
+                  : new HostMention(key, "", Optional.empty(), isCertain));
+        }
+      }
+      previous = word;
+    }
+    return mentions;
+  }
+}
