@@ -4,11 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
 import dev.faultline.cli.InProcess.Done;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The faults under which campaigns have found bugs in the protocol {@code services}. */
+/** What campaigns reach in the protocol {@code services}, and the faults that have shown bugs. */
 class ServicesFindingsTest {
+
+  @Test
+  @Tag("system")
+  void aCampaignFromTheCalmSystemReachesAutoscalersStalledRolloutsAndAlerts(@TempDir Path out) {
+    Done fuzz =
+        InProcess.run(
+            "fuzz", "services/calm", "--seeds=60", "--jobs=1", "--no-canary", "--out=" + out);
+
+    assertThat(fuzz.exit()).as(fuzz.output()).isZero();
+    assertThat(fuzz.output())
+        .containsPattern("services/scaled [1-9]")
+        .containsPattern("services/rollout-stalled [1-9]")
+        .containsPattern("services/alert-fired [1-9]");
+  }
 
   @ParameterizedTest
   @ValueSource(

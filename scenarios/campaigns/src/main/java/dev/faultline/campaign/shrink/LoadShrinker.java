@@ -1,10 +1,10 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.campaign.run.OrchestratedSystem;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Retention;
 import java.util.Optional;
 
@@ -28,14 +28,6 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
         && protocols.guarded(scenario.system().protocol()).multiplexes();
   }
 
-  /**
-   * Returns whether the system runs containers. With fewer hosts, other settings or another load, a
-   * failure would say nothing about the user's architecture.
-   */
-  static boolean keepsSystemAndLoad(Scenario scenario, Protocols protocols) {
-    return Orchestration.of(protocols.deploy(scenario.system())).isPresent();
-  }
-
   /** Returns a copy that counts its operations instead of storing them. */
   static Scenario counting(Scenario scenario) {
     Scenario usual = scenario.edited(draft -> draft.history = Optional.empty());
@@ -44,12 +36,16 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
 
   /** Shrinks to a short list of operations if possible, and otherwise to a lighter workload. */
   ScenarioWithResult reduce(ScenarioWithResult failing) {
-    if (keepsSystemAndLoad(failing.scenario(), runner.protocols())) {
-      return reduceLoad(failing);
+    Scenario defaults = new ScenarioWriter(runner.protocols()).defaults(failing.scenario());
+    if (OrchestratedSystem.isIn(failing.scenario(), runner.protocols())) {
+      return reduce(failing, ReduceLoadPass.faultPasses(new ScenarioCostFunction(defaults)));
     }
     return listed(failing)
         .orElseGet(() -> {
-          ScenarioWithResult light = reduceLoad(failing);
+          ScenarioWithResult light =
+              reduce(
+                  failing,
+                  ReduceLoadPass.passes(new SettingsShrinker(defaults), runner.protocols()));
           return listed(light).orElse(light);
         });
   }
@@ -80,7 +76,7 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
     return sample.scenario().operations().size();
   }
 
-  private ScenarioWithResult reduceLoad(ScenarioWithResult failing) {
+  private ScenarioWithResult reduce(ScenarioWithResult failing, ShrinkPass passes) {
     Scenario scenario = failing.scenario();
     Scenario bare =
         ReduceLoadPass.endingAt(scenario, scenario.duration())
@@ -92,11 +88,6 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
               draft.checks = failure.among(scenario);
             });
     ScenarioWriter writer = new ScenarioWriter(runner.protocols());
-    Scenario defaults = writer.defaults(scenario);
-    ShrinkPass passes =
-        keepsSystemAndLoad(scenario, runner.protocols())
-            ? ReduceLoadPass.faultPasses(new ScenarioCostFunction(defaults))
-            : ReduceLoadPass.passes(new SettingsShrinker(defaults), runner.protocols());
     return runner
         .attempt(bare)
         .map(start -> withExplicitFaults(passes.shrink(start, runner), passes))

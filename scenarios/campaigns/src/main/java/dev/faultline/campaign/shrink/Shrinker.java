@@ -1,5 +1,6 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.campaign.run.OrchestratedSystem;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.Vigil;
@@ -183,9 +184,12 @@ public final class Shrinker {
     return minimal(failing, finishing.shrink(smallest, runner), searched, runner);
   }
 
-  /** Permits the candidates within the fault budget, or all if the failing scenario exceeds it. */
+  /**
+   * Permits the candidates within the fault budget, or all if the failing scenario exceeds it. An
+   * {@link OrchestratedSystem} must stay as it is instead.
+   */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (LoadShrinker.keepsSystemAndLoad(failing, protocols)) {
+    if (OrchestratedSystem.isIn(failing, protocols)) {
       return scenario -> scenario.system().equals(failing.system());
     }
     return Tolerance.permits(failing, protocols)

@@ -4,22 +4,28 @@ import dev.faultline.callgraph.CallGraph;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Pool;
 import dev.faultline.simulation.Orchestration;
+import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
+import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Draws the faults of a system that runs containers: a few single incidents, which last from less
- * than a probe period to longer than a pod stays on an unreachable host.
+ * than a probe period to longer than a pod stays on an unreachable host. Further faults wait for
+ * the system's reaction to them, as a crash at the start of a rollout does.
  *
  * @param sizes draws the magnitudes of faults
  */
@@ -34,12 +40,19 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
   private static final double EDGE_PROBABILITY = 0.7;
 
   private static final double BRIEF_PROBABILITY = 0.2;
+  private static final double INTERRUPT_PROBABILITY = 0.4;
 
-  /** Draws faults of these kinds, in the order of their start. */
+  /** The numbers of faults that wait for a fact. Most facts do not occur in a given run. */
+  private static final List<Integer> TRIGGERED_COUNTS = List.of(0, 0, 2, 4, 6);
+
+  /** Draws faults of these kinds: timed ones in the order of their start, then triggered ones. */
   List<Fault> draw(List<FaultKind> kinds, Luck luck) {
     List<FaultKind> weighted =
         kinds.stream().flatMap(kind -> Collections.nCopies(weight(kind), kind).stream()).toList();
-    int count = weighted.isEmpty() ? 0 : luck.at("count").pick(COUNTS);
+    if (weighted.isEmpty()) {
+      return List.of();
+    }
+    int count = luck.at("count").pick(COUNTS);
     List<Duration> starts = starts(count, luck.at("starts"));
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -51,9 +64,37 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
                   kind.word() + "-drawn-" + (i + 1),
                   new Anchor.At(starts.get(i)),
                   Optional.of(length(own.at("for"))),
-                  effect(kind, own.at("effect")))));
+                  effect(kind, false, own.at("effect")))));
+    }
+    int triggered =
+        sizes.scene().facts().isEmpty() ? 0 : luck.at("triggers").pick(TRIGGERED_COUNTS);
+    for (int i = 0; i < triggered; i++) {
+      Luck own = luck.at("triggered", i);
+      FaultKind kind = own.at("kind").pick(weighted);
+      faults.add(
+          new Fault.Repeated(
+              new FaultRule(
+                  kind.word() + "-drawn-" + (count + i + 1),
+                  onFact(starts.getFirst(), own.at("when")),
+                  Optional.of(DurationRange.of(length(own.at("for")))),
+                  effect(kind, true, own.at("effect")))));
     }
     return faults;
+  }
+
+  /** Draws a trigger that fires at a fact or shortly after it, and then rests for a while. */
+  private FaultRule.Schedule onFact(Duration from, Luck luck) {
+    Duration after =
+        luck.at("later").chance(0.5)
+            ? ValueRangeSampler.duration(luck.at("after").magnitude(1e7, 1e10))
+            : Duration.ZERO;
+    return new FaultRule.Each(
+        new FaultRule.FactReported(
+            luck.at("fact").pick(sizes.scene().facts()), Optional.empty(), DurationRange.of(after)),
+        luck.at("chance").pick(List.of(Share.ALL, Share.ALL, new Share(0.3))),
+        ValueRangeSampler.duration(luck.at("stability").magnitude(1e10, 3e11)),
+        from,
+        Optional.empty());
   }
 
   /** Draws the loss of some or all hosts for good. */
@@ -99,9 +140,14 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
             : luck.magnitude(1e10, 4e11));
   }
 
-  private Effect effect(FaultKind kind, Luck luck) {
+  private Effect effect(FaultKind kind, boolean isTriggered, Luck luck) {
     Pool pool = new OrchestratedFaultPool(sizes, parts, canHitPods(kind));
     Effect drawn = kind.traits().draw(pool, luck);
+    // Most facts are steps of the control plane, which must survive an interruption after each.
+    if (isTriggered && canHitPods(kind) && luck.at("interrupts").chance(INTERRUPT_PROBABILITY)) {
+      return drawn.aimedAt(
+          new Target.Named(List.of(luck.at("component").pick(parts.infrastructure()))));
+    }
     return luck.at("onEdge").chance(EDGE_PROBABILITY) ? onEdge(drawn, luck.at("edge")) : drawn;
   }
 
@@ -113,7 +159,10 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
     };
   }
 
-  /** Moves a fault of links to the requests or the responses of one edge of the call graph. */
+  /**
+   * Moves a fault of links, which has the components {@code from} and {@code to}, to the requests
+   * or the responses of one edge of the call graph. Returns any other fault unchanged.
+   */
   private Effect onEdge(Effect effect, Luck luck) {
     CallGraph.Edge edge = luck.pick(parts.graph().edges());
     List<NodeId> callers =
@@ -125,22 +174,20 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
     }
     List<NodeId> callee = List.of(NodeId.of(edge.to()));
     boolean hitsRequests = luck.at("requests").chance(0.5);
-    List<NodeId> from = hitsRequests ? callers : callee;
-    List<NodeId> to = hitsRequests ? callee : callers;
-    return switch (effect) {
-      case Effect.Clog clog -> new Effect.Clog(from, to);
-      case Effect.Noise noise ->
-          new Effect.Noise(
-              from,
-              to,
-              noise.latency(),
-              noise.loss(),
-              noise.duplicate(),
-              noise.corrupt(),
-              noise.burst());
-      case Effect.MessageFault fault ->
-          new Effect.MessageFault(fault.fate(), from, to, Optional.empty(), fault.count());
-      default -> effect;
-    };
+    // The drawn type of message may never travel on this edge.
+    Map<String, Object> link =
+        Map.of(
+            "from", hitsRequests ? callers : callee,
+            "to", hitsRequests ? callee : callers,
+            "message", Optional.empty());
+    RecordShape shape = RecordShape.of(effect.getClass());
+    Object moved = effect;
+    for (int component = 0; component < shape.size(); component++) {
+      Object value = link.get(shape.name(component));
+      if (value != null) {
+        moved = shape.with(moved, component, value).orElseThrow();
+      }
+    }
+    return (Effect) moved;
   }
 }

@@ -1,10 +1,10 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.campaign.run.OrchestratedSystem;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Orchestration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,39 +12,36 @@ import java.util.stream.Stream;
  * The sections of a scenario that fuzzing keeps as written: those in {@code fuzz.keep}, and those
  * that they refer to. For example, kept faults, links and operations refer to servers, clients and
  * times.
+ *
+ * @param isOrchestrated whether they include those that an {@link OrchestratedSystem} keeps
  */
-record PinnedScenarioSections(Scenario base, List<Kept> listed) {
+record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrchestrated) {
   PinnedScenarioSections {
     listed = List.copyOf(listed);
   }
 
   static PinnedScenarioSections of(Scenario base) {
-    return new PinnedScenarioSections(base, base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of()));
+    return new PinnedScenarioSections(
+        base, base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of()), false);
   }
 
   /** A system that runs containers also keeps each section for which {@code fuzz} has no key. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
-    PinnedScenarioSections pinned = of(base);
-    if (runsContainers(base, protocols)) {
-      FuzzSection fuzz = base.fuzz().orElse(FuzzSection.USUAL);
-      for (Kept section :
-          List.of(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS, Kept.WORKLOAD)) {
-        boolean isWritten = section != Kept.WORKLOAD || base.workload().isPresent();
-        if (isWritten && StatedFuzzKeys.of(fuzz, section).names().isEmpty()) {
-          pinned = pinned.and(section);
-        }
-      }
+    if (!OrchestratedSystem.isIn(base, protocols)) {
+      return of(base);
     }
-    return pinned;
-  }
-
-  static boolean runsContainers(Scenario base, Protocols protocols) {
-    return Orchestration.of(protocols.deploy(base.system())).isPresent();
+    FuzzSection fuzz = base.fuzz().orElse(FuzzSection.USUAL);
+    Stream<Kept> unstated =
+        Stream.of(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS, Kept.WORKLOAD)
+            .filter(section -> section != Kept.WORKLOAD || base.workload().isPresent())
+            .filter(section -> StatedFuzzKeys.of(fuzz, section).names().isEmpty());
+    return new PinnedScenarioSections(
+        base, Stream.concat(fuzz.keep().stream(), unstated).toList(), true);
   }
 
   PinnedScenarioSections and(Kept section) {
     return new PinnedScenarioSections(
-        base, Stream.concat(listed.stream(), Stream.of(section)).toList());
+        base, Stream.concat(listed.stream(), Stream.of(section)).toList(), isOrchestrated);
   }
 
   boolean includes(Kept section) {

@@ -114,7 +114,7 @@ public final class Swarm {
 
   private Scenario draw(PinnedScenarioSections pinned, long seed) {
     Luck luck = Luck.of("swarm", seed);
-    return PinnedScenarioSections.runsContainers(pinned.base(), protocols)
+    return pinned.isOrchestrated()
         ? new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed)
         : new ScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.tolerance.Trials;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.order.Release;
 import dev.faultline.scenario.Fault;
@@ -51,7 +52,10 @@ class OrchestratedScenarioGeneratorTest {
   private static List<Effect> effects(List<Scenario> drawn) {
     return drawn.stream()
         .flatMap(scenario -> scenario.faults().stream())
-        .map(fault -> ((Fault.Once) fault).action().effect())
+        .map(fault ->
+            fault instanceof Fault.Repeated repeated
+                ? repeated.rule().effect()
+                : ((Fault.Once) fault).action().effect())
         .toList();
   }
 
@@ -131,6 +135,27 @@ class OrchestratedScenarioGeneratorTest {
             effect instanceof Effect.Noise edge
                 && edge.from().equals(web)
                 && edge.to().equals(api));
+  }
+
+  @Test
+  void factsTriggerFaultsThatMayInterruptTheControlPlane() {
+    List<FaultRule> rules =
+        draw(load(SCENARIO), 150).stream()
+            .flatMap(scenario -> scenario.faults().stream())
+            .filter(Fault.Repeated.class::isInstance)
+            .map(fault -> ((Fault.Repeated) fault).rule())
+            .toList();
+
+    assertThat(rules)
+        .extracting(
+            rule -> ((FaultRule.FactReported) ((FaultRule.Each) rule.schedule()).trigger()).fact())
+        .contains("RolloutStarted", "PrimaryPromoted");
+    assertThat(rules)
+        .filteredOn(
+            rule -> rule.effect().isAimedAt(new Target.Named(List.of(NodeId.of("kube-apiserver")))))
+        .extracting(rule -> rule.effect().kind())
+        .contains("crash")
+        .isSubsetOf("crash", "kill", "stop", "pause", "slow");
   }
 
   @Test

@@ -12,6 +12,9 @@ import java.util.function.Predicate;
 /** The events that a campaign should reach at least once, depending on the configuration. */
 final class ServicesCoverageGoals {
 
+  /** The faults of a campaign end before a longer deadline, such as the default, has passed. */
+  private static final int REACHABLE_DEADLINE_SECONDS = 180;
+
   private ServicesCoverageGoals() {}
 
   static List<Sometimes> of(ServicesConfig config) {
@@ -23,6 +26,9 @@ final class ServicesCoverageGoals {
     if (has(
         config, spec -> spec.pod().readinessProbe().or(spec.pod()::livenessProbe).isPresent())) {
       goals.add(new Sign<>("services/probe-failed", ServicesFact.ProbeFailed.class));
+    }
+    if (has(config, spec -> spec.progressDeadlineSeconds() <= REACHABLE_DEADLINE_SECONDS)) {
+      goals.add(new Sign<>("services/rollout-stalled", ServicesFact.RolloutStalled.class));
     }
     if (has(config, spec -> spec.autoscaler().isPresent())) {
       goals.add(new Sign<>("services/scaled", ServicesFact.Scaled.class));
