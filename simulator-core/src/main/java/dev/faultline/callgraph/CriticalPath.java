@@ -35,12 +35,18 @@ public final class CriticalPath {
   /** Adds the segments of a span, last first. A child is truncated to its parent's interval. */
   private void walk(Span span, long from, long to) {
     List<Span> lastFirst = new ArrayList<>(children.getOrDefault(span.id(), List.of()));
-    lastFirst.sort(Comparator.comparingLong(child -> -Math.min(child.end(), to)));
+    // The attempt that wins a hedged call ends the others, which count only until it started.
+    lastFirst.sort(
+        Comparator.<Span>comparingLong(child -> -Math.min(child.end(), to))
+            .thenComparing(Span::failed));
     long cursor = to;
+    long lastEnd = Long.MIN_VALUE;
     for (Span child : lastFirst) {
       long start = Math.max(child.start(), from);
-      long end = Math.min(child.end(), to);
+      long clipped = Math.min(child.end(), to);
+      long end = clipped == lastEnd ? cursor : clipped;
       if (start < end && end <= cursor) {
+        lastEnd = clipped;
         add(span, end, cursor);
         walk(child, start, end);
         cursor = start;

@@ -30,6 +30,18 @@ class CriticalPathTest {
   }
 
   @Test
+  void theLoserOfAHedgedCallCountsOnlyUntilTheWinnerStarts() {
+    Span loser = span(2, 1, 10, 60).endedAt(60, "cancelled");
+
+    assertThat(path(ROOT, loser, span(3, 1, 10, 30), span(4, 1, 40, 60)))
+        .containsExactly(
+            new Segment(1, 0, 10),
+            new Segment(2, 10, 40),
+            new Segment(4, 40, 60),
+            new Segment(1, 60, 100));
+  }
+
+  @Test
   void workAfterATimeoutIsCutOff() {
     assertThat(path(ROOT, span(2, 1, 0, 50), span(3, 2, 10, 300), span(4, 3, 60, 200)))
         .containsExactly(new Segment(2, 0, 10), new Segment(3, 10, 50), new Segment(1, 50, 100));
