@@ -2,7 +2,8 @@ import { deflateSync } from 'node:zlib';
 import type { CallGraphData, EdgeData, SpanData, TraceData } from '../src/services/data.ts';
 
 export function edge(from: string, to: string, failed = [0, 0, 0]): EdgeData {
-  return { from, to, calls: [100, 200, 50], failed, attempts: [100, 300, 50] };
+  const totals = { calls: 350, failed: failed[0] + failed[1] + failed[2], attempts: 450 };
+  return { from, to, calls: [100, 200, 50], failed, attempts: [100, 300, 50], totals };
 }
 
 function span(

@@ -29,7 +29,12 @@ test('the map opens at the worst window, and follows the slider and the timeline
   on(DESK, async (page) => {
     assert.match(await text(page, '.edge'), /200\/s 25 % failed/);
     assert.match(await text(page, '.service.degraded'), /api\s+1 of 3 ready/);
-    assert.doesNotMatch(await text(page, '.timeline'), /firing/);
+    assert.match(
+      await text(page, '.totals'),
+      /ingress → api in total: 350 calls, 51 failed, 450 attempts/,
+    );
+    assert.match(await text(page, '.timeline'), /api pods.*Not plotted: 2 services/s);
+    assert.doesNotMatch(await text(page, '.timeline'), /firing|db pods/);
     await page.getByRole('slider', { name: 'Time window' }).press('ArrowRight');
     assert.match(await text(page, '.edge'), /100\/s 2 % failed/);
     assert.match(await text(page, '.timeline'), /page: HighErrorRatio\s+firing/);
@@ -52,4 +57,7 @@ test('a failed trace is shown first, with its critical path, and another can be 
 test('the map and the traces do not widen the page on a phone', () =>
   on(PHONE, async (page) => {
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);
+    assert.match(await text(page, '.service-map'), /Scroll sideways/);
+    const overflow = (element: Element) => element.scrollWidth - element.clientWidth;
+    assert.equal(await page.locator('.waterfall').evaluate(overflow), 0);
   }));

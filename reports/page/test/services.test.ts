@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Box, layOut } from '../src/services/layout.ts';
-import { failedShare, fewestReady, Windows, worstWindow } from '../src/services/series.ts';
+import { edgeLabel, nameLines } from '../src/services/names.ts';
+import {
+  coarsened,
+  failedShare,
+  fewestReady,
+  Windows,
+  worstEdge,
+  worstWindow,
+} from '../src/services/series.ts';
 import { selected, tree } from '../src/services/spans.ts';
 import { edge, sampleGraph, TRACES } from './services-sample.ts';
 
@@ -16,6 +24,42 @@ test('callers are left of their callees, and no boxes overlap, even with cycles'
     assert.ok(a.x + a.width <= layout.width && a.y + a.height <= layout.height);
     for (const b of boxes) assert.ok(a === b || before(a, b) || before(b, a));
   }
+});
+
+test('a service without callers is beside the ingress, and does not widen the map', () => {
+  const services = [{ name: 'cron', replicas: [] }, ...sampleGraph().services];
+  const edges = [...sampleGraph().edges, edge('cron', 'api')];
+  assert.equal(layOut(sampleGraph({ services, edges }), 0).width, layOut(sampleGraph(), 0).width);
+});
+
+test('long names break after hyphens, and the label of an edge keeps its callee', () => {
+  assert.deepEqual(nameLines('customer-preferences-store-primary'), [
+    'customer-preferences-',
+    'store-primary',
+  ]);
+  assert.deepEqual(nameLines('x'.repeat(23)), ['x'.repeat(22), 'x']);
+  assert.deepEqual(
+    ['db', 'cartservice', 'customer-store-primary'].map((to) =>
+      edgeLabel({ from: 'checkout', to }),
+    ),
+    ['checkout → db', '→ cartservice', '→ …store-primary'],
+  );
+});
+
+test('windows with few calls are merged, and no call is lost', () => {
+  const ones = Array(101).fill(1);
+  const edges = [{ ...edge('ingress', 'api', ones), calls: ones.map(() => 3), attempts: ones }];
+  const graph = coarsened(sampleGraph({ edges }));
+  assert.equal(graph.window, 5_000_000);
+  assert.deepEqual(graph.edges[0].calls, [...Array(20).fill(15), 3]);
+  assert.deepEqual(coarsened(sampleGraph()), sampleGraph());
+});
+
+test('the edge that is plotted first is one that fails', () => {
+  assert.deepEqual(
+    [0, 1].map((at) => worstEdge(sampleGraph(), at)?.to),
+    ['cache', 'api'],
+  );
 });
 
 test('the rate of a short last window counts only its own length', () => {

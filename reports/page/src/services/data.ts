@@ -26,6 +26,8 @@ export interface EdgeData {
   failed: number[];
   /** The requests that were sent for the calls. */
   attempts: number[];
+  /** The figures of the summary, which exclude the warm-up. */
+  totals: { calls: number; failed: number; attempts: number };
 }
 
 export interface AlertData {

@@ -1,20 +1,22 @@
 import './services.css';
 import { useMemo, useState } from 'preact/hooks';
 import type { RunData } from '../data.ts';
+import { count, counted } from '../panels/words.ts';
 import type { CallGraphData, EdgeData } from './data.ts';
 import { ServiceMap } from './map.tsx';
-import { Windows, worstWindow } from './series.ts';
+import { coarsened, Windows, worstEdge, worstWindow } from './series.ts';
 import { Timeline } from './timeline.tsx';
 import { Traces } from './traces.tsx';
 
 /** The service map, its timeline and the sampled traces, which share a cursor in time. */
-export function Services({ data, graph }: { data: RunData; graph: CallGraphData }) {
+export function Services({ data, graph: fine }: { data: RunData; graph: CallGraphData }) {
+  const graph = useMemo(() => coarsened(fine), [fine]);
   const windows = useMemo(
     () => new Windows(graph.window, Math.min(data.measured, data.end)),
     [data, graph],
   );
   const [at, move] = useState(() => worstWindow(graph));
-  const [edge, select] = useState<EdgeData | undefined>(graph.edges[0]);
+  const [edge, select] = useState(() => worstEdge(graph, at));
   return (
     <>
       <section class="services" aria-labelledby="services">
@@ -24,6 +26,7 @@ export function Services({ data, graph }: { data: RunData; graph: CallGraphData 
           pods that Kubernetes saw as ready. Select an edge to plot it.
         </p>
         <ServiceMap graph={graph} windows={windows} at={at} selected={edge} select={select} />
+        {edge && <Totals edge={edge} hasWarmUp={Boolean(data.figures.warmUp)} />}
         <Timeline
           graph={graph}
           faults={data.faults}
@@ -48,6 +51,18 @@ export function Services({ data, graph }: { data: RunData; graph: CallGraphData 
         [graph, windows],
       )}
     </>
+  );
+}
+
+/** The figures that the summary has for an edge. */
+function Totals({ edge, hasWarmUp }: { edge: EdgeData; hasWarmUp: boolean }) {
+  const { calls, failed, attempts } = edge.totals;
+  return (
+    <p class="totals">
+      <b>{`${edge.from} → ${edge.to}`}</b>
+      {hasWarmUp ? ' after the warm-up: ' : ' in total: '}
+      {`${counted(calls, 'call')}, ${count(failed)} failed, ${counted(attempts, 'attempt')}`}
+    </p>
   );
 }
 

@@ -1,10 +1,14 @@
 import { type CallGraphData, INGRESS } from './data.ts';
+import { nameLines } from './names.ts';
 
-export interface Box {
-  x: number;
-  y: number;
+interface Size {
   width: number;
   height: number;
+}
+
+export interface Box extends Size {
+  x: number;
+  y: number;
 }
 
 export interface Layout {
@@ -23,8 +27,10 @@ interface Slot extends Box {
 }
 
 const SERVICE = { width: 132, height: 54 };
+/** The room for a service's name, in a wide font. */
+const NAME = { padding: 22, character: 9.2, line: 20 };
 const LABEL = { width: 144, height: 66 };
-const CROSSING_HEIGHT = 4;
+const CROSSING = { width: 0, height: 4 };
 const ROW_GAP = 16;
 const MIN_COLUMN_GAP = 36;
 const MAX_COLUMN_GAP = 120;
@@ -35,23 +41,22 @@ const MAX_COLUMN_GAP = 120;
  */
 export function layOut(graph: CallGraphData, available: number): Layout {
   const columns: Slot[][] = [];
-  const add = (column: number, height: number, before: Slot[] = []): Slot => {
-    const { width } = column % 2 === 0 ? SERVICE : LABEL;
-    const slot = { column, before, x: 0, y: 0, width, height };
+  const add = (column: number, size: Size, before: Slot[] = []): Slot => {
+    const slot = { column, before, x: 0, y: 0, ...size };
     while (columns.length <= column) columns.push([]);
     columns[column].push(slot);
     return slot;
   };
   const services = new Map(
-    [...layers(graph)].map(([name, layer]) => [name, add(2 * layer, SERVICE.height)]),
+    [...layers(graph)].map(([name, layer]) => [name, add(2 * layer, sizeOf(name))]),
   );
   const routes = graph.edges.map((edge) => {
     const ends = [edge.from, edge.to].map((name) => services.get(name) as Slot);
     const [left, right] = [...ends].sort((a, b) => a.column - b.column);
-    const label = add(left.column + 1, LABEL.height, [left]);
+    const label = add(left.column + 1, LABEL, [left]);
     const slots = [left, label];
     for (let column = label.column + 1; column < right.column; column++) {
-      slots.push(add(column, CROSSING_HEIGHT, slots.slice(-1)));
+      slots.push(add(column, CROSSING, slots.slice(-1)));
     }
     if (left !== right) right.before.push(...slots.slice(-1));
     slots.push(right);
@@ -64,22 +69,34 @@ export function layOut(graph: CallGraphData, available: number): Layout {
   };
 }
 
-/** Puts each service one layer after its last caller. An edge that closes a cycle points left. */
+function sizeOf(name: string): Size {
+  const lines = nameLines(name);
+  const text = Math.ceil(NAME.character * Math.max(...lines.map((line) => line.length)));
+  return {
+    width: Math.max(SERVICE.width, text + NAME.padding),
+    height: SERVICE.height + (lines.length - 1) * NAME.line,
+  };
+}
+
+/**
+ * Puts each service one layer after its last caller, and one without callers beside the ingress.
+ * An edge that closes a cycle points left.
+ */
 function layers({ services, edges }: CallGraphData): Map<string, number> {
   const layers = new Map([[INGRESS, 0]]);
   for (const { name } of services) {
     const neighbours = edges.flatMap(({ from, to }) =>
       to === name ? [from] : from === name ? [to] : [],
     );
-    layers.set(name, 1 + Math.max(0, ...neighbours.map((other) => layers.get(other) ?? 0)));
+    layers.set(name, 1 + Math.max(-1, ...neighbours.map((other) => layers.get(other) ?? -1)));
   }
   return layers;
 }
 
 /** Orders each column by the barycentres of the slots before it, which avoids most crossings. */
-function place(columns: Slot[][], available: number): { width: number; height: number } {
+function place(columns: Slot[][], available: number): Size {
   const heightOf = (column: Slot[]) => column.reduce((sum, slot) => sum + slot.height + ROW_GAP, 0);
-  const widthOf = (index: number) => (index % 2 === 0 ? SERVICE : LABEL).width;
+  const widthOf = (index: number) => Math.max(0, ...columns[index].map((slot) => slot.width));
   const height = Math.max(...columns.map(heightOf));
   const spare = columns.reduce((rest, _, index) => rest - widthOf(index), available);
   const fitting = Math.floor(spare / Math.max(1, columns.length - 1));
@@ -88,13 +105,15 @@ function place(columns: Slot[][], available: number): { width: number; height: n
     before.length === 0 ? height : before.reduce((sum, b) => sum + middle(b), 0) / before.length;
   let x = 0;
   columns.forEach((column, index) => {
-    let y = (height - heightOf(column) + ROW_GAP) / 2;
+    const width = widthOf(index);
+    // Spreading a short column over the whole height keeps its edges flat.
+    const rowGap = ROW_GAP + (height - heightOf(column)) / column.length;
+    let y = rowGap / 2;
     for (const slot of column.sort((a, b) => barycentre(a) - barycentre(b))) {
-      slot.x = x;
-      slot.y = y;
-      y += slot.height + ROW_GAP;
+      Object.assign(slot, { x, y, width });
+      y += slot.height + rowGap;
     }
-    x += widthOf(index) + gap;
+    x += width + gap;
   });
   return { width: x - gap, height };
 }

@@ -3,6 +3,7 @@ import { short } from '../time.ts';
 import { CallAreas, over } from './areas.tsx';
 import type { CallGraphData, EdgeData, ServiceData } from './data.ts';
 import { type Box, layOut } from './layout.ts';
+import { edgeLabel, nameLines } from './names.ts';
 import { failedShare, fewestReady, peak, type Windows } from './series.ts';
 
 /** A wide map shrinks only as long as its text is legible; beyond that, it scrolls. */
@@ -34,6 +35,9 @@ export function ServiceMap({ graph, windows, at, selected, select }: Props) {
   );
   return (
     <div ref={frame} class="service-map">
+      {width * zoom > available + 1 && (
+        <p class="faint">Scroll sideways for the rest of the map.</p>
+      )}
       <div style={{ width: `${width}px`, height: `${height}px`, zoom }}>
         <svg width={width} height={height} aria-hidden="true">
           {['working', 'failing'].map((state) => (
@@ -104,7 +108,9 @@ function Service({
   const state = !pods ? 'entry' : pods.ready < pods.desired ? 'degraded' : '';
   return (
     <div class={`service ${state}`} style={placed(box)} title={name}>
-      <b>{name}</b>
+      {nameLines(name).map((line, index) => (
+        <b key={index}>{line}</b>
+      ))}
       <span>{pods ? `${pods.ready} of ${pods.desired} ready` : 'clients'}</span>
     </div>
   );
@@ -114,7 +120,7 @@ function EdgeFigures({ edge, windows, at }: Cursor & { edge: EdgeData }) {
   const [calls, failed] = [edge.calls[at] ?? 0, edge.failed[at] ?? 0];
   return (
     <>
-      <span class="faint">{`${edge.from} → ${edge.to}`}</span>
+      <span class="faint">{edgeLabel(edge)}</span>
       <span>
         {calls === 0 ? 'no calls' : `${short(windows.rate(edge.calls, at))}/s`}
         {failed > 0 && <b>{` ${failedShare(failed, calls)} failed`}</b>}

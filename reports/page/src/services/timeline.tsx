@@ -2,11 +2,12 @@ import { scaleLinear } from 'd3-scale';
 import type { ComponentChildren } from 'preact';
 import type { FaultData } from '../data.ts';
 import { faultText } from '../event-text.ts';
+import { counted } from '../panels/words.ts';
 import { clock, short } from '../time.ts';
 import { CallAreas, over, PodAreas } from './areas.tsx';
 import type { CallGraphData, EdgeData } from './data.ts';
 import type { Cursor } from './map.tsx';
-import { fewestReady } from './series.ts';
+import { fewestReady, isSteady } from './series.ts';
 
 /** With more faults than this, those of one kind share a row. */
 const MAX_FAULT_ROWS = 6;
@@ -63,6 +64,8 @@ export function Timeline({ graph, faults, edge, windows, at, move }: Props) {
     const share = (event.clientX - left) / width;
     if (event.buttons === 1 && share >= 0 && share <= 1) move(windows.at(share * end));
   };
+  const changing = graph.services.filter((service) => !isSteady(service));
+  const steady = graph.services.length - changing.length;
   const rate = (counts: number[]) => short(windows.rate(counts, at));
   return (
     <div class="timeline">
@@ -91,7 +94,7 @@ export function Timeline({ graph, faults, edge, windows, at, move }: Props) {
             <CallAreas edge={edge} windows={windows} />
           </Row>
         )}
-        {graph.services.map((service) => {
+        {changing.map((service) => {
           const { ready, desired } = fewestReady(service, from, to);
           return (
             <Row
@@ -112,6 +115,11 @@ export function Timeline({ graph, faults, edge, windows, at, move }: Props) {
         <span />
         <Ticks end={end} format={(time) => `${seconds(time)} s`} />
       </div>
+      {steady > 0 && (
+        <p class="steady faint">
+          {`Not plotted: ${counted(steady, 'service')} whose pods were always ready.`}
+        </p>
+      )}
     </div>
   );
 }

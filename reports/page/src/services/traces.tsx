@@ -43,7 +43,8 @@ function TraceBrowser({ data: { traces, omitted }, show }: Props & { data: Trace
     <>
       <p class="faint">
         Failed and slow requests are over-represented in this sample. The line inside the bars is
-        the critical path: the work that determined the request's duration.
+        the critical path: the work that determined the request's duration. A span with an arrow is
+        one attempt of a call; a wait for a connection or before a retry counts for its parent.
         {omitted > 0 && ` The page omits ${counted(omitted, 'further trace')} to stay small.`}
       </p>
       <div class="traces">

@@ -17,7 +17,15 @@ record CallGraphData(
 
   record Service(String name, List<List<Long>> replicas) {}
 
-  record Edge(String from, String to, List<Long> calls, List<Long> failed, List<Long> attempts) {}
+  record Edge(
+      String from,
+      String to,
+      List<Long> calls,
+      List<Long> failed,
+      List<Long> attempts,
+      Totals totals) {}
+
+  record Totals(long calls, long failed, long attempts) {}
 
   record Alert(String name, boolean pages, long from, long to) {}
 
@@ -45,7 +53,8 @@ record CallGraphData(
         figures.edge().to(),
         calls.callsPerWindow(),
         calls.failedPerWindow(),
-        calls.attemptsPerWindow());
+        calls.attemptsPerWindow(),
+        new Totals(calls.calls(), calls.failed(), calls.attempts()));
   }
 
   private static Alert alert(dev.faultline.callgraph.Alert alert) {

@@ -265,8 +265,11 @@ final class RunData {
 
   /** Returns when the page shows a fault as over: for stopped servers, when they restarted. */
   private long end(FaultSpan fault) {
+    // A service never starts under its own name, and a pod may be replaced instead of restarted.
+    long withoutRestart =
+        result.readings().callGraph().isPresent() ? fault.to() : Math.max(fault.to(), result.end());
     return Restarts.areNeededAfter(fault) && fault.to() <= recorded
-        ? Restarts.after(recording, fault).orElse(Math.max(fault.to(), result.end()))
+        ? Restarts.after(recording, fault).orElse(withoutRestart)
         : fault.to();
   }
 
