@@ -137,6 +137,21 @@ class ControllerRulesTest {
   }
 
   @Test
+  void aPodThatBecomesAvailableIsProgress() {
+    // The fourth pod finds no host.
+    ObservedRun run =
+        ObservedRun.of(
+            API,
+            ".api.podAntiAffinity=kubernetes.io/hostname",
+            ".api.strategy={ type: Recreate }",
+            ".api.minReadySeconds=8",
+            ".api.progressDeadlineSeconds=20");
+
+    assertThat(run.timeOf(RolloutStalled.class) - run.times(EndpointChanged.class).getLast())
+        .isCloseTo(8 + 20, within(0.3));
+  }
+
+  @Test
   void aScalingThatWasNeverStoredDoesNotCountAgainstThePolicy() {
     ObservedRun run =
         ObservedRun.of(
