@@ -10,6 +10,7 @@ import dev.faultline.cli.importer.traces.TraceReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,16 +52,17 @@ class OtlpExportTest {
   void theTracesOfARunShowItsCallGraph() {
     ObservedCallGraph graph = TraceReader.read(export(SHOP));
 
-    assertThat(graph.routes()).containsExactly(new Call("api", "order", 1, 1, false, false, 1));
+    assertThat(graph.routes())
+        .containsExactly(new Call("api", "order", 1, 1, false, false, 1, Optional.empty()));
     assertThat(graph.services()).containsOnlyKeys("api", "auth", "price", "stock");
     Endpoint order = endpoint(graph, "api", "order");
     assertThat(order.steps()).hasSize(2);
     assertThat(order.steps().getFirst())
-        .containsExactly(new Call("auth", "check", 2, 1, false, false, 1));
+        .containsExactly(new Call("auth", "check", 2, 1, false, false, 1, Optional.empty()));
     assertThat(order.steps().getLast())
         .containsExactlyInAnyOrder(
-            new Call("price", "get", 1, 1, false, false, 1),
-            new Call("stock", "get", 1, 1, false, false, 1));
+            new Call("price", "get", 1, 1, false, false, 1, Optional.empty()),
+            new Call("stock", "get", 1, 1, false, false, 1, Optional.empty()));
     assertThat(order.selfNanos(50)).isBetween(3_000_000L, 4_000_000L);
     assertThat(order.errorShare()).isZero();
     assertThat(endpoint(graph, "stock", "get").errorShare()).isBetween(0.1, 0.5);
@@ -84,8 +86,8 @@ class OtlpExportTest {
               api:
                 edges: { pay: { retries: { attempts: 6, backoff: 0s } } }
                 endpoints:
-                  order: { calls: [{ call: ads, optional: true }, { call: item, times: 20 }, pay] }
-              ads: { endpoints: { get: { errors: 20% } } }
+                  order: { calls: [{ call: ads, optional: true, timeout: 8ms }, { call: item, times: 20 }, pay] }
+              ads: { endpoints: { get: { wait: { exponential: { mean: 5ms } } } } }
               item: { endpoints: { get: { cpu: 100us } } }
               pay: { endpoints: { get: { wait: 10ms, errors: 30% } } }
         network: { latency: 100us }
@@ -97,7 +99,9 @@ class OtlpExportTest {
     assertThat(imported.err()).contains("warning: ", "overstated");
     assertThat(imported.out())
         .contains(
-            "{ call: ads/get, optional: true }", "edges: { pay: { retries: {", "latency: 100us");
+            "{ call: ads/get, optional: true, timeout: 8ms }",
+            "edges: { pay: { retries: {",
+            "latency: 100us");
     Pattern figures = Pattern.compile("(?s)p50 ([0-9.]+) ms.*?availability +([0-9.]+) %");
     List<MatchResult> runs =
         Stream.of(original, imported.out())

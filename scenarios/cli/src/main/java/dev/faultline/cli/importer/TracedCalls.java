@@ -5,6 +5,7 @@ import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
 import dev.faultline.scenario.tree.Place;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -139,18 +140,32 @@ final class TracedCalls {
 
   /** Without its retries, a caller would pass on errors that users did not see. */
   private Optional<String> edges(Stream<Call> calls) {
-    Map<String, Integer> attempts = new TreeMap<>();
+    Map<String, List<Call>> retried = new TreeMap<>();
     calls
         .filter(call -> call.attempts() > 1)
         .forEach(call ->
-            attempts.merge(
-                service(call.service()).name, Math.min(call.attempts(), MAX_ATTEMPTS), Math::max));
+            retried
+                .computeIfAbsent(service(call.service()).name, callee -> new ArrayList<>())
+                .add(call));
     FlowMapping edges = new FlowMapping();
-    attempts.forEach(
-        (callee, most) -> edges.put(callee, "{ retries: { attempts: " + most + " } }"));
+    retried.forEach((callee, own) -> {
+      int attempts = own.stream().mapToInt(Call::attempts).max().orElseThrow();
+      edges.put(
+          callee,
+          new FlowMapping()
+              .put("retries", new FlowMapping().put("attempts", Math.min(attempts, MAX_ATTEMPTS)))
+              .putIfPresent("attemptTimeout", timeout(own)));
+    });
     return edges.isEmpty()
         ? Optional.empty()
-        : Optional.of("edges: " + edges + " # guess: the most attempts in the traces");
+        : Optional.of("edges: " + edges + " # guess: the traces show retries");
+  }
+
+  private static Optional<String> timeout(List<Call> calls) {
+    return calls.stream()
+        .flatMap(call -> call.timeout().stream())
+        .max(Comparator.naturalOrder())
+        .map(time -> SelfTimes.format((double) time.toNanos()));
   }
 
   private String step(List<Call> calls) {
@@ -159,13 +174,16 @@ final class TracedCalls {
         calls.size() > 1 || (first.isConcurrent() && first.times() > 1)
             ? "parallel: " + calls.stream().map(this::call).toList()
             : call(first);
-    return calls.stream().anyMatch(Call::isOptional)
-        ? step + " # guess: optional, because requests succeeded without it"
+    return calls.stream().anyMatch(call -> call.isOptional() || call.timeout().isPresent())
+        ? step + " # guess: from the calls that failed"
         : step;
   }
 
   private String call(Call call) {
-    if (call.times() == 1 && call.probability() >= 1 && !call.isOptional()) {
+    if (call.times() == 1
+        && call.probability() >= 1
+        && !call.isOptional()
+        && call.timeout().isEmpty()) {
       return target(call);
     }
     return new FlowMapping()
@@ -175,6 +193,7 @@ final class TracedCalls {
             "probability",
             Optional.of(call.probability()).filter(share -> share < 1).map(TracedCalls::percent))
         .putIfPresent("optional", Optional.of(true).filter(optional -> call.isOptional()))
+        .putIfPresent("timeout", timeout(List.of(call)).filter(time -> call.attempts() == 1))
         .toString();
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.cli.importer.traces;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
 import dev.faultline.cli.importer.traces.Request.Address;
+import dev.faultline.cli.importer.traces.Request.Attempt;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Summarizes requests by endpoint, and cuts the calls that a scenario cannot express. */
 final class CallGraphEstimator {
@@ -121,17 +123,23 @@ final class CallGraphEstimator {
   }
 
   private Endpoint endpoint(List<Request> samples, List<List<Call>> steps) {
-    Set<Address> required = new HashSet<>();
+    Map<Address, Call> required = new HashMap<>();
     steps.stream()
         .flatMap(List::stream)
         .filter(call -> !call.isOptional())
-        .forEach(call -> required.add(call.address()));
+        .forEach(call -> required.put(call.address(), call));
+    Predicate<Attempt> isReproduced =
+        attempt -> {
+          Call call = required.get(attempt.callee());
+          return attempt.failed()
+              && call != null
+              && (!attempt.timedOut() || call.timeout().isPresent());
+        };
     long errors =
         samples.stream()
             .filter(request ->
                 request.failed()
-                    && Request.calls(request.attempts()).stream()
-                        .noneMatch(call -> call.failed() && required.contains(call.callee())))
+                    && Request.calls(request.attempts()).stream().noneMatch(isReproduced))
             .count();
     List<Request> clean = samples.stream().filter(Request::isClean).toList();
     return new Endpoint(
@@ -169,6 +177,7 @@ final class CallGraphEstimator {
         mean / times,
         call.isConcurrent(),
         call.isOptional(),
-        call.attempts());
+        call.attempts(),
+        call.timeout());
   }
 }

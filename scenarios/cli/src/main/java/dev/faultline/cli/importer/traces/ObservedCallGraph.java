@@ -52,7 +52,8 @@ public record ObservedCallGraph(
    * @param probability of each of these calls
    * @param isConcurrent whether the repetitions overlap each other
    * @param isOptional whether most requests succeeded although the call failed
-   * @param attempts the most that one call made
+   * @param attempts the most that one call may make
+   * @param timeout of one attempt, if the traces show one
    */
   public record Call(
       String service,
@@ -61,7 +62,8 @@ public record ObservedCallGraph(
       double probability,
       boolean isConcurrent,
       boolean isOptional,
-      int attempts) {
+      int attempts,
+      Optional<Duration> timeout) {
 
     Request.Address address() {
       return new Request.Address(service, endpoint);

@@ -11,7 +11,7 @@ import java.util.Queue;
 /**
  * The handling of one request by one endpoint.
  *
- * @param failed as the endpoint or its caller saw it, so also after a timeout
+ * @param failed as the endpoint or its caller saw it, unless the caller only stopped waiting
  * @param attempts the calls that it made, in order of start
  */
 record Request(Address address, RecordedSpan span, boolean failed, List<Request.Attempt> attempts) {
@@ -34,9 +34,11 @@ record Request(Address address, RecordedSpan span, boolean failed, List<Request.
   /**
    * An attempt of a call, on the caller's clock.
    *
+   * @param timedOut whether it failed only because the caller stopped waiting
    * @param number 1, or more for a retry
    */
-  record Attempt(long start, long end, boolean failed, Address callee, int number) {
+  record Attempt(
+      long start, long end, boolean failed, boolean timedOut, Address callee, int number) {
     long nanos() {
       return end - start;
     }
@@ -81,6 +83,7 @@ record Request(Address address, RecordedSpan span, boolean failed, List<Request.
                 earlier.start(),
                 attempt.end(),
                 attempt.failed(),
+                attempt.timedOut(),
                 attempt.callee(),
                 earlier.number() + 1));
       } else {
@@ -91,5 +94,13 @@ record Request(Address address, RecordedSpan span, boolean failed, List<Request.
       }
     }
     return calls;
+  }
+
+  /** Returns how many attempts calls may make: one more than seen, if the last always succeeded. */
+  static int attemptLimit(List<Attempt> calls) {
+    int most = calls.stream().mapToInt(Attempt::number).max().orElse(1);
+    boolean isReached =
+        most == 1 || calls.stream().anyMatch(call -> call.number() == most && call.failed());
+    return isReached ? most : most + 1;
   }
 }

@@ -77,8 +77,10 @@ final class RequestAssembler {
   private Attempt attempt(RecordedSpan span, RecordedSpan timed) {
     Address address = names.address(span.service(), SpanNames.operation(span), span.place());
     boolean failed = span.failed() || timed.failed();
-    all.add(new Request(address, span, failed, attempts(span)));
-    return new Attempt(timed.start(), timed.end(), failed, address, 1);
+    // The response of a span that is nearly as long as the caller's is still on its way.
+    boolean timedOut = timed.failed() && !span.failed() && span.nanos() >= 0.9 * timed.nanos();
+    all.add(new Request(address, span, failed && !timedOut, attempts(span)));
+    return new Attempt(timed.start(), timed.end(), failed, timedOut, address, 1);
   }
 
   private List<Attempt> attempts(RecordedSpan span) {
@@ -131,7 +133,7 @@ final class RequestAssembler {
       warnings.add(
           caller.place(), "a span lies outside its parent, and is moved into it as for clock skew");
     }
-    return new Attempt(start, start + call.nanos(), call.failed(), call.callee(), 1);
+    return new Attempt(start, start + call.nanos(), call.failed(), false, call.callee(), 1);
   }
 
   /** Returns the call to something that records no spans, such as a database. */
@@ -156,6 +158,6 @@ final class RequestAssembler {
     }
     Address address = names.address(peer.get(), SpanNames.peerOperation(call), call.place());
     all.add(new Request(address, call, call.failed(), List.of()));
-    return Optional.of(new Attempt(call.start(), call.end(), call.failed(), address, 1));
+    return Optional.of(new Attempt(call.start(), call.end(), call.failed(), false, address, 1));
   }
 }

@@ -3,12 +3,14 @@ package dev.faultline.cli.importer.traces;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.cli.importer.traces.Request.Address;
 import dev.faultline.cli.importer.traces.Request.Attempt;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -32,7 +34,8 @@ final class StepEstimator {
     /** The requests that survived a failure of this call, minus those that did not. */
     private int survivals;
 
-    private int attempts;
+    private final List<Attempt> calls = new ArrayList<>();
+    private final List<Attempt> attempts = new ArrayList<>();
 
     Usage(Address callee) {
       this.callee = callee;
@@ -58,10 +61,21 @@ final class StepEstimator {
       return mostly(other, Attempt::overlaps);
     }
 
+    /** If others succeed later, the attempts were given up for another reason than a timeout. */
+    Optional<Duration> timeout() {
+      long[] times =
+          attempts.stream().filter(Attempt::timedOut).mapToLong(Attempt::nanos).sorted().toArray();
+      long median = times.length == 0 ? 0 : times[times.length / 2];
+      return median > 0
+              && attempts.stream().allMatch(each -> each.failed() || each.nanos() <= median)
+          ? Optional.of(Duration.ofNanos(median))
+          : Optional.empty();
+    }
+
     boolean isConcurrent() {
       return byRequest.values().stream()
-              .filter(calls -> calls.size() > 1)
-              .mapToInt(calls -> calls.get(0).overlaps(calls.get(1)) ? 1 : -1)
+              .filter(own -> own.size() > 1)
+              .mapToInt(own -> own.get(0).overlaps(own.get(1)) ? 1 : -1)
               .sum()
           > 0;
     }
@@ -76,7 +90,7 @@ final class StepEstimator {
       boolean counts = allFailed || !request.failed();
       for (Attempt call : Request.calls(request.attempts())) {
         Usage usage = usages.computeIfAbsent(call.callee(), Usage::new);
-        usage.attempts = Math.max(usage.attempts, call.number());
+        usage.calls.add(call);
         if (call.failed()) {
           usage.survivals += request.failed() ? -1 : 1;
         }
@@ -84,6 +98,10 @@ final class StepEstimator {
           usage.byRequest.computeIfAbsent(counted.size(), index -> new ArrayList<>()).add(call);
         }
       }
+      request
+          .attempts()
+          .forEach(attempt ->
+              usages.computeIfAbsent(attempt.callee(), Usage::new).attempts.add(attempt));
       if (counts) {
         counted.add(request);
       }
@@ -158,6 +176,7 @@ final class StepEstimator {
         Math.min(1, (double) counts.getSum() / requests.size() / times),
         usage.isConcurrent(),
         usage.survivals > 0,
-        usage.attempts);
+        Request.attemptLimit(usage.calls),
+        usage.timeout());
   }
 }

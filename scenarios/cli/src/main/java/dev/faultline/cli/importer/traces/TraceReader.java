@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,10 +68,17 @@ public final class TraceReader {
     double total = weight(arrivals);
     List<Call> routes = new ArrayList<>();
     byCallee.forEach((callee, own) -> {
-      int attempts = own.stream().mapToInt(arrival -> arrival.call().number()).max().orElse(1);
+      int attempts = Request.attemptLimit(own.stream().map(Arrival::call).toList());
       routes.add(
           new Call(
-              callee.service(), callee.endpoint(), 1, weight(own) / total, false, false, attempts));
+              callee.service(),
+              callee.endpoint(),
+              1,
+              weight(own) / total,
+              false,
+              false,
+              attempts,
+              Optional.empty()));
     });
     return routes;
   }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -116,8 +117,8 @@ class TraceReaderTest {
 
     assertThat(endpoint(read(), "api", "order").steps())
         .containsExactly(
-            List.of(new Call("shard", "get", 2, 0.5, true, false, 1)),
-            List.of(new Call("item", "get", 2, 0.75, false, false, 1)));
+            List.of(new Call("shard", "get", 2, 0.5, true, false, 1, Optional.empty())),
+            List.of(new Call("item", "get", 2, 0.75, false, false, 1, Optional.empty())));
   }
 
   @Test
@@ -136,7 +137,7 @@ class TraceReaderTest {
     assertThat(endpoint(graph, "api", "order").errorShare()).isEqualTo(0.25);
     assertThat(endpoint(graph, "pay", "get").errorShare()).isEqualTo(0.6);
     assertThat(endpoint(graph, "api", "order").steps())
-        .containsExactly(List.of(new Call("pay", "get", 1, 1, false, false, 2)));
+        .containsExactly(List.of(new Call("pay", "get", 1, 1, false, false, 3, Optional.empty())));
   }
 
   @Test
@@ -149,12 +150,12 @@ class TraceReaderTest {
     Endpoint order = endpoint(read(), "api", "order");
 
     assertThat(order.steps())
-        .containsExactly(List.of(new Call("ads", "get", 1, 1, false, true, 1)));
+        .containsExactly(List.of(new Call("ads", "get", 1, 1, false, true, 1, Optional.empty())));
     assertThat(order.errorShare()).isEqualTo(0.25);
   }
 
   @Test
-  void aTimeoutIsAnErrorOfTheCalleeButNotFoundIsNone() throws IOException {
+  void neitherATimeoutNorNotFoundIsAnError() throws IOException {
     int timedOut =
         span(span(0, SERVER, "api", "order", 0, 20, FAILED), CLIENT, "api", "", 0, 20, FAILED);
     span(timedOut, SERVER, "pay", "get", 1, 90, "");
@@ -166,9 +167,18 @@ class TraceReaderTest {
 
     ObservedCallGraph graph = read();
 
-    assertThat(endpoint(graph, "pay", "get").errorShare()).isEqualTo(0.5);
-    assertThat(endpoint(graph, "pay", "get").selfNanos()).containsExactly(7_000_000L);
-    assertThat(endpoint(graph, "api", "order").steps()).containsExactly(List.of(once("pay")));
+    assertThat(endpoint(graph, "pay", "get").errorShare()).isZero();
+    assertThat(endpoint(graph, "pay", "get").selfNanos()).containsExactly(7_000_000L, 89_000_000L);
+    assertThat(endpoint(graph, "api", "order").errorShare()).isZero();
+    assertThat(endpoint(graph, "api", "order").steps())
+        .containsExactly(
+            List.of(
+                new Call("pay", "get", 1, 1, false, false, 1, Optional.of(Duration.ofMillis(20)))));
+
+    call(span(0, SERVER, "api", "order", 0, 50, ""), "pay", 0, 50, "");
+
+    assertThat(endpoint(read(), "api", "order").steps()).containsExactly(List.of(once("pay")));
+    assertThat(endpoint(read(), "api", "order").errorShare()).isEqualTo(1.0 / 3);
   }
 
   @Test
@@ -219,7 +229,8 @@ class TraceReaderTest {
     ObservedCallGraph graph = read();
 
     assertThat(endpoint(graph, "s1", "get").steps())
-        .containsExactly(List.of(new Call("s2", "get", 1, 50.0 / 51, false, false, 1)));
+        .containsExactly(
+            List.of(new Call("s2", "get", 1, 50.0 / 51, false, false, 1, Optional.empty())));
     assertThat(graph.warnings()).singleElement().asString().contains("more than 100000 calls");
   }
 
@@ -397,7 +408,7 @@ class TraceReaderTest {
 
     assertThat(selfMedian(endpoint(graph, "api", "order"))).isEqualTo(Duration.ofMillis(7));
     assertThat(endpoint(graph, "api", "order").steps())
-        .containsExactly(List.of(new Call("auth", "get", 1, 1, false, true, 1)));
+        .containsExactly(List.of(new Call("auth", "get", 1, 1, false, true, 1, Optional.empty())));
     assertThat(endpoint(graph, "auth", "get").errorShare()).isEqualTo(1);
   }
 
@@ -438,7 +449,7 @@ class TraceReaderTest {
   }
 
   private static Call once(String service) {
-    return new Call(service, "get", 1, 1, false, false, 1);
+    return new Call(service, "get", 1, 1, false, false, 1, Optional.empty());
   }
 
   private static Endpoint endpoint(ObservedCallGraph graph, String service, String name) {
