@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -477,6 +479,12 @@ class ImportCommandTest {
         workload("a1", 1, "") + workload("api", 20_000, ""), ":11:1: cannot be simulated");
     assertRefused(workload("api", 1, "") + workload("api", 1, ""), "is given twice");
     assertRefused("kind: Secret\n", "found no Deployment");
+    String jobs =
+        IntStream.range(0, 4000)
+            .mapToObj(
+                job -> "{ kind: Job, metadata: { name: " + "x".repeat(250) + job + " } }\n---\n")
+            .collect(Collectors.joining());
+    assertRefused(jobs + workload("api", 1, ""), "would exceed the limit of 1 MiB");
     assertRefused("#".repeat(17 << 20), "the limit of 16 MiB");
   }
 

@@ -160,8 +160,8 @@ final class KubernetesImport {
                     "istio-injection",
                     "istio.io/rev",
                     "linkerd.io/inject")
-                .filter(keys::containsKey)
-                .map(keys::get))
+                .map(key -> keys.getOrDefault(key, "")))
+        .filter(value -> !value.isEmpty())
         .findFirst()
         .filter(value -> !value.matches("false|disabled"))
         .isPresent();

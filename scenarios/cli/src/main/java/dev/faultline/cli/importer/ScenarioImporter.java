@@ -22,6 +22,9 @@ public final class ScenarioImporter {
 
   private static final Pattern PLACE = Pattern.compile("^imported(?::([0-9]+):[0-9]+)?: ");
 
+  /** The size of the largest file that can be run; an imported text is ASCII. */
+  private static final int MAX_LENGTH = 1 << 20;
+
   private ScenarioImporter() {}
 
   /**
@@ -67,6 +70,11 @@ public final class ScenarioImporter {
     ignored.forEach(what -> remarks.add("ignored: " + what));
     List<String> lines = ScenarioText.lines(services, traffic, remarks);
     String text = String.join("\n", lines) + "\n";
+    if (text.length() > MAX_LENGTH) {
+      throw new InputException(
+          Place.whole(services.getLast().place.origin()),
+          "the scenario would exceed the limit of 1 MiB; import a part of the system");
+    }
     try {
       new ScenarioLoader(Protocols.installed()).parse(text, "imported", List.of());
     } catch (ScenarioException invalid) {

@@ -51,9 +51,11 @@ final class SelfTimes {
         IntStream.range(0, groups)
             .mapToObj(group ->
                 format(
-                    mean(
-                        waits.subList(
-                            group * waits.size() / groups, (group + 1) * waits.size() / groups))))
+                    Math.round(
+                        mean(
+                            waits.subList(
+                                group * waits.size() / groups,
+                                (group + 1) * waits.size() / groups)))))
             .toList();
     return "{ empirical: " + means + " }";
   }
@@ -63,7 +65,7 @@ final class SelfTimes {
   }
 
   /** Rounds to three significant digits. */
-  static String format(double nanos) {
-    return Durations.format(new BigDecimal(ScenarioText.rounded(nanos)).longValue());
+  static String format(long nanos) {
+    return Durations.format(new BigDecimal(ScenarioText.rounded((double) nanos)).longValue());
   }
 }

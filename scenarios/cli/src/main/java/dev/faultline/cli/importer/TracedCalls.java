@@ -76,7 +76,7 @@ final class TracedCalls {
                 .roundTrip()
                 .map(time ->
                     "latency: "
-                        + SelfTimes.format(Math.max(1000, time.toNanos() / 2.0))
+                        + SelfTimes.format(Math.max(1000, time.toNanos() / 2))
                         + " # half the median difference between client and server spans")
                 .orElse("latency: 50us # guess: the times of the spans include the network")));
   }
@@ -165,7 +165,7 @@ final class TracedCalls {
     return calls.stream()
         .flatMap(call -> call.timeout().stream())
         .max(Comparator.naturalOrder())
-        .map(time -> SelfTimes.format((double) time.toNanos()));
+        .map(time -> SelfTimes.format(time.toNanos()));
   }
 
   private String step(List<Call> calls) {

@@ -38,12 +38,12 @@ final class JsonValue {
       }
     } catch (JacksonException e) {
       // The parser's own message quotes the text, which may be a secret.
-      String problem =
-          switch (e) {
-            case UnexpectedEndOfInputException early -> "the file ends too early";
-            case StreamConstraintsException limit -> "a value is too long or nested too deeply";
-            default -> "expected OTLP or Jaeger JSON, neither compressed nor as protobuf";
-          };
+      String problem = "expected OTLP or Jaeger JSON, neither compressed nor as protobuf";
+      if (e instanceof UnexpectedEndOfInputException) {
+        problem = "the file ends too early";
+      } else if (e instanceof StreamConstraintsException) {
+        problem = "a value is too long or nested too deeply";
+      }
       throw new InputException(at(file, e.getLocation()), "invalid JSON: " + problem);
     }
   }
