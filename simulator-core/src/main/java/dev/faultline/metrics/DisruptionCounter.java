@@ -253,11 +253,13 @@ final class DisruptionCounter {
    * Returns whether a gap between successes may be ordinary tail latency instead of an outage. It
    * is false for a closed loop, which has too few samples to tell.
    */
-  private boolean mayBeTail(long lastSuccess, Tally.Span gap) {
+  private boolean mayBeTail(long lastSuccess, long servedSince, Tally.Span gap) {
     // The end of the fault phase ends every fault, and disturbs nothing that is measured.
     long change = faults.changeUpTo(Math.min(gap.to(), planned - 1));
     return !closedLoop
-        && (gap.from() - change >= Disruptions.QUIET || lastSuccess - change >= SECOND);
+        && (gap.from() - change >= Disruptions.QUIET
+            || lastSuccess - change >= SECOND
+            || servedSince >= change);
   }
 
   private Disruptions.Bucket bucket(Count count, long until) {

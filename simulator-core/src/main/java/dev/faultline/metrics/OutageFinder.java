@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 
 /**
@@ -82,10 +81,29 @@ final class OutageFinder {
           || (followsDegradation && scheduled <= MAX_CHANCE_OPERATIONS);
     }
 
+    /**
+     * Returns when the newest operation before the gap was scheduled, if the gap has only stray
+     * losses and a prompt success ends it; otherwise -1.
+     */
+    long servedPromptlySince(long threshold) {
+      return lostOrSlow <= MAX_TAIL_OPERATIONS && to - endedByDue < threshold ? newestServed : -1;
+    }
+
     long outageEnd(long threshold) {
       boolean wasIdle = to - endedByDue < threshold && endedByDue - lastEnd > MAX_IDLE;
       return to == Long.MAX_VALUE || wasIdle ? lastEnd : to;
     }
+  }
+
+  /** Decides whether chance can explain a gap, given when the faults started and ended. */
+  interface TailTest {
+    /**
+     * Tests one gap.
+     *
+     * @param lastSuccess when the success before the gap ended
+     * @param servedSince see {@link Gap#servedPromptlySince}
+     */
+    boolean mayBeTail(long lastSuccess, long servedSince, Tally.Span gap);
   }
 
   /** Creates a finder that ignores gaps between successes of under {@code shortest} nanoseconds. */
@@ -165,13 +183,8 @@ final class OutageFinder {
     return open.from;
   }
 
-  /**
-   * Returns the outages between two times that last at least the threshold, in order.
-   *
-   * @param mayBeTail whether tail latency can explain a gap, given the last success before it
-   */
-  List<Tally.Span> outages(
-      long from, long until, long threshold, BiPredicate<Long, Tally.Span> mayBeTail) {
+  /** Returns the outages between two times that last at least the threshold, in order. */
+  List<Tally.Span> outages(long from, long until, long threshold, TailTest test) {
     List<Tally.Span> outages = new ArrayList<>();
     List<Gap> all = new ArrayList<>(settled);
     all.addAll(gaps);
@@ -182,7 +195,8 @@ final class OutageFinder {
       boolean isTail =
           gap.mayBeChance()
               && end - start < Disruptions.hang(threshold)
-              && mayBeTail.test(gap.from, new Tally.Span(start, end));
+              && test.mayBeTail(
+                  gap.from, gap.servedPromptlySince(threshold), new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {
         outages.add(new Tally.Span(start, end));
       }

@@ -66,21 +66,22 @@ class FaultImpactTest {
 
   record Executed(long requestKey) implements Effectuation {}
 
-  private final Runs runs =
-      new Runs().workload(Runs.kv(1, Optional.of(new Rate(100))).withOpen(Capacity.UNLIMITED));
+  private Runs runs = withOperationsAt(IntStream.range(0, 1000).map(i -> 10 * i).boxed().toList());
   private final SortedMap<Integer, Fact> factsOfN3 = new TreeMap<>();
   private LongPredicate fails = time -> false;
   private LongUnaryOperator takes = time -> 2;
 
-  FaultImpactTest() {
-    runs.operations(
-        IntStream.range(0, 1000)
-            .mapToObj(i ->
-                new PlannedOperation(
-                    Duration.ofMillis(10L * i),
-                    NodeId.of("c1"),
-                    Services.named("kv").draw(i % 2 == 0 ? "get" : "put", "k1", "v", "")))
-            .toList());
+  private static Runs withOperationsAt(List<Integer> times) {
+    return new Runs()
+        .workload(Runs.kv(1, Optional.of(new Rate(100))).withOpen(Capacity.UNLIMITED))
+        .operations(times.stream().map(FaultImpactTest::operationAt).toList());
+  }
+
+  private static PlannedOperation operationAt(int time) {
+    return new PlannedOperation(
+        Duration.ofMillis(time),
+        NodeId.of("c1"),
+        Services.named("kv").draw(time % 20 == 0 ? "get" : "put", "k1", "v", ""));
   }
 
   private RunResult run(Retention retention, Validation... checks) {
@@ -302,6 +303,18 @@ class FaultImpactTest {
 
     fails = during(4000, 4150);
     assertThat(impacts().getFirst().outages()).as("amid normal service").hasSize(1);
+  }
+
+  @Test
+  void aStrayLossJustAfterAFaultIsNoOutageAtALowRate() {
+    List<Integer> times = List.of(0, 500, 1000, 1500, 2100, 2200, 2400, 3000, 4000, 7000);
+    runs = withOperationsAt(times);
+    // The fate of an operation goes by ten times its index.
+    fails = time -> time == 10 * times.indexOf(2200);
+
+    assertThat(crashFrom2To6())
+        .returns(1L, FaultImpact::lost)
+        .returns(List.of(), FaultImpact::outages);
   }
 
   @Test

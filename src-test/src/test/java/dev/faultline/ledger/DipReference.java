@@ -80,14 +80,15 @@ final class DipReference {
               .filter(at -> at <= to && at < reference.duration)
               .max()
               .orElse(0);
-      boolean few =
-          count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2
-              || (count(waiting, op -> op.due() >= last) <= 20 && wasDegradedAt(last));
+      boolean stray = count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2;
+      boolean partial =
+          stray && newest >= change && ending.filter(op -> next - op.due() < threshold).isPresent();
+      boolean few = stray || (count(waiting, op -> op.due() >= last) <= 20 && wasDegradedAt(last));
       boolean tail =
           reference.loops == 0
               && few
               && to - from < Math.max(SECOND, threshold)
-              && (from - change >= 5 * SECOND || last - change >= SECOND);
+              && (from - change >= 5 * SECOND || last - change >= SECOND || partial);
       if (to - threshold >= from && !tail) {
         outages.add(new Span(from, to));
       }

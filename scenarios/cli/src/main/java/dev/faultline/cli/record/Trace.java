@@ -116,9 +116,7 @@ public final class Trace implements Consumer<TraceEntry> {
     }
     String kept = facts == earlierFacts.size() ? "all" : "the last " + earlierFacts.size();
     String window = "the last " + steps.size() + " of " + seen + " steps up to the " + end;
-    return earlierFacts.isEmpty() && facts > 0
-        ? window
-        : window + ", and " + kept + " facts before them";
+    return window + ", and " + kept + " facts before them";
   }
 
   /** Writes {@code trace.jsonl}: a header line, then one step per line. */
