@@ -17,9 +17,13 @@ final class UsageErrorHandler {
 
   static String explain(ParameterException exception, String program) {
     CommandLine command = exception.getCommandLine();
-    String help =
-        program + (command.getParent() == null ? "" : " " + command.getCommandName()) + " --help";
+    String help = invocation(command, program) + " --help";
     return "faultline: " + problem(exception, command) + " ('" + help + "' explains)";
+  }
+
+  private static String invocation(CommandLine command, String program) {
+    CommandLine parent = command.getParent();
+    return parent == null ? program : invocation(parent, program) + " " + command.getCommandName();
   }
 
   private static String problem(ParameterException exception, CommandLine command) {

@@ -218,4 +218,9 @@ class UsageTest {
         .contains("no option '--stori'")
         .doesNotContain("--story");
   }
+
+  @Test
+  void aUsageErrorOfANestedCommandPointsToItsOwnHelp() {
+    assertThat(shell.run("import", "traces").err()).contains("faultline import traces --help");
+  }
 }
