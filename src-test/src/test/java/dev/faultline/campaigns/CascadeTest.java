@@ -43,6 +43,7 @@ class CascadeTest {
     Path library = Path.of(System.getProperty("faultline.root", ".."), "scenarios/library");
     Scenario written = loader.load(library.resolve(SCENARIO + ".yaml"), List.of());
 
+    assertThat(file).content().contains("the system and its load stay");
     assertThat(shrunk.faults()).hasSize(1);
     assertThat(shrunk.system()).isEqualTo(written.system());
     assertThat(shrunk.workload()).isEqualTo(written.workload());

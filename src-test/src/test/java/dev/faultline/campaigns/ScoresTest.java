@@ -47,8 +47,7 @@ class ScoresTest {
           Map.entry("raft", WITH_CIRCUMSTANCES),
           // Few seeds have a clock jump at the moment that breaks Redlock.
           Map.entry("redlock", "--default-only --seeds 400"),
-          // A seed simulates several minutes, because the control plane is that slow.
-          Map.entry("services", "--default-only --seeds 40"),
+          Map.entry("services", DEFAULT_CAMPAIGN),
           Map.entry("three-phase-commit", WITH_CIRCUMSTANCES));
 
   // Parts of a score use one core, so protocols run side by side with one job each.

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.campaign.run.OrchestratedSystem;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioWriter;
 import java.util.ArrayList;
@@ -47,7 +48,11 @@ public final class MinimalText {
     text.append(new ScenarioWriter(protocols).printBriefly(minimal.scenario()));
     text.append('\n');
     if (minimal.keepsLoad()) {
-      comment("No short list of operations was found that fails, so the workload stays.", 0);
+      comment(
+          OrchestratedSystem.isIn(minimal.scenario(), protocols)
+              ? "Only the faults and the duration were shrunk; the system and its load stay."
+              : "No short list of operations was found that fails, so the workload stays.",
+          0);
     } else {
       steps(minimal);
     }
