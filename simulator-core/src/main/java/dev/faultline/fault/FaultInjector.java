@@ -162,7 +162,6 @@ public final class FaultInjector {
         action.effect() instanceof Effect.Pause
             || (action.effect().keepsDown() && !action.effect().kind().equals("wipe"));
     return cluster.isServer(reporter)
-            || cluster.containers().covers(reporter)
             || (stops
                 && cluster.hasGroups()
                 && cluster.group(Target.Group.CLIENTS).contains(reporter))

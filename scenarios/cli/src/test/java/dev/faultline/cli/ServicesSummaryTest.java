@@ -181,4 +181,18 @@ class ServicesSummaryTest {
     assertThat(result.has("alerts")).isFalse();
     assertThat(result.at("/faults/0").has("page")).isFalse();
   }
+
+  @Test
+  void longNamesAreNotTruncatedIntoEqualRows() {
+    String prefix = "checkout-production-europe-west-payments-gateway-";
+    String summary =
+        run(
+            "duration: 5s\nworkload: { clients: 1, rate: 20/s }\nsystem: { protocol: services, config: { services: { "
+                + prefix
+                + "blue: {}, "
+                + prefix
+                + "green: {} } } }\n");
+
+    assertThat(summary).contains("    " + prefix + "blue ", "    " + prefix + "green ");
+  }
 }

@@ -116,7 +116,9 @@ public final class Trace implements Consumer<TraceEntry> {
     }
     String kept = facts == earlierFacts.size() ? "all" : "the last " + earlierFacts.size();
     String window = "the last " + steps.size() + " of " + seen + " steps up to the " + end;
-    return window + ", and " + kept + " facts before them";
+    return earlierFacts.isEmpty() && facts > 0
+        ? window
+        : window + ", and " + kept + " facts before them";
   }
 
   /** Writes {@code trace.jsonl}: a header line, then one step per line. */

@@ -33,14 +33,18 @@ final class FigureTable<T> {
     return this;
   }
 
-  /** Adds the table to the rows, truncating names to the width that the figures leave. */
+  /** Adds the table to the rows. Names are truncated to fit, unless two would then read alike. */
   void write(Rows rows, Ink ink, String heading, Function<T, String> name) {
     List<String> names =
         Stream.concat(Stream.of(heading), items.stream().map(name).map(ink::legible)).toList();
     int room = Math.max(Rows.NAME, Rows.WIDTH - GAP.length() - figures(0).length());
-    int width = Math.min(widthOf(names), room);
+    String ellipsis = ink.legible("…");
+    boolean staysDistinct =
+        names.stream().map(each -> fitted(each, room, ellipsis)).distinct().count()
+            == names.stream().distinct().count();
+    int width = staysDistinct ? Math.min(widthOf(names), room) : widthOf(names);
     for (int row = 0; row < names.size(); row++) {
-      String line = fitted(names.get(row), width, ink.legible("…")) + figures(row);
+      String line = fitted(names.get(row), width, ellipsis) + figures(row);
       rows.line(GAP.length(), row == 0 ? ink.faint(line) : line);
     }
   }

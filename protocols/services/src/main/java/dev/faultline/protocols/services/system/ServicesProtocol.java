@@ -5,15 +5,18 @@ import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.services.IngressService;
 import dev.faultline.protocols.services.ServicesRules;
 import dev.faultline.protocols.services.config.ServicesConfig;
+import dev.faultline.protocols.services.flawed.ComparingRules;
 import dev.faultline.protocols.services.flawed.ServicesFlaw;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The protocol {@code services}: a call graph in containers, as Kubernetes runs them. */
 public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
@@ -53,5 +56,14 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
   @Override
   public Deployment<?> deploy(ServicesConfig config, List<NodeId> nodes, Optional<String> flaw) {
     return new ServicesDeployment(Plan.of(config), nodes, rules(flaw, ServicesRules::new));
+  }
+
+  @Override
+  public Optional<Deployment<?>> deployComparing(
+      ServicesConfig config, List<NodeId> nodes, Consumer<String> differs) {
+    ServicesRules rules =
+        new ComparingRules(
+            KnownFlaw.variants(ServicesRules.class, List.of(ServicesFlaw.values()), differs));
+    return Optional.of(new ServicesDeployment(Plan.of(config), nodes, rules));
   }
 }
