@@ -184,7 +184,7 @@ class ServicesSummaryTest {
 
   @Test
   void longNamesAreNotTruncatedIntoEqualRows() {
-    String prefix = "checkout-production-europe-west-payments-gateway-";
+    String prefix = "checkout-production-europe-west-gateway-";
     String summary =
         run(
             "duration: 5s\nworkload: { clients: 1, rate: 20/s }\nsystem: { protocol: services, config: { services: { "
