@@ -97,6 +97,45 @@ class AlertRulesTest {
   }
 
   @Test
+  void aDatabaseCountsTheRequestsBeyondItsConnectionsAsErrors() {
+    ObservedRun run =
+        ObservedRun.of(
+            MONITORED,
+            "duration=30s",
+            ".api={ database: { maxConnections: 1 }, endpoints: { get: { wait: 450ms } } }",
+            alert("service: api, above: 50%, window: 10s"));
+
+    assertThat(run.facts(AlertFired.class)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "100, 0"})
+  void onlySuccessfulRequestsCountAsSlow(int errorPercent, int alerts) {
+    ObservedRun run =
+        ObservedRun.of(
+            MONITORED,
+            "duration=30s",
+            ".api.endpoints={ get: { cpu: 50ms, errors: " + errorPercent + "% } }",
+            alert("metric: slow-ratio, slowerThan: 10ms, window: 10s"));
+
+    assertThat(run.facts(AlertFired.class)).hasSize(alerts);
+  }
+
+  @Test
+  void theFirstSampleAfterACounterResetCounts() {
+    // The second process fails fewer requests than the first, and all before it is scraped.
+    ObservedRun run =
+        ObservedRun.of(
+            MONITORED,
+            "duration=80s",
+            ".api.replicas=1",
+            alert("service: api, window: 20s"),
+            "faults=[{ at: 10s, for: 10s, errors: { target: api } }, { at: 60s, for: 0s, kill: { target: api } }, { at: 60100ms, for: 200ms, errors: { target: api } }]");
+
+    assertThat(run.times(AlertFired.class)).hasSize(2);
+  }
+
+  @Test
   void anErrorRatioResolvesWhenTheErrorsHaveLeftItsWindow() {
     ObservedRun run =
         ObservedRun.of(

@@ -47,6 +47,20 @@ class AutoscalerOutcomesTest {
   }
 
   @Test
+  void onCpuItMeasuresAgainstTheRequestAndNotTheLimit() {
+    // The pods use half of their request, and 5% of their limit.
+    ObservedRun run =
+        ObservedRun.of(
+            SLOW_DEPENDENCY,
+            "duration=45s",
+            "faults=[]",
+            ".api.resources.limits={ cpu: 2 }",
+            ".api.autoscaler={ maxReplicas: 8, cpuUtilization: 20 }");
+
+    assertThat(desiredAt(run, 45)).isEqualTo(8);
+  }
+
+  @Test
   void onBusyThreadsItAddsPodsAndAtMostDoublesThem() {
     ObservedRun run =
         ObservedRun.of(

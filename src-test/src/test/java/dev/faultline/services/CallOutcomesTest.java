@@ -3,6 +3,7 @@ package dev.faultline.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.faultline.callgraph.CallStats;
 import org.junit.jupiter.api.Test;
 
 /** How a failure or a delay of one service reaches its callers. */
@@ -57,6 +58,35 @@ class CallOutcomesTest {
   }
 
   @Test
+  void aFallbackHasTheTimeoutOfItsEdgeAndNotThatOfTheCall() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".last.endpoints={ get: { wait: 100ms } }",
+            ".api.endpoints.get.calls=[{ call: middle, timeout: 50ms, fallback: last }]");
+
+    assertThat(run.edge("api", "middle").succeeded()).isZero();
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void theFiguresOfAServiceSumTheEdgesIntoIt() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".api.endpoints.get.calls=[{ call: last, optional: true }, middle]",
+            ".api.edges={ last: { retries: true } }",
+            ".last.endpoints={ get: { errors: 10% } }");
+
+    CallStats direct = run.edge("api", "last");
+    CallStats indirect = run.edge("middle", "last");
+    CallStats all = run.service("last").calls();
+    assertThat(all.calls()).isEqualTo(direct.calls() + indirect.calls());
+    assertThat(all.failed()).isEqualTo(direct.failed() + indirect.failed());
+    assertThat(all.attempts()).isEqualTo(direct.attempts() + indirect.attempts());
+  }
+
+  @Test
   void aFallbackThatFailsTooFailsTheRequest() {
     ObservedRun run =
         ObservedRun.of(
@@ -82,6 +112,18 @@ class CallOutcomesTest {
     assertThat(unaware.edge("middle", "last").calls()).isCloseTo(200, within(3L));
     assertThat(aware.edge("middle", "last").calls()).isZero();
     assertThat(inTime.failures()).isEmpty();
+  }
+
+  @Test
+  void aTimeoutIncludesTheWaitForAConnection() {
+    // The second call waits 180ms for the connection, and the third 360ms, which is too long.
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".middle.endpoints.get.wait=280ms",
+            ".api.edges={ middle: { connections: 1, timeout: 500ms } }");
+
+    assertThat(run.edge("api", "middle").p99() / 1e6).isBetween(450.0, 500.0);
   }
 
   @Test

@@ -59,6 +59,16 @@ class ControllerRulesTest {
   }
 
   @Test
+  void aStandbyThatHangsIsNotPromoted() {
+    ObservedRun run =
+        ObservedRun.of(DATABASE, "faults=[{ at: 10s, pause: { target: [db-1, db-2] } }]");
+
+    assertThat(run.facts(PrimaryPromoted.class))
+        .map(promoted -> promoted.pod().name())
+        .containsExactly("db-3");
+  }
+
+  @Test
   void aRestartedControllerGivesAPrimaryThatIsNewToItTheFullFailoverTime() {
     // The primary db-1 is replaced by db-2, which is cut off from the controller for a while.
     ObservedRun run =

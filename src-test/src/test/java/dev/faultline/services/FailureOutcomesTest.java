@@ -7,6 +7,8 @@ import dev.faultline.protocols.services.ServicesFact.ContainerRestarted;
 import dev.faultline.protocols.services.ServicesFact.HostNotReady;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;
 import dev.faultline.protocols.services.ServicesFact.ProbeFailed;
+import dev.faultline.scenario.Scenario;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -95,6 +97,15 @@ class FailureOutcomesTest {
   void aCrashLoopRestartsAtOnceAndThenAfter10SecondsDoublingTo300() {
     assertThat(restartDelays(2, "duration=1000s"))
         .containsExactly(10L, 20L, 40L, 80L, 160L, 300L, 300L);
+  }
+
+  @Test
+  void theDefaultTimeToRecoverAllowsForTheSlowestPod() {
+    Scenario scenario = ObservedRun.scenario(PODS, ".slow={ startupTime: 5m }");
+
+    assertThat(scenario.prepare(ObservedRun.INSTALLED).deployment().recovery().bound())
+        .as("7 min, the grace period and the startup")
+        .isEqualTo(Duration.ofMinutes(7 + 5).plusSeconds(30));
   }
 
   @Test

@@ -48,6 +48,26 @@ class FaultsOnContainersTest {
   }
 
   @Test
+  void overlappingErrorFaultsFailRequestsIndependently() {
+    String half = "{ at: 0s, errors: { target: db, share: 50% } }";
+    CallStats calls =
+        ObservedRun.of(SYSTEM, "faults=[" + half + ", " + half + "]").edge("api", "db");
+    assertThat((double) calls.failed())
+        .isCloseTo(
+            0.75 * calls.calls(), within(ObservedRun.binomialMargin((double) calls.calls(), 0.75)));
+  }
+
+  @Test
+  void aFaultOfAServiceSparesThePodsThatAreCreatedAfterItsEnd() {
+    ObservedRun run =
+        ObservedRun.of(
+            SYSTEM,
+            ".db.preStop=5s",
+            "faults=[{ at: 5s, for: 5s, errors: { target: db } }, { at: 20s, rollout: { target: db } }]");
+    assertThat(run.failures()).isNotEmpty().allMatch(time -> time < 10);
+  }
+
+  @Test
   void pausingAPodWithoutAProcessHasNoEffect() {
     ObservedRun run =
         ObservedRun.of(

@@ -109,6 +109,20 @@ class KubeletRulesTest {
   }
 
   @Test
+  void anInitialDelayRunsWhileTheStartupProbeFails() {
+    ObservedRun run =
+        ObservedRun.of(
+            POD,
+            ROLLOUT,
+            ".api.startupTime=12s",
+            ".api.startupProbe={ periodSeconds: 5, failureThreshold: 10 }",
+            ".api.readinessProbe={ periodSeconds: 1, initialDelaySeconds: 20 }");
+
+    double started = run.timeOf(PodScheduled.class) + 3;
+    assertThat(run.times(EndpointChanged.class).getFirst() - started).isBetween(20.0, 21 + DELAYS);
+  }
+
+  @Test
   void aStartupProbeSuspendsTheLivenessProbeUntilItsOwnThreshold() {
     String slow = ".api={ startupTime: 45s, livenessProbe: {} }";
 

@@ -49,6 +49,15 @@ class RolloutOutcomesTest {
   }
 
   @Test
+  void terminatingPodsServeWhileNoOtherIsReady() {
+    ObservedRun run =
+        ObservedRun.of(
+            ROLLOUT, "duration=30s", ".api.strategy={ type: Recreate }", ".api.preStop=10s");
+
+    assertThat(run.failures().getFirst()).as("the end of preStop").isBetween(15.0, 15.5);
+  }
+
+  @Test
   void noRequestFailsIfPreStopOutlastsThePropagation() {
     ObservedRun run = ObservedRun.of(ROLLOUT, ".api.preStop=4s");
 

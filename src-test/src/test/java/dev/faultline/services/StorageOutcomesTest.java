@@ -82,12 +82,54 @@ class StorageOutcomesTest {
   }
 
   @Test
+  void theIdleConnectionsOfAProcessAreClosedWhenItEnds() {
+    ObservedRun run =
+        ObservedRun.of(
+            DATABASE,
+            ".api.replicas=1",
+            ".api.edges.db.connections=2",
+            ".db.database.maxConnections=2",
+            ".db.endpoints={ query: { wait: 10ms } }",
+            "faults=[{ at: 30s, for: 0s, kill: { target: api-1 } }]");
+
+    assertThat(run.service("api").restarts()).isOne();
+    assertThat(run.edge("api", "db").failed()).isZero();
+  }
+
+  @Test
   void aWarmCachePassesOnOnlyItsMisses() {
     ObservedRun run = ObservedRun.of(CACHE);
 
     double requests = (double) run.service("cache").calls().calls();
     assertThat((double) run.edge("cache", "db").calls())
         .isCloseTo(0.2 * requests, within(ObservedRun.binomialMargin(requests, 0.2)));
+  }
+
+  @Test
+  void aFillThatFailsCachesNothing() {
+    ObservedRun run =
+        ObservedRun.of(
+            CACHE,
+            "duration=10s",
+            "workload.arrivals=constant",
+            ".cache.cache={ hitRate: 100%, ttl: 1s }",
+            ".db.endpoints.query.errors=100%");
+
+    assertThat(run.service("cache").calls().succeeded())
+        .as("the hits until the initial entry expires")
+        .isLessThanOrEqualTo(100);
+  }
+
+  @Test
+  void eachEndpointOfACacheHasItsOwnEntries() {
+    ObservedRun run =
+        ObservedRun.of(
+            CACHE,
+            ".cache.cache={ hitRate: 100%, ttl: 2s, coalescing: true }",
+            ".cache.endpoints={ price: { calls: [db] }, stock: { calls: [db] } }");
+
+    // Each endpoint fills its entry every 2.5s.
+    assertThat(run.edge("cache", "db").calls()).isBetween(22L, 24L);
   }
 
   @Test

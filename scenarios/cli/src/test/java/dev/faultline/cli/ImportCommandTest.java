@@ -226,6 +226,30 @@ class ImportCommandTest {
   }
 
   @Test
+  void thePortOfARegistryIsNoTag() {
+    assertThat(imported(workload("api", 1, "").replace("main:1", "registry:5000/api")))
+        .contains("imagePullPolicy: Always");
+    assertThat(imported(workload("api", 1, "").replace("main:1", "registry:5000/api:1")))
+        .doesNotContain("imagePullPolicy");
+  }
+
+  @Test
+  void anAutoscalerScalesOnlyInItsOwnNamespace() {
+    String manifests =
+        """
+        kind: Deployment
+        metadata: { name: api, namespace: shop }
+        spec: { template: { spec: { containers: [{ name: api, resources: { requests: { cpu: 1 } } }] } } }
+        ---
+        kind: HorizontalPodAutoscaler
+        metadata: { name: api, namespace: staging }
+        spec: { scaleTargetRef: { kind: Deployment, name: api }, maxReplicas: 4 }
+        """;
+    assertThat(imported(manifests)).doesNotContain("autoscaler:");
+    assertThat(imported(manifests.replace("staging", "shop"))).contains("autoscaler:");
+  }
+
+  @Test
   void largePodsGetHostsThatHoldThem() {
     String scenario =
         imported(workload("api", 7, "resources: { requests: { cpu: 6, memory: 40Gi } }"));

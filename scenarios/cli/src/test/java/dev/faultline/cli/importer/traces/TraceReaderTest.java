@@ -141,6 +141,19 @@ class TraceReaderTest {
   }
 
   @Test
+  void requestsThatFailEarlyOrBackOffDoNotChangeTheSelfTime() throws IOException {
+    call(span(0, SERVER, "api", "order", 0, 50, ""), "pay", 10, 20, "");
+    trace++;
+    span(0, SERVER, "api", "order", 0, 1, FAILED);
+    trace++;
+    int retried = span(0, SERVER, "api", "order", 0, 500, "");
+    call(retried, "pay", 10, 20, FAILED);
+    call(retried, "pay", 460, 470, "");
+
+    assertThat(endpoint(read(), "api", "order").selfNanos()).containsExactly(40_000_000L);
+  }
+
+  @Test
   void aCallIsOptionalIfRequestsSurviveItsFailure() throws IOException {
     call(span(0, SERVER, "api", "order", 0, 100, ""), "ads", 10, 20, FAILED);
     call(span(0, SERVER, "api", "order", 0, 100, ""), "ads", 10, 20, FAILED);
