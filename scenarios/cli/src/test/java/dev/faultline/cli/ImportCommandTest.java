@@ -198,6 +198,55 @@ class ImportCommandTest {
   }
 
   @Test
+  void aWorkloadThatNoRequestReachesRunsWithoutAWarning() {
+    String scenario =
+        imported(
+            SHOP
+                + "---\n"
+                + workload("load", 1, "env: [{ name: WEB_ADDR, value: web }]")
+                + withImage("postgres"));
+
+    assertThat(scenario).contains("gets no requests", "#       - web # guess: named in WEB_ADDR");
+    assertPasses(scenario);
+  }
+
+  @Test
+  void theTimesOfAnEndpointThatTimesOutAreNotFitted() {
+    StringBuilder traces = new StringBuilder();
+    for (int id = 1; id <= 10; id++) {
+      String tags =
+          id == 1
+              ? "{'key': 'error', 'value': true}, {'key': 'rpc.grpc.status_code', 'value': 4}, "
+              : "";
+      traces.append(
+          """
+          {'processes': {'p': {'serviceName': 'api'}}, 'spans': [
+            {'traceID': 'ID', 'spanID': '1', 'processID': 'p', 'startTime': 1, 'duration': TIME},
+            {'traceID': 'ID', 'spanID': '2', 'parentSpanID': '1', 'processID': 'p', 'startTime': 1, 'duration': TIME,
+             'tags': [TAGS{'key': 'span.kind', 'value': 'client'}, {'key': 'peer.service', 'value': 'pay'}]}]}
+          """
+              .replace("'ID'", "'" + id + "'")
+              .replace("TIME", id == 1 ? "20000" : "10000")
+              .replace("TAGS", tags)
+              .replace('\'', '"'));
+    }
+
+    String scenario =
+        shell.run("import", "traces", shell.write("t.json", traces.toString()).toString()).out();
+
+    assertThat(scenario).contains("timeout: 20ms", "9ms, 21ms] }").doesNotContain("errors:");
+    assertPasses(scenario);
+  }
+
+  @Test
+  void whatTheImportAddsCausesNoWarning() {
+    assertPasses(
+        imported(
+            SHOP.replace("selectPolicy: Min", "selectPolicy: Disabled")
+                .replace("limits: { cpu: 1,", "limits: { cpu: 8,")));
+  }
+
+  @Test
   void anIpAddressIsListedWithoutItsValue() {
     String variables =
         "env: [{ name: DB_HOST, value: 10.0.0.1 }, { name: BIND_ADDR, value: 0.0.0.0 }]";
@@ -452,6 +501,9 @@ class ImportCommandTest {
     for (String container :
         List.of(
             "command: [app, --db-host, db]",
+            "env: [{ name: A, value: 'http://db/users/ann@example.org' }]",
+            "env: [{ name: A, value: 'http://me:hunter@db:80?ann@example.org' }]",
+            "env: [{ name: A, value: 'postgres://me:hunter/hunter@hunter@db/x' }]",
             "env: [{ name: N, value: db }, { name: A, value: 'http://$(N):80' }]",
             "env: [{ name: A, value: 'dns:///db.shop:80' }]",
             "env: [{ name: A, value: 'db-0.db.shop.svc.cluster.local' }]",
@@ -463,7 +515,7 @@ class ImportCommandTest {
       assertThat(imported(db + workload("api", 1, container)))
           .as(container)
           .contains("- db # guess")
-          .doesNotContain("ignored");
+          .doesNotContain("ignored", "hunter");
     }
   }
 

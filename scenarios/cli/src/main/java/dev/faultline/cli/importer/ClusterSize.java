@@ -16,7 +16,15 @@ record ClusterSize(int zones, long hosts, long hostCpu, long hostGibibytes) {
     long largestCpu = services.stream().mapToLong(service -> service.cpuRequest).max().orElse(0);
     long largestMemory =
         services.stream().mapToLong(service -> service.memoryRequest).max().orElse(0);
-    long cores = Math.max(usual.hostCpu(), Math.ceilDiv(2 * largestCpu, 1000));
+    // A limit above the cores of a host would have no effect.
+    long largestLimit =
+        services.stream()
+            .mapToLong(service -> service.cpuLimit)
+            .filter(limit -> limit < 1000L * UnitSlips.SUSPICIOUS_CORES)
+            .max()
+            .orElse(0);
+    long cores =
+        Math.max(usual.hostCpu(), Math.ceilDiv(Math.max(2 * largestCpu, largestLimit), 1000));
     long gibibytes =
         Math.ceilDiv(Math.max(usual.hostMemory().bytes(), 2 * largestMemory), GIBIBYTE);
     int zones = MIN_ZONES;

@@ -42,13 +42,15 @@ final class GuessedCalls {
     if (entries.isEmpty()) {
       throw new InputException(services.getFirst().place, "every workload has 0 replicas");
     }
+    Map<ServiceDraft, Double> visits = graph.visits(entries);
+    services.forEach(service -> endpoints(service, visits.containsKey(service)));
     Map<String, Double> routes = new LinkedHashMap<>();
     entries.forEach(entry -> routes.put(entry.name + "/default", 1.0));
     return new Traffic(
         routes,
         "guess: equal shares for the services that "
             + (exposed.isEmpty() ? "no other service calls" : "are exposed outside the cluster"),
-        graph.rate(entries),
+        rate(visits),
         "guess: a light load",
         Optional.empty(),
         Optional.empty());
@@ -90,30 +92,45 @@ final class GuessedCalls {
               + String.join(", ", excess));
     }
     calls.put(service, total);
-    service.lines.addAll(
-        List.of("endpoints:", "  default:", "    cpu: 1ms # guess: manifests give no times"));
+  }
+
+  /** Endpoints that no request reaches are comments, because a run would warn of them. */
+  private static void endpoints(ServiceDraft service, boolean isReached) {
+    List<String> lines =
+        new ArrayList<>(
+            List.of("endpoints:", "  default:", "    cpu: 1ms # guess: manifests give no times"));
     if (!service.callees.isEmpty()) {
-      service.lines.add("    calls:");
+      lines.add("    calls:");
     }
     service.callees.forEach((callee, key) ->
-        service.lines.add(
-            "      - " + callee.name + " " + ServiceDraft.comment("guess: named in " + key)));
+        lines.add("      - " + callee.name + " " + ServiceDraft.comment("guess: named in " + key)));
+    if (!isReached) {
+      service.lines.add("# No route leads here, so this service gets no requests.");
+      lines.replaceAll("# "::concat);
+    }
+    service.lines.addAll(lines);
+  }
+
+  /** Returns the mean number of calls that each service gets for one request. */
+  private Map<ServiceDraft, Double> visits(List<ServiceDraft> entries) {
+    Map<ServiceDraft, Double> visits = new LinkedHashMap<>();
+    entries.forEach(entry -> visits.put(entry, 1.0 / entries.size()));
+    for (ServiceDraft service : List.copyOf(calls.keySet()).reversed()) {
+      Double own = visits.get(service);
+      if (own != null) {
+        service.callees.keySet().forEach(callee -> visits.merge(callee, own, Double::sum));
+      }
+    }
+    return visits;
   }
 
   /** Returns a rate that keeps every service well below its CPU, at 1 ms for each request. */
-  private double rate(List<ServiceDraft> entries) {
-    Map<ServiceDraft, Double> visits = new LinkedHashMap<>();
-    entries.forEach(entry -> visits.put(entry, 1.0 / entries.size()));
+  private static double rate(Map<ServiceDraft, Double> visits) {
     double rate = MAX_RATE;
-    for (ServiceDraft service : List.copyOf(calls.keySet()).reversed()) {
-      double own = visits.getOrDefault(service, 0.0);
-      if (own == 0) {
-        service.lines.add("# No route leads here, so this service gets no requests.");
-        continue;
-      }
-      service.callees.keySet().forEach(callee -> visits.merge(callee, own, Double::sum));
+    for (Map.Entry<ServiceDraft, Double> own : visits.entrySet()) {
+      ServiceDraft service = own.getKey();
       long millicores = service.cpuLimit > 0 ? service.cpuLimit : 1000;
-      rate = Math.min(rate, MAX_UTILIZATION * millicores * service.replicas / own);
+      rate = Math.min(rate, MAX_UTILIZATION * millicores * service.replicas / own.getValue());
     }
     return rate;
   }

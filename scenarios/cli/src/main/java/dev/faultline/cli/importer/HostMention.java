@@ -1,5 +1,6 @@
 package dev.faultline.cli.importer;
 
+import dev.faultline.cli.importer.traces.ClusterName;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -24,11 +25,6 @@ record HostMention(String key, String service, Optional<String> namespace, boole
       Pattern.compile(
           "([a-z][a-z0-9.-]{0,252}+|[0-9]{1,3}(?:\\.[0-9]{1,3}){3})(:[0-9]{1,5}+)?(?:[/?].*)?");
 
-  /** A Service, with the name of a StatefulSet's pod before it, or its namespace after it. */
-  private static final Pattern IN_CLUSTER =
-      Pattern.compile(
-          "(?:[a-z0-9-]+-[0-9]+\\.(?![a-z0-9-]+\\.svc\\b))?([a-z0-9-]++)(?:\\.(?!(?:com|org|net|io)$)([a-z0-9-]++))??(?:\\.svc(?:\\..*)?)?");
-
   private static final Set<String> NOT_REMOTE =
       Set.of("localhost", "127.0.0.1", "0.0.0.0", "true", "false", "yes", "no");
 
@@ -43,22 +39,31 @@ record HostMention(String key, String service, Optional<String> namespace, boole
       int scheme = word.indexOf("://");
       // The targets of gRPC have an empty authority before the host.
       int start = scheme < 0 ? 0 : scheme + (word.matches("(dns|xds|kubernetes):///.*") ? 4 : 3);
-      Matcher host = HOST.matcher(word.substring(Math.max(start, word.lastIndexOf('@') + 1)));
+      Matcher host = HOST.matcher(withoutCredentials(word.substring(start)));
       if (host.matches() && !NOT_REMOTE.contains(host.group(1))) {
         // A bare word is a host only under a fitting key: POSTGRES_USER=postgres is not a call.
         boolean isCertain =
             isAddressKey || scheme >= 0 || host.group(2) != null || host.group(1).contains(".svc");
         if (isCertain || ADDRESS_KEY.matcher(previous).find()) {
-          Matcher name = IN_CLUSTER.matcher(host.group(1));
-          mentions.add(
-              name.matches()
-                  ? new HostMention(
-                      key, name.group(1), Optional.ofNullable(name.group(2)), isCertain)
-                  : new HostMention(key, "", Optional.empty(), isCertain));
+          ClusterName name =
+              ClusterName.of(host.group(1)).orElse(new ClusterName("", Optional.empty()));
+          mentions.add(new HostMention(key, name.service(), name.namespace(), isCertain));
         }
       }
       previous = word;
     }
     return mentions;
+  }
+
+  /**
+   * An {@code @} in a path or a query ends no credentials, unless the authority is cut short by a
+   * password with a slash. A wrong choice reveals nothing: hosts are compared, never written.
+   */
+  private static String withoutCredentials(String address) {
+    String authority = address.replaceFirst("(?s)[/?#].*", "");
+    String rest = address.substring(authority.lastIndexOf('@') + 1);
+    return authority.contains(":") && !HOST.matcher(rest).matches()
+        ? address.substring(address.lastIndexOf('@') + 1)
+        : rest;
   }
 }

@@ -152,6 +152,9 @@ final class ReplicaSettings {
 
   /** Writes the defaults too, because they differ between the two directions. */
   private static FlowMapping rules(Field rules, int defaultWindow, String defaultPodsPolicy) {
+    if (rules.get("selectPolicy").text().equals("Disabled")) {
+      return new FlowMapping().put("selectPolicy", "Disabled");
+    }
     List<FlowMapping> policies =
         rules.get("policies").items().stream()
             .map(policy ->

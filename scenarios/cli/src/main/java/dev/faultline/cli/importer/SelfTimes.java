@@ -40,7 +40,9 @@ final class SelfTimes {
     long p99 = endpoint.selfNanos(99) - cpu;
     double sigma = median == 0 ? 0 : StrictMath.log((double) p99 / median) / Z_99;
     double mean = mean(waits);
-    if (sigma <= MAX_SIGMA
+    // A fitted tail would change the share of the requests that outlast a timeout.
+    if (!endpoint.hasTimeouts()
+        && sigma <= MAX_SIGMA
         && Math.abs(median * StrictMath.exp(sigma * sigma / 2) - mean) <= TOLERANCE * mean) {
       return format(median).equals(format(p99))
           ? format(median)

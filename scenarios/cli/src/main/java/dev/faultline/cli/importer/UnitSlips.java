@@ -5,7 +5,7 @@ import java.util.List;
 /** Warns about amounts that Kubernetes accepts but that probably have the wrong unit. */
 final class UnitSlips {
 
-  private static final int SUSPICIOUS_CORES = 50;
+  static final int SUSPICIOUS_CORES = 50;
 
   private UnitSlips() {}
 

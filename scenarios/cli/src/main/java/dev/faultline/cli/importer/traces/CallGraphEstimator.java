@@ -26,6 +26,9 @@ final class CallGraphEstimator {
   /** The most calls that the protocol lets one request cause, whatever their probability. */
   private static final long MAX_CALLS = 100_000;
 
+  /** The factor by which failed requests may be slower than the others without a warning. */
+  private static final int SLOW_FAILURE = 2;
+
   private final SortedMap<Address, List<Request>> requests = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, Endpoint>> services = new TreeMap<>();
   private final long roundTripNanos;
@@ -57,7 +60,13 @@ final class CallGraphEstimator {
     CallGraphEstimator graph = new CallGraphEstimator(assembled, warnings);
     // From the entries first, so that a cycle is cut at the call that leads back.
     routes.forEach(route -> graph.visit(route.address()));
-    graph.requests.keySet().forEach(graph::visit);
+    graph.requests.forEach((address, samples) -> {
+      if (!graph.extents.containsKey(address)) {
+        warnings.add(
+            samples.getFirst().span().place(),
+            address + " is left out: only failed requests or calls that are left out reach it");
+      }
+    });
     if (graph.extents.values().stream().anyMatch(extent -> extent.calls() > MAX_CALLS)) {
       warnings.add(
           file,
@@ -82,7 +91,9 @@ final class CallGraphEstimator {
     path.add(address);
     Extent extent = Extent.NONE;
     List<List<Call>> steps = new ArrayList<>();
-    for (List<Call> step : StepEstimator.steps(samples, warnings)) {
+    Retries retries = new Retries(samples.stream().map(Request::attempts).toList());
+    retries.doubts(address.toString()).forEach(doubt -> warnings.add(place, doubt));
+    for (List<Call> step : StepEstimator.steps(samples, retries, warnings)) {
       List<Call> kept = new ArrayList<>();
       for (Call call : step) {
         String cut = "the call from " + address + " to " + call.address() + " is left out: ";
@@ -118,11 +129,11 @@ final class CallGraphEstimator {
     extents.put(address, extent);
     services
         .computeIfAbsent(address.service(), service -> new TreeMap<>())
-        .put(address.endpoint(), endpoint(samples, steps));
+        .put(address.endpoint(), endpoint(samples, retries, steps));
     return extent;
   }
 
-  private Endpoint endpoint(List<Request> samples, List<List<Call>> steps) {
+  private Endpoint endpoint(List<Request> samples, Retries retries, List<List<Call>> steps) {
     Map<Address, Call> required = new HashMap<>();
     steps.stream()
         .flatMap(List::stream)
@@ -135,25 +146,48 @@ final class CallGraphEstimator {
               && call != null
               && (!attempt.timedOut() || call.timeout().isPresent());
         };
-    long errors =
+    List<Request> errors =
         samples.stream()
             .filter(request ->
                 request.failed()
-                    && Request.calls(request.attempts()).stream().noneMatch(isReproduced))
-            .count();
+                    && retries.calls(request.attempts()).stream().noneMatch(isReproduced))
+            .toList();
     List<Request> clean = samples.stream().filter(Request::isClean).toList();
+    long timeouts = samples.stream().filter(Request::timedOut).count();
+    if (timeouts > 0 && 100 * timeouts < samples.size()) {
+      warnings.add(
+          samples.getFirst().span().place(),
+          "less than 1% of the requests to "
+              + samples.getFirst().address()
+              + " time out, which its wait may be too coarse to reproduce");
+    }
+    if (meanNanos(errors) > SLOW_FAILURE * meanNanos(clean)) {
+      warnings.add(
+          errors.getFirst().span().place(),
+          "failed requests to "
+              + errors.getFirst().address()
+              + " take "
+              + Math.round(meanNanos(errors) / 1e6)
+              + "ms on average, but its errors fail at once; if they are timeouts, set wait and timeout");
+    }
     return new Endpoint(
         (clean.isEmpty() ? samples : clean).stream().map(this::selfNanos).sorted().toList(),
-        (double) errors / samples.size(),
+        (double) errors.size() / samples.size(),
         samples.size(),
         List.copyOf(steps),
-        samples.stream().anyMatch(request -> request.span().callsOnePrimary()));
+        samples.stream().anyMatch(request -> request.span().callsOnePrimary()),
+        timeouts > 0);
+  }
+
+  private static double meanNanos(List<Request> requests) {
+    return requests.stream().mapToDouble(request -> request.span().nanos()).average().orElse(0);
   }
 
   /** A client span includes the network, which the simulation adds again. */
   private long selfNanos(Request request) {
     boolean isClient = request.span().kind() == RecordedSpan.Kind.CLIENT;
-    return Math.max(0, request.selfNanos() - (isClient ? roundTripNanos : 0));
+    return Math.max(
+        0, request.selfNanos() + request.missingNanos() - (isClient ? roundTripNanos : 0));
   }
 
   private static Endpoint withFewestCalls(Endpoint endpoint) {
@@ -164,7 +198,8 @@ final class CallGraphEstimator {
         endpoint.steps().stream()
             .map(step -> step.stream().map(CallGraphEstimator::fewest).toList())
             .toList(),
-        endpoint.isDatabase());
+        endpoint.isDatabase(),
+        endpoint.hasTimeouts());
   }
 
   private static Call fewest(Call call) {

@@ -31,13 +31,15 @@ public record ObservedCallGraph(
    *     of the requests without any failure, if there are such
    * @param errorShare the share of requests that failed although none of their required calls did
    * @param steps one after the other; the calls of one step are made at once
+   * @param hasTimeouts whether callers stopped waiting for some of the requests
    */
   public record Endpoint(
       List<Long> selfNanos,
       double errorShare,
       int samples,
       List<List<Call>> steps,
-      boolean isDatabase) {
+      boolean isDatabase,
+      boolean hasTimeouts) {
 
     /** Returns a percentile of the self time, by the nearest rank. */
     public long selfNanos(int percent) {

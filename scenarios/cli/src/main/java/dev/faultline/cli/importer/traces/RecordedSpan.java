@@ -78,6 +78,24 @@ record RecordedSpan(
         && attribute("rpc.grpc.status_code").filter(GRPC_ANSWER.asMatchPredicate()).isEmpty();
   }
 
+  /** Returns whether its status is DEADLINE_EXCEEDED, Request Timeout or Gateway Timeout. */
+  boolean exceededDeadline() {
+    return "4".equals(attributes.get("rpc.grpc.status_code"))
+        || attribute("http.response.status_code", "http.status_code").orElse("").matches("408|504");
+  }
+
+  /** Returns which attempt of a call it says that it is, from 1. */
+  int attemptNumber() {
+    return attribute(
+            "http.request.resend_count",
+            "http.resend_count",
+            "grpc.previous-rpc-attempts",
+            "previous-rpc-attempts")
+        .filter(count -> kind != Kind.SERVER && count.matches("[0-9]{1,6}"))
+        .map(count -> Integer.parseInt(count) + 1)
+        .orElse(1);
+  }
+
   boolean isCancelled() {
     return "1".equals(attributes.get("rpc.grpc.status_code"))
         || "cancelled".equals(attributes.get("otel.status_description"));

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** Turns spans into requests: internal spans fold into the request in which they were recorded. */
 final class RequestAssembler {
+  /** A span that its deadline cut off must outlast the timeout in the scenario too. */
+  private static final double OVERRUN = 1.1;
+
   private final Warnings warnings;
   private final SpanForest forest;
   private final Set<String> recordedServices = new HashSet<>();
@@ -36,7 +39,21 @@ final class RequestAssembler {
     this.forest = new SpanForest(spans, warnings);
     this.names = new EndpointNames(warnings);
     spans.forEach(span -> recordedServices.add(span.service()));
-    forest.roots().forEach(this::enter);
+    List<RecordedSpan> roots = forest.roots();
+    List<List<Attempt>> entries = roots.stream().map(this::enter).toList();
+    Retries retries = new Retries(entries);
+    for (int index = 0; index < roots.size(); index++) {
+      RecordedSpan root = roots.get(index);
+      for (Attempt call : retries.calls(entries.get(index))) {
+        arrivals.add(new Arrival(call, root.weight()));
+        if (call.timedOut()) {
+          warnings.add(
+              root.place(),
+              "a request timed out at the ingress; set workload.timeout to reproduce that");
+        }
+      }
+    }
+    retries.doubts("the ingress").forEach(doubt -> warnings.add(roots.getFirst().place(), doubt));
   }
 
   List<Request> all() {
@@ -56,7 +73,7 @@ final class RequestAssembler {
   }
 
   /** A proxy or a load generator at the root is no service: the requests enter where it calls. */
-  private void enter(RecordedSpan root) {
+  private List<Attempt> enter(RecordedSpan root) {
     List<Attempt> attempts = new ArrayList<>();
     if (root.isHealthCheck()) {
       warnings.add(root.place(), "a health check is left out");
@@ -70,17 +87,38 @@ final class RequestAssembler {
     } else {
       attempts.add(attempt(root, root));
     }
-    Request.calls(attempts).forEach(call -> arrivals.add(new Arrival(call, root.weight())));
+    return attempts;
   }
 
   /** Records the request of a span, and returns it as its caller saw it in {@code timed}. */
   private Attempt attempt(RecordedSpan span, RecordedSpan timed) {
     Address address = names.address(span.service(), SpanNames.operation(span), span.place());
+    return attempt(address, span, timed, attempts(span));
+  }
+
+  private Attempt attempt(
+      Address address, RecordedSpan span, RecordedSpan timed, List<Attempt> attempts) {
     boolean failed = span.failed() || timed.failed();
+    // A callee with a failed call of its own only passes the status on.
+    boolean isCutOff =
+        timed.kind() == Kind.CLIENT
+            && timed.failed()
+            && (timed.exceededDeadline() || span.exceededDeadline())
+            && attempts.stream().noneMatch(Attempt::failed);
     // The response of a span that is nearly as long as the caller's is still on its way.
-    boolean timedOut = timed.failed() && !span.failed() && span.nanos() >= 0.9 * timed.nanos();
-    all.add(new Request(address, span, failed && !timedOut, attempts(span)));
-    return new Attempt(timed.start(), timed.end(), failed, timedOut, address, 1);
+    boolean timedOut =
+        isCutOff || (timed.failed() && !span.failed() && span.nanos() >= 0.9 * timed.nanos());
+    long missing = isCutOff ? Math.max(0, Math.round(OVERRUN * timed.nanos()) - span.nanos()) : 0;
+    if (missing > 0) {
+      warnings.add(
+          span.place(),
+          "a request to "
+              + address
+              + " ends at its deadline, so its full time is unknown; the guess is 10% more");
+    }
+    all.add(new Request(address, span, failed && !timedOut, timedOut, missing, attempts));
+    return new Attempt(
+        timed.start(), timed.end(), failed, timedOut, address, timed.attemptNumber());
   }
 
   private List<Attempt> attempts(RecordedSpan span) {
@@ -133,7 +171,13 @@ final class RequestAssembler {
       warnings.add(
           caller.place(), "a span lies outside its parent, and is moved into it as for clock skew");
     }
-    return new Attempt(start, start + call.nanos(), call.failed(), false, call.callee(), 1);
+    return new Attempt(
+        start,
+        start + call.nanos(),
+        call.failed(),
+        call.timedOut(),
+        call.callee(),
+        Math.max(call.number(), caller.attemptNumber()));
   }
 
   /** Returns the call to something that records no spans, such as a database. */
@@ -157,7 +201,6 @@ final class RequestAssembler {
       return Optional.empty();
     }
     Address address = names.address(peer.get(), SpanNames.peerOperation(call), call.place());
-    all.add(new Request(address, call, call.failed(), List.of()));
-    return Optional.of(new Attempt(call.start(), call.end(), call.failed(), false, address, 1));
+    return Optional.of(attempt(address, call, call, List.of()));
   }
 }

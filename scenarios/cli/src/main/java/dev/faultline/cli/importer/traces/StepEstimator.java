@@ -81,14 +81,14 @@ final class StepEstimator {
     }
   }
 
-  static List<List<Call>> steps(List<Request> requests, Warnings warnings) {
+  static List<List<Call>> steps(List<Request> requests, Retries retries, Warnings warnings) {
     // A failed request stops early, which would make its later calls look occasional.
     boolean allFailed = requests.stream().allMatch(Request::failed);
     List<Request> counted = new ArrayList<>();
     Map<Address, Usage> usages = new LinkedHashMap<>();
     for (Request request : requests) {
       boolean counts = allFailed || !request.failed();
-      for (Attempt call : Request.calls(request.attempts())) {
+      for (Attempt call : retries.calls(request.attempts())) {
         Usage usage = usages.computeIfAbsent(call.callee(), Usage::new);
         usage.calls.add(call);
         if (call.failed()) {
@@ -168,6 +168,16 @@ final class StepEstimator {
           requests.getFirst().span().place(),
           "the calls of one request to " + usage.callee + " are limited to " + MAX_TIMES);
     }
+    Optional<Duration> timeout = usage.timeout();
+    if (timeout.isEmpty() && usage.attempts.stream().anyMatch(Attempt::timedOut)) {
+      warnings.add(
+          requests.getFirst().span().place(),
+          "calls from "
+              + requests.getFirst().address()
+              + " to "
+              + usage.callee
+              + " time out, but others succeed later, so they get no timeout");
+    }
     int times = Math.min(counts.getMax(), MAX_TIMES);
     return new Call(
         usage.callee.service(),
@@ -176,7 +186,7 @@ final class StepEstimator {
         Math.min(1, (double) counts.getSum() / requests.size() / times),
         usage.isConcurrent(),
         usage.survivals > 0,
-        Request.attemptLimit(usage.calls),
-        usage.timeout());
+        Retries.attemptLimit(usage.calls),
+        timeout);
   }
 }

@@ -68,7 +68,7 @@ public final class TraceReader {
     double total = weight(arrivals);
     List<Call> routes = new ArrayList<>();
     byCallee.forEach((callee, own) -> {
-      int attempts = Request.attemptLimit(own.stream().map(Arrival::call).toList());
+      int attempts = Retries.attemptLimit(own.stream().map(Arrival::call).toList());
       routes.add(
           new Call(
               callee.service(),

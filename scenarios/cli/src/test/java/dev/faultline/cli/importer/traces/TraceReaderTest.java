@@ -126,6 +126,7 @@ class TraceReaderTest {
     call(span(0, SERVER, "api", "order", 0, 100, FAILED), "pay", 10, 20, FAILED);
     trace++;
     span(0, SERVER, "api", "order", 0, 5, FAILED);
+    call(span(0, SERVER, "api", "order", 0, 100, ""), "pay", 10, 20, "");
     for (trace = 3; trace <= 4; trace++) {
       int root = span(0, SERVER, "api", "order", 0, 100, "");
       call(root, "pay", 10, 20, FAILED);
@@ -134,8 +135,8 @@ class TraceReaderTest {
 
     ObservedCallGraph graph = read();
 
-    assertThat(endpoint(graph, "api", "order").errorShare()).isEqualTo(0.25);
-    assertThat(endpoint(graph, "pay", "get").errorShare()).isEqualTo(0.6);
+    assertThat(endpoint(graph, "api", "order").errorShare()).isEqualTo(0.2);
+    assertThat(endpoint(graph, "pay", "get").errorShare()).isEqualTo(0.5);
     assertThat(endpoint(graph, "api", "order").steps())
         .containsExactly(List.of(new Call("pay", "get", 1, 1, false, false, 3, Optional.empty())));
   }
@@ -151,6 +152,143 @@ class TraceReaderTest {
     call(retried, "pay", 460, 470, "");
 
     assertThat(endpoint(read(), "api", "order").selfNanos()).containsExactly(40_000_000L);
+  }
+
+  @Test
+  void theNextCallOfALoopIsNoRetry() throws IOException {
+    loop("...", "x..", ".x.", "xx.");
+
+    assertThat(endpoint(read(), "api", "order").steps())
+        .containsExactly(List.of(new Call("item", "get", 3, 1, false, true, 1, Optional.empty())));
+    assertThat(read().warnings()).singleElement().asString().contains("nothing shows a retry");
+  }
+
+  @Test
+  void longerLoopsHaveMoreFailuresButNoRetries() throws IOException {
+    loop(".", ".", "..x...", "x.....");
+
+    assertThat(endpoint(read(), "api", "order").steps().getFirst().getFirst().attempts()).isOne();
+  }
+
+  @Test
+  void failuresThatAddAttemptsToALoopAreRetried() throws IOException {
+    loop("...", "x...", ".x..");
+
+    assertThat(endpoint(read(), "api", "order").steps())
+        .containsExactly(List.of(new Call("item", "get", 3, 1, false, false, 3, Optional.empty())));
+    assertThat(read().warnings()).isEmpty();
+  }
+
+  @Test
+  void onlyStatedResendsAreRetriesIfThereAreAny() throws IOException {
+    for (String key : List.of("http.request.resend_count", "grpc.previous-rpc-attempts")) {
+      resources.clear();
+      int root = span(0, SERVER, "api", "order", 0, 100, "");
+      call(root, "item", 0, 10, FAILED);
+      call(root, "item", 10, 20, FAILED + attribute(key, "1"));
+      call(root, "item", 20, 30, "");
+
+      assertThat(endpoint(read(), "api", "order").steps())
+          .containsExactly(
+              List.of(new Call("item", "get", 2, 1, false, true, 2, Optional.empty())));
+    }
+  }
+
+  @Test
+  void theStatusOfADeadlineIsATimeout() throws IOException {
+    for (String status :
+        List.of(
+            attribute("rpc.grpc.status_code", "4"),
+            attribute("http.response.status_code", "408"),
+            attribute("http.status_code", "504"))) {
+      resources.clear();
+      call(span(0, SERVER, "api", "order", 0, 10, ""), "pay", 0, 10, "");
+      call(
+          span(0, SERVER, "api", "order", 0, 500, FAILED + status), "pay", 0, 500, FAILED + status);
+
+      ObservedCallGraph graph = read();
+
+      assertThat(endpoint(graph, "api", "order").steps().getFirst().getFirst().timeout())
+          .contains(Duration.ofMillis(500));
+      assertThat(endpoint(graph, "api", "order").errorShare()).isZero();
+      assertThat(endpoint(graph, "pay", "get").errorShare()).isZero();
+      assertThat(endpoint(graph, "pay", "get").selfNanos())
+          .containsExactly(8_000_000L, 550_000_000L);
+      assertThat(graph.warnings()).singleElement().asString().contains("ends at its deadline");
+    }
+  }
+
+  @Test
+  void aPropagatedDeadlineFailsEveryCaller() throws IOException {
+    String status = FAILED + attribute("rpc.grpc.status_code", "4");
+    int client =
+        span(span(0, SERVER, "web", "get", 0, 500, status), CLIENT, "web", "", 0, 500, status);
+    call(span(client, SERVER, "api", "order", 0, 500, status), "pay", 10, 500, status);
+
+    assertThat(endpoint(read(), "api", "order").steps())
+        .containsExactly(
+            List.of(
+                new Call(
+                    "pay", "get", 1, 1, false, false, 1, Optional.of(Duration.ofMillis(490)))));
+    assertThat(endpoint(read(), "web", "get").errorShare()).isZero();
+  }
+
+  @Test
+  void slowFailuresThatTheScenarioCannotReproduceGetAWarning() throws IOException {
+    String status = FAILED + attribute("http.status_code", "504");
+    span(0, SERVER, "api", "order", 0, 10, "");
+    span(0, SERVER, "api", "order", 0, 15, FAILED);
+    assertThat(read().warnings()).isEmpty();
+
+    span(0, SERVER, "api", "order", 0, 985, status);
+    call(0, "pay", 0, 500, status);
+    for (int request = 0; request < 100; request++) {
+      span(0, SERVER, "pay", "get", 0, 10, "");
+    }
+
+    assertThat(String.join("\n", read().warnings()))
+        .contains(
+            "failed requests to api/order take 500ms on average",
+            "timed out at the ingress",
+            "less than 1% of the requests to pay/get time out");
+  }
+
+  @Test
+  void anEndpointThatNoCallReachesIsLeftOut() throws IOException {
+    span(0, SERVER, "api", "order", 0, 10, "");
+    call(span(0, SERVER, "api", "order", 0, 10, FAILED), "undo", 0, 10, "");
+
+    assertThat(read().services()).containsOnlyKeys("api");
+    assertThat(read().warnings()).singleElement().asString().contains("undo/get is left out");
+  }
+
+  @Test
+  void urlsInPlaceOfNamesLeaveOnlyTheirHost() throws IOException {
+    int root = span(0, SERVER, "api", "GET https://me:a/hunter/b@api/cart", 0, 9, "");
+    String chat = attribute("server.address", "chat.example.com");
+    span(root, CLIENT, "api", "https://chat.example.com/hooks/hunter", 1, 2, chat);
+    span(root, CLIENT, "api", "/hooks/hunter", 1, 2, chat);
+    span(root, CLIENT, "mail", "POST /hooks/hunter", 1, 2, "");
+    for (String key : List.of("peer.service", "server.address")) {
+      for (String peer :
+          List.of(
+              "postgres://me:hunter@db.shop/hunter",
+              "postgres://me:a@hunter@db:5432",
+              "db-0.db.shop.svc.cluster.local:5432",
+              "postgres://me:a@hunter/b@db",
+              "postgres://hunter:1/hunter@db",
+              "https://db/x?mail=ann@hunter.org",
+              "sqlserver://db;password=a@hunter",
+              "host=db password=a@hunter")) {
+        span(root, CLIENT, "api", "get", 1, 2, attribute(key, peer));
+      }
+    }
+
+    ObservedCallGraph graph = read();
+
+    assertThat(graph.toString()).doesNotContain("hunter");
+    assertThat(graph.services()).containsOnlyKeys("api", "chat.example.com", "db", "mail");
+    assertThat(endpoint(graph, "db", "get").samples()).isEqualTo(6);
   }
 
   @Test
@@ -192,6 +330,7 @@ class TraceReaderTest {
 
     assertThat(endpoint(read(), "api", "order").steps()).containsExactly(List.of(once("pay")));
     assertThat(endpoint(read(), "api", "order").errorShare()).isEqualTo(1.0 / 3);
+    assertThat(read().warnings()).anyMatch(line -> line.contains("so they get no timeout"));
   }
 
   @Test
@@ -467,6 +606,16 @@ class TraceReaderTest {
 
   private static Endpoint endpoint(ObservedCallGraph graph, String service, String name) {
     return Objects.requireNonNull(Objects.requireNonNull(graph.services().get(service)).get(name));
+  }
+
+  /** Adds requests that call item in turn: a dot is a success, and an x a failure. */
+  private void loop(String... requests) {
+    for (String outcomes : requests) {
+      int root = span(0, SERVER, "api", "order", 0, 100, "");
+      for (int call = 0; call < outcomes.length(); call++) {
+        call(root, "item", call * 10L, call * 10L + 10, outcomes.charAt(call) == 'x' ? FAILED : "");
+      }
+    }
   }
 
   /** Adds a client span of api, and a server span that is 1 ms shorter at each end. */
