@@ -78,7 +78,7 @@ public record Availability(
           finder.add(entry, 0);
         });
     List<Tally.Span> outages =
-        finder.outages(0, until, shortestOutage, (lastSuccess, servedSince, gap) -> false);
+        finder.outages(0, until, shortestOutage, (lastSuccess, gap) -> false);
     Disruptions found = new Disruptions(shortestOutage, finder.lastSuccess(), outages);
     return of(counts, windows, perWindow.counts(), found, 0);
   }

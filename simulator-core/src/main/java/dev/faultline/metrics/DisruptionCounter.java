@@ -104,9 +104,6 @@ final class DisruptionCounter {
       long settled = Math.min(lastResumed, planned) - timeout - timeout;
       outages.forgetShort(settled, threshold(), servedAfter::remove);
     }
-    if (entry.isLost() || isSlow(entry)) {
-      outages.noteDegradation(operation.completed());
-    }
     if (closedLoop) {
       noteBlocking(entry);
     }
@@ -119,7 +116,7 @@ final class DisruptionCounter {
             .subMap(bucket.from, false, operation.intended(), true)
             .replaceAll((time, count) -> count + 1);
       }
-      if (isSlow(entry)) {
+      if (operation.intended() >= faults.first() && entry.latency() >= threshold()) {
         bucket.slow++;
         bucket.slowNanos += entry.latency();
         // Time spent waiting after a later fault has started is attributed to that fault.
@@ -140,10 +137,6 @@ final class DisruptionCounter {
       bucket.firstLost = Math.min(bucket.firstLost, operation.intended());
       bucket.lastLost = Math.max(bucket.lastLost, operation.intended());
     }
-  }
-
-  private boolean isSlow(LedgerEntry entry) {
-    return entry.operation().intended() >= faults.first() && entry.latency() >= threshold();
   }
 
   /** Adds a success before the first fault to the latency baseline, unless it began in start-up. */
@@ -253,13 +246,11 @@ final class DisruptionCounter {
    * Returns whether a gap between successes may be ordinary tail latency instead of an outage. It
    * is false for a closed loop, which has too few samples to tell.
    */
-  private boolean mayBeTail(long lastSuccess, long servedSince, Tally.Span gap) {
+  private boolean mayBeTail(long lastSuccess, Tally.Span gap) {
     // The end of the fault phase ends every fault, and disturbs nothing that is measured.
     long change = faults.changeUpTo(Math.min(gap.to(), planned - 1));
     return !closedLoop
-        && (gap.from() - change >= Disruptions.QUIET
-            || lastSuccess - change >= SECOND
-            || servedSince >= change);
+        && (gap.from() - change >= Disruptions.QUIET || lastSuccess - change >= SECOND);
   }
 
   private Disruptions.Bucket bucket(Count count, long until) {

@@ -52,11 +52,18 @@ public record FaultImpact(
   }
 
   /**
+   * Returns whether the fault has no dip of its own, but counts the losses of one that it overlaps.
+   */
+  public boolean sharesDip() {
+    return overlaps && lost > 0 && recover.equals(TimeTo.NO_DIP);
+  }
+
+  /**
    * Returns the time to detect as gates and sweeps use it: an undetected fault that caused no
    * service dip is reported as "no dip", since it needed no detection.
    */
   public TimeTo neededToDetect() {
-    return detect.stayedOut() && recover.hasNoDip() ? recover : detect;
+    return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
   }
 
   /**

@@ -280,7 +280,7 @@ final class ImpactAnalysis {
    */
   private TimeTo recovery(FaultSpan fault, List<Dip> own, long next) {
     if (own.isEmpty()) {
-      return sharesDip(fault) ? TimeTo.SHARED : TimeTo.NO_DIP;
+      return TimeTo.NO_DIP;
     }
     long longest = 0;
     long lastEnd = 0;
@@ -298,13 +298,6 @@ final class ImpactAnalysis {
       return TimeTo.took(longest);
     }
     return new TimeTo(next == planned ? TimeTo.Kind.NEVER : TimeTo.Kind.CUT_SHORT, longest);
-  }
-
-  /** Returns whether the dip of a later fault begins while this one is still active. */
-  private boolean sharesDip(FaultSpan fault) {
-    return startAfter(fault.from()) < fault.spent()
-        && dips.subMap(fault.from(), fault.spent()).values().stream()
-            .anyMatch(attributed::contains);
   }
 
   /** Returns when the next fault begins, or else when the measurement ends. */
@@ -349,7 +342,7 @@ final class ImpactAnalysis {
     suspicions.subMap(fault.from(), true, until, true).values().stream()
         .flatMap(List::stream)
         .filter(suspicion -> concerns(suspicion, fault))
-        .filter(suspicion -> !recovery.hasNoDip() || !isOfLaterFault(suspicion, fault))
+        .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfLaterFault(suspicion, fault))
         .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
     return firstBySuspect.values().stream()
         .reduce(stopsNodes(fault) ? Math::max : Math::min)

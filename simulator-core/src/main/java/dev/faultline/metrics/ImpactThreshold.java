@@ -274,7 +274,7 @@ public sealed interface ImpactThreshold extends Validation {
         check.name(),
         !misses(limit, time),
         impacts.size(),
-        time.hasNoDip() ? worst.inWords() + ": no dip" : words,
+        time.equals(TimeTo.NO_DIP) ? worst.inWords() + ": no dip" : words,
         limit.toString(),
         ending);
   }

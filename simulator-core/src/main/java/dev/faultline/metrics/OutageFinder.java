@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 
 /**
@@ -20,15 +21,6 @@ final class OutageFinder {
   /** A gap with at most this many slow or lost operations may be tail latency, not an outage. */
   private static final int MAX_TAIL_OPERATIONS = 2;
 
-  /**
-   * While service is degraded, a gap in which at most this many operations are scheduled may be
-   * chance. If half of the operations succeed, at random times, 2 in 10 000 gaps have more.
-   */
-  private static final int MAX_CHANCE_OPERATIONS = 20;
-
-  /** Service counts as degraded for this long after a lost or slow operation. */
-  private static final long DEGRADED_FOR = 1_000_000_000;
-
   private final long shortest;
 
   /**
@@ -38,7 +30,6 @@ final class OutageFinder {
 
   private final Deque<Gap> gaps = new ArrayDeque<>();
   private Gap open = new Gap();
-  private long degradedUntil;
 
   /** The time between two successes, and the operations that waited or failed in it. */
   private static final class Gap {
@@ -52,58 +43,31 @@ final class OutageFinder {
     private long lastEnd;
 
     private int lostOrSlow;
-
-    /** The operations that were scheduled within the gap. */
-    private int scheduled;
-
-    /** Whether service was already degraded at the success that precedes the gap. */
-    private boolean followsDegradation;
+    private boolean hasLoss;
 
     /** The scheduled time of the successful operation that ends the gap. */
     private long endedByDue;
 
-    void add(long due, long end, boolean isLostOrSlow) {
+    void add(long due, long end, boolean isLostOrSlow, boolean isLost) {
       if (due >= newestServed && due < to && end > from) {
         firstDue = Math.min(firstDue, due);
         lastEnd = Math.max(lastEnd, end);
-        count(due, isLostOrSlow);
+        lostOrSlow += isLostOrSlow ? 1 : 0;
+        hasLoss |= isLost;
       }
     }
 
-    void count(long due, boolean isLostOrSlow) {
-      lostOrSlow += isLostOrSlow ? 1 : 0;
-      scheduled += due >= from ? 1 : 0;
-    }
-
-    /** Returns whether too few operations fall into the gap to tell it from a random one. */
-    boolean mayBeChance() {
-      return lostOrSlow <= MAX_TAIL_OPERATIONS
-          || (followsDegradation && scheduled <= MAX_CHANCE_OPERATIONS);
-    }
-
     /**
-     * Returns when the newest operation before the gap was scheduled, if the gap has only stray
-     * losses and a prompt success ends it; otherwise -1.
+     * Returns whether nothing was lost in the gap, and latency exceeded its length before it began.
      */
-    long servedPromptlySince(long threshold) {
-      return lostOrSlow <= MAX_TAIL_OPERATIONS && to - endedByDue < threshold ? newestServed : -1;
+    boolean isWithinSteadyDelay(long length) {
+      return !hasLoss && to != Long.MAX_VALUE && from - newestServed >= length;
     }
 
     long outageEnd(long threshold) {
       boolean wasIdle = to - endedByDue < threshold && endedByDue - lastEnd > MAX_IDLE;
       return to == Long.MAX_VALUE || wasIdle ? lastEnd : to;
     }
-  }
-
-  /** Decides whether chance can explain a gap, given when the faults started and ended. */
-  interface TailTest {
-    /**
-     * Tests one gap.
-     *
-     * @param lastSuccess when the success before the gap ended
-     * @param servedSince see {@link Gap#servedPromptlySince}
-     */
-    boolean mayBeTail(long lastSuccess, long servedSince, Tally.Span gap);
   }
 
   /** Creates a finder that ignores gaps between successes of under {@code shortest} nanoseconds. */
@@ -127,11 +91,11 @@ final class OutageFinder {
         if (due >= gap.to) {
           break;
         }
-        gap.add(due, end, isLostOrSlow);
+        gap.add(due, end, isLostOrSlow, entry.isLost());
       }
     }
     if (!entry.succeeded()) {
-      open.add(due, end, true);
+      open.add(due, end, true, true);
     } else {
       long newestServed = Math.max(open.newestServed, due);
       if (end - Math.max(open.from, from) >= shortest) {
@@ -139,7 +103,7 @@ final class OutageFinder {
         open.endedByDue = due;
         if (due >= open.newestServed) {
           open.firstDue = Math.min(open.firstDue, due);
-          open.count(due, isLostOrSlow);
+          open.lostOrSlow += isLostOrSlow ? 1 : 0;
         }
         gaps.add(open);
         open = new Gap();
@@ -149,16 +113,9 @@ final class OutageFinder {
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
       open.lostOrSlow = 0;
-      open.scheduled = 0;
-      open.followsDegradation = end < degradedUntil;
+      open.hasLoss = false;
     }
     return gaps.size() > before;
-  }
-
-  /** Notes that the entry that was added last, which ended at this time, was lost or slow. */
-  void noteDegradation(long end) {
-    degradedUntil = end + DEGRADED_FOR;
-    open.followsDegradation |= end == open.from;
   }
 
   /**
@@ -183,8 +140,13 @@ final class OutageFinder {
     return open.from;
   }
 
-  /** Returns the outages between two times that last at least the threshold, in order. */
-  List<Tally.Span> outages(long from, long until, long threshold, TailTest test) {
+  /**
+   * Returns the outages between two times that last at least the threshold, in order.
+   *
+   * @param mayBeTail whether tail latency can explain a gap, given the last success before it
+   */
+  List<Tally.Span> outages(
+      long from, long until, long threshold, BiPredicate<Long, Tally.Span> mayBeTail) {
     List<Tally.Span> outages = new ArrayList<>();
     List<Gap> all = new ArrayList<>(settled);
     all.addAll(gaps);
@@ -193,10 +155,9 @@ final class OutageFinder {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);
       long end = Math.min(gap.outageEnd(threshold), until);
       boolean isTail =
-          gap.mayBeChance()
+          (gap.lostOrSlow <= MAX_TAIL_OPERATIONS || gap.isWithinSteadyDelay(end - start))
               && end - start < Disruptions.hang(threshold)
-              && test.mayBeTail(
-                  gap.from, gap.servedPromptlySince(threshold), new Tally.Span(start, end));
+              && mayBeTail.test(gap.from, new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {
         outages.add(new Tally.Span(start, end));
       }

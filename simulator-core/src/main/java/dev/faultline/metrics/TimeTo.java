@@ -16,7 +16,6 @@ import org.apiguardian.api.API;
 public record TimeTo(Kind kind, long nanos) {
   public static final TimeTo UNTOLD = new TimeTo(Kind.UNTOLD, 0);
   public static final TimeTo NO_DIP = new TimeTo(Kind.NO_DIP, 0);
-  public static final TimeTo SHARED = new TimeTo(Kind.SHARED, 0);
 
   /** The outcome of the measurement, from least to most severe. */
   public enum Kind {
@@ -24,8 +23,6 @@ public record TimeTo(Kind kind, long nanos) {
     UNTOLD,
     /** The fault caused no service dip, so there was nothing to recover from. */
     NO_DIP,
-    /** The fault had no dip of its own, but was active during the dip of a later fault. */
-    SHARED,
     /** The detection or recovery happened, and the time to it was measured. */
     MEASURED,
     /** Service was not back when the next fault began, or the run was stopped. */
@@ -48,11 +45,6 @@ public record TimeTo(Kind kind, long nanos) {
   /** Returns the time in nanoseconds if the detection or recovery happened. */
   public Optional<Long> measured() {
     return kind == Kind.MEASURED ? Optional.of(nanos) : Optional.empty();
-  }
-
-  /** Returns whether no service dip is attributed to the fault. */
-  boolean hasNoDip() {
-    return kind == Kind.NO_DIP || kind == Kind.SHARED;
   }
 
   /** Returns whether the detection or recovery was expected but did not happen. */
@@ -79,7 +71,7 @@ public record TimeTo(Kind kind, long nanos) {
       case UNTOLD -> "-";
       case MEASURED -> duration.apply(nanos);
       case CUT_SHORT -> "> " + duration.apply(nanos);
-      case NO_DIP, SHARED, UNNOTICED, NEVER -> kind.word();
+      case NO_DIP, UNNOTICED, NEVER -> kind.word();
     };
   }
 }

@@ -72,7 +72,8 @@ public record TimeToPage(Optional<String> fault, Threshold threshold) implements
   private boolean applies(FaultPage page) {
     return fault
         .map(id -> id.equals(FaultRule.idOf(page.impact().fault().id())))
-        .orElseGet(() -> page.impact().lost() > 0 && !page.impact().recover().hasNoDip());
+        .orElseGet(
+            () -> page.impact().lost() > 0 && !page.impact().recover().equals(TimeTo.NO_DIP));
   }
 
   /** Returns whether a page at the end of the fault phase would have been too late. */

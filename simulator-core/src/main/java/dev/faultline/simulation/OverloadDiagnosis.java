@@ -31,11 +31,11 @@ final class OverloadDiagnosis {
   private static Optional<String> containerBacklog(Simulation simulation) {
     return simulation.cluster().servers().stream()
         .flatMap(host -> host.containerCpus().entrySet().stream())
-        .filter(each -> each.getValue().jobCount() >= MIN_WAITING)
+        .filter(each -> each.getValue().excessJobs() >= MIN_WAITING)
         .filter(each -> each.getValue().backlogNanos() >= MIN_NANOS)
         .max(Comparator.comparingLong(each -> each.getValue().backlogNanos()))
         .map(each ->
-            each.getValue().jobCount() + " requests compete for the CPU of " + each.getKey());
+            each.getValue().excessJobs() + " requests wait for the CPU of " + each.getKey());
   }
 
   private static String describe(Machine<?> server) {

@@ -79,9 +79,9 @@ public final class ContainerCpu implements Receiver {
     return (long) (usedNanos + cores * (double) (engine.now() - since));
   }
 
-  /** Returns the number of jobs in progress. */
-  public int jobCount() {
-    return jobs.size();
+  /** Returns by how many the jobs in progress outnumber the cores that they share. */
+  public int excessJobs() {
+    return Math.max(0, jobs.size() - (int) Math.ceil(cores));
   }
 
   /** Estimates the CPU time that the jobs in progress still need. */

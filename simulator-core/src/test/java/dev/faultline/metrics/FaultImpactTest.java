@@ -66,22 +66,21 @@ class FaultImpactTest {
 
   record Executed(long requestKey) implements Effectuation {}
 
-  private Runs runs = withOperationsAt(IntStream.range(0, 1000).map(i -> 10 * i).boxed().toList());
+  private final Runs runs =
+      new Runs().workload(Runs.kv(1, Optional.of(new Rate(100))).withOpen(Capacity.UNLIMITED));
   private final SortedMap<Integer, Fact> factsOfN3 = new TreeMap<>();
   private LongPredicate fails = time -> false;
   private LongUnaryOperator takes = time -> 2;
 
-  private static Runs withOperationsAt(List<Integer> times) {
-    return new Runs()
-        .workload(Runs.kv(1, Optional.of(new Rate(100))).withOpen(Capacity.UNLIMITED))
-        .operations(times.stream().map(FaultImpactTest::operationAt).toList());
-  }
-
-  private static PlannedOperation operationAt(int time) {
-    return new PlannedOperation(
-        Duration.ofMillis(time),
-        NodeId.of("c1"),
-        Services.named("kv").draw(time % 20 == 0 ? "get" : "put", "k1", "v", ""));
+  FaultImpactTest() {
+    runs.operations(
+        IntStream.range(0, 1000)
+            .mapToObj(i ->
+                new PlannedOperation(
+                    Duration.ofMillis(10L * i),
+                    NodeId.of("c1"),
+                    Services.named("kv").draw(i % 2 == 0 ? "get" : "put", "k1", "v", "")))
+            .toList());
   }
 
   private RunResult run(Retention retention, Validation... checks) {
@@ -276,52 +275,6 @@ class FaultImpactTest {
         .extracting(FaultImpact::lost)
         .containsExactly(150L, 100L);
     assertThat(both).extracting(FaultImpact::recover).containsExactly(took(502), took(1002));
-  }
-
-  @Test
-  void aFaultThatIsActiveDuringTheDipOfALaterOneSharesIt() {
-    fails = during(5000, 6000);
-    List<FaultImpact> all =
-        impacts(
-            fault("over", 1000, 2000, crash("n1")),
-            fault("active", 2000, crash("n3")),
-            fault("later", 5000, 2000, crash("n2")));
-    assertThat(all).extracting(FaultImpact::lost).containsExactly(0L, 100L, 100L);
-    assertThat(all)
-        .extracting(FaultImpact::recover)
-        .containsExactly(TimeTo.NO_DIP, TimeTo.SHARED, took(1002));
-    assertThat(verdict(TimeToRecover::new, "< 2s")).isEqualTo(Verdict.PASS);
-  }
-
-  @Test
-  void gapsBetweenTheSuccessesOfADegradedServiceAreNoOutages() {
-    fails = during(3400, 5600).and(time -> time % 200 > 0).or(time -> time == 3300);
-    assertThat(crashFrom2To6().outages()).as("20 operations in each gap").isEmpty();
-
-    fails = during(4000, 4300).or(time -> time == 3900);
-    assertThat(impacts().getFirst().outages()).as("30 operations in a gap").hasSize(1);
-
-    fails = during(4000, 4150);
-    assertThat(impacts().getFirst().outages()).as("amid normal service").hasSize(1);
-  }
-
-  @Test
-  void aStrayLossJustAfterAFaultIsNoOutageAtALowRate() {
-    List<Integer> times = List.of(0, 500, 1000, 1500, 2100, 2200, 2400, 3000, 4000, 7000);
-    runs = withOperationsAt(times);
-    // The fate of an operation goes by ten times its index.
-    fails = time -> time == 10 * times.indexOf(2200);
-
-    assertThat(crashFrom2To6())
-        .returns(1L, FaultImpact::lost)
-        .returns(List.of(), FaultImpact::outages);
-  }
-
-  @Test
-  void slowSuccessesThatArriveInBatchesAreNoOutages() {
-    takes = time -> during(2000, 6000).test(time) ? 700 - time % 200 : 2;
-    assertThat(crashFrom2To6().outages())
-        .noneMatch(outage -> during(millis(3100), millis(5900)).test(outage.from()));
   }
 
   @Test

@@ -9,7 +9,6 @@ import static dev.faultline.ledger.Reference.share;
 import static dev.faultline.ledger.Reference.startAfter;
 import static java.util.Comparator.comparingLong;
 
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.ledger.Reference.Op;
 import dev.faultline.ledger.Reference.Span;
 import java.util.ArrayList;
@@ -80,29 +79,19 @@ final class DipReference {
               .filter(at -> at <= to && at < reference.duration)
               .max()
               .orElse(0);
-      boolean stray = count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2;
-      boolean partial =
-          stray && newest >= change && ending.filter(op -> next - op.due() < threshold).isPresent();
-      boolean few = stray || (count(waiting, op -> op.due() >= last) <= 20 && wasDegradedAt(last));
+      boolean steadyDelay =
+          count(waiting, Op::lost) == 0 && last - newest >= to - from && ending.isPresent();
       boolean tail =
           reference.loops == 0
-              && few
+              && (steadyDelay
+                  || count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2)
               && to - from < Math.max(SECOND, threshold)
-              && (from - change >= 5 * SECOND || last - change >= SECOND || partial);
+              && (from - change >= 5 * SECOND || last - change >= SECOND);
       if (to - threshold >= from && !tail) {
         outages.add(new Span(from, to));
       }
     }
     return outages;
-  }
-
-  private boolean wasDegradedAt(long time) {
-    long firstBegun = reference.begun.stream().mapToLong(FaultSpan::from).min().orElse(NEVER);
-    return reference.ops.stream()
-        .filter(op -> time - SECOND < op.end() && op.end() <= time)
-        .anyMatch(op ->
-            op.lost()
-                || (op.served() && op.due() >= firstBegun && op.end() - op.due() >= threshold));
   }
 
   List<Dip> dips() {

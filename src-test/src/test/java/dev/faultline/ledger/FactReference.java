@@ -76,7 +76,7 @@ final class FactReference {
    * because the overdue timers of a paused node fire then, unless the recovery begins with it.
    */
   OptionalLong detect(FaultSpan fault, Impact impact) {
-    boolean harmless = List.of("no dip", "shared").contains(impact.recover());
+    boolean harmless = impact.recover().equals("no dip");
     LongStream firsts =
         suspicions().stream()
             .filter(suspicion -> suspicion.time() < duration)

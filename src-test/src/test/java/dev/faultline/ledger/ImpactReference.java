@@ -135,7 +135,6 @@ final class ImpactReference {
       String word = "measured";
       if (dips.isEmpty()) {
         word = served == 0 || (lost > 2 && buckets.isBackgroundOfPeak()) ? "untold" : "no dip";
-        word = word.equals("no dip") && sharesDip(fault) ? "shared" : word;
       } else if (back >= Math.min(next, reference.duration)) {
         word = next < reference.duration ? "cut short" : "never";
       }
@@ -145,13 +144,6 @@ final class ImpactReference {
       stretches.add(stretch);
     }
     return impacts;
-  }
-
-  private boolean sharesDip(FaultSpan fault) {
-    return startAfter(reference.faults, fault.from()) < fault.spent()
-        && reference.faults.stream()
-            .flatMap(any -> dipsAfter(any).stream())
-            .anyMatch(dip -> new Span(fault.from(), fault.spent()).has(dip.from()));
   }
 
   private long timedFrom(Dip dip, List<Dip> own, FaultSpan fault) {

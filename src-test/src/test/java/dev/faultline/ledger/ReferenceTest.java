@@ -136,7 +136,7 @@ class ReferenceTest {
   }
 
   private static boolean hasNoDip(JsonNode fault) {
-    return List.of("no dip", "shared", "untold").contains(fault.path("recover").asString());
+    return List.of("no dip", "untold").contains(fault.path("recover").asString());
   }
 
   private static double millis(JsonNode span, String end) {

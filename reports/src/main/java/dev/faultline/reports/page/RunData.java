@@ -221,16 +221,14 @@ final class RunData {
         impact.lost(),
         micros(impact.outageNanos()),
         time(impact.detect()),
-        time(impact.recover()),
+        time(impact.sharesDip() ? TimeTo.UNTOLD : impact.recover()),
         impact.executedTwice().orElse(0L),
         impact.writesLost().orElse(0L),
         impact.overlaps());
   }
 
   private static PageData.Time time(TimeTo time) {
-    // The page says instead that the fault overlaps another.
-    TimeTo shown = time.equals(TimeTo.SHARED) ? TimeTo.UNTOLD : time;
-    return new PageData.Time(shown.kind().word(), micros(shown.nanos()));
+    return new PageData.Time(time.kind().word(), micros(time.nanos()));
   }
 
   private PageData.Fault fault(FaultSpan fault, List<PageData.Impact> impact) {

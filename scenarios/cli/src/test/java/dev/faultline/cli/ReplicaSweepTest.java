@@ -95,6 +95,6 @@ class ReplicaSweepTest {
 
     assertThat(sweep(storm, REPLICAS + "1,8"))
         .contains("missed: liveness", "with at least 8 replicas")
-        .containsPattern("requests\\s+compete\\s+for\\s+the\\s+CPU\\s+of\\s+api-1");
+        .containsPattern("requests\\s+wait\\s+for\\s+the\\s+CPU\\s+of\\s+api-1");
   }
 }

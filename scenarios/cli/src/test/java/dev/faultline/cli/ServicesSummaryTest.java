@@ -133,7 +133,7 @@ class ServicesSummaryTest {
     assertThat(run(both))
         .containsPattern("from 5 s +rollout api")
         .containsPattern("\\* 5 s +rollout api +[\\d.]+ % .*- +shared +\\d+\n")
-        .contains("shared: the dip began with a later fault", "successes only");
+        .contains("shared: it has no dip of its own", "successes only");
     assertThat(json(both).get("faults").findValuesAsString("detect"))
         .containsExactly("untold", "measured");
   }

@@ -82,7 +82,7 @@ final class ConfigAbbreviator {
     return values;
   }
 
-  /** A section that is off is written as {@code false}, which no default here could override. */
+  /** Abbreviates each entry, and drops the sections that are off, as they are by default. */
   private static Mapping entries(Mapping written, Map<String, Object> values) {
     return Tree.mapping(
         written.entries().stream()

@@ -33,15 +33,11 @@ public sealed interface TrafficFact extends SilentFact {
     }
   }
 
-  /**
-   * A caller still has open calls.
-   *
-   * @param overdueNanos the time since their mean deadline; negative while that lies ahead
-   */
-  record CallsOpen(int edge, int count, long overdueNanos) implements TrafficFact {
+  /** A call is still open so long after its deadline. */
+  record CallOverdue(int edge, long overdueNanos) implements TrafficFact {
     @Override
     public String inWords() {
-      return "has " + count + (count == 1 ? " open call" : " open calls");
+      return "has a call that is open after its deadline";
     }
   }
 }

@@ -61,8 +61,7 @@ public record SweepReport(
     return result
         .worstCases()
         .map(worst -> worst.holding(grid.along().orElseThrow()))
-        .map(holding ->
-            "for every " + varied + (holding.matches("(with|up to) .*") ? " " : ": ") + holding);
+        .map(holding -> "for every " + varied + " " + holding);
   }
 
   /** Returns the caveats that readers need to interpret the results. */

@@ -35,8 +35,8 @@ final class ImpactTable {
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
       notes.add("* shares figures with a fault that it overlaps");
     }
-    if (shown.stream().anyMatch(impact -> impact.recover().equals(TimeTo.SHARED))) {
-      notes.add("shared: the dip began with a later fault, and is timed in that fault's row");
+    if (shown.stream().anyMatch(FaultImpact::sharesDip)) {
+      notes.add("shared: it has no dip of its own; any dip is timed in the other fault's row");
     }
     List<UnexplainedLoss> unexplained = report.unexplained();
     if (!unexplained.isEmpty()) {
@@ -71,7 +71,9 @@ final class ImpactTable {
             "outage",
             impact -> impact.outages().isEmpty() ? NONE : Figures.duration(impact.outageNanos()))
         .column("detect", impact -> impact.detect().inWords(Figures::duration))
-        .column("recover", impact -> impact.recover().inWords(Figures::duration))
+        .column(
+            "recover",
+            impact -> impact.sharesDip() ? "shared" : impact.recover().inWords(Figures::duration))
         .column("lost", impact -> Figures.count(impact.lost()))
         .column("twice", impact -> impact.executedTwice().map(Figures::count).orElse(NONE))
         .column("writes lost", impact -> impact.writesLost().map(Figures::count).orElse(NONE));

@@ -26,6 +26,8 @@ import dev.faultline.protocols.services.plan.EdgePlan;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,7 +49,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
   private final Tracer tracer;
   private final ServicesRules rules;
   private final int session;
-  private final OpenCalls open = new OpenCalls();
+
   private final Upstreams upstreams = new Upstreams(new BalancerRules());
   private final @Nullable IdleConnections idle;
   private final AttemptSender<Call> sender;
@@ -57,6 +59,9 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
   private final SequencedSet<Call> waiting = new LinkedHashSet<>();
 
   private final Alarms<Call> waitTimeouts;
+
+  /** The oldest call that has not ended, and all later calls. */
+  private final Deque<Call> sinceOldestOpen = new ArrayDeque<>();
 
   /** The spans of the open attempts of sampled calls; never iterated. */
   private final Map<AttemptId, OpenSpan> spans = new HashMap<>();
@@ -79,6 +84,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
     private final long deadlineNanos;
     private final Consumer<Answer> done;
     private int attempts;
+    private boolean hasEnded;
 
     private Call(CallPlan plan, RequestContext request, Context<?> caller, Consumer<Answer> done) {
       this.plan = plan;
@@ -121,7 +127,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
 
   void call(CallPlan plan, RequestContext request, Consumer<Answer> done) {
     Call call = new Call(plan, request, context, done);
-    open.started(call.deadlineNanos);
+    sinceOldestOpen.add(call);
     if (waiting.isEmpty() && hasFreeConnection()) {
       begin(call);
     } else {
@@ -169,13 +175,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
     if (!rules.endsCall(answer)) {
       return;
     }
-    open.ended(call.deadlineNanos);
-    if (answer == Answer.SERVED && open.count() > 0) {
-      // The timers that were due when this call started have run, even if the process was paused.
-      context.report(
-          new TrafficFact.CallsOpen(
-              edge.index(), open.count(), open.overdueNanos(call.startNanos)));
-    }
+    trackOldestOpen(call, answer);
     long latency = ContainerRuntime.virtualNanos(context) - call.virtualStartNanos;
     context.report(
         new Telemetry.CallEnded(edge.index(), answer == Answer.SERVED, call.attempts, latency));
@@ -183,6 +183,21 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
       tracer.end(call.request.trace(), startSpan(call), answer);
     }
     call.done.accept(answer);
+  }
+
+  /**
+   * The timers that were due when a served call started have run, even if the process was paused.
+   */
+  private void trackOldestOpen(Call ended, Answer answer) {
+    ended.hasEnded = true;
+    while (!sinceOldestOpen.isEmpty() && sinceOldestOpen.getFirst().hasEnded) {
+      sinceOldestOpen.removeFirst();
+    }
+    Call oldest = sinceOldestOpen.peek();
+    if (answer == Answer.SERVED && oldest != null && oldest.deadlineNanos < ended.startNanos) {
+      context.report(
+          new TrafficFact.CallOverdue(edge.index(), ended.startNanos - oldest.deadlineNanos));
+    }
   }
 
   private long startSpan(Call call) {

@@ -48,7 +48,7 @@ public final class RequestConservationInvariant implements Invariant {
         TrafficFact.AttemptSent.class,
         TrafficFact.RequestAccepted.class,
         TrafficFact.RequestServed.class,
-        TrafficFact.CallsOpen.class,
+        TrafficFact.CallOverdue.class,
         Telemetry.CallEnded.class);
   }
 
@@ -63,7 +63,7 @@ public final class RequestConservationInvariant implements Invariant {
       case TrafficFact.RequestAccepted(int edge) -> claim(edge, 1);
       case TrafficFact.RequestServed(int edge) -> claim(edge, 2);
       case Telemetry.CallEnded call when call.succeeded() -> claim(call.edge(), 3);
-      case TrafficFact.CallsOpen open ->
+      case TrafficFact.CallOverdue open ->
           Optional.of(new Claim("a request on " + graph.edges().get(open.edge()), "open"));
       default -> Optional.empty();
     };
@@ -80,7 +80,7 @@ public final class RequestConservationInvariant implements Invariant {
       case TrafficFact.RequestAccepted(int edge) -> count(edge, 1, verdicts);
       case TrafficFact.RequestServed(int edge) -> count(edge, 2, verdicts);
       case Telemetry.CallEnded call when call.succeeded() -> count(call.edge(), 3, verdicts);
-      case TrafficFact.CallsOpen open when open.overdueNanos() > MAX_OVERDUE.toNanos() ->
+      case TrafficFact.CallOverdue open when open.overdueNanos() > MAX_OVERDUE.toNanos() ->
           verdicts.violated(
               List.of(verdicts.sighting()),
               "on %s, a call of %s is still open more than %d s after its deadline",
