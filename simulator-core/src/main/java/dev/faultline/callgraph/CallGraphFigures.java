@@ -16,7 +16,8 @@ public record CallGraphFigures(
     List<EdgeFigures> edges,
     long windowNanos,
     List<SampledTrace> traces,
-    Optional<List<Alert>> alerts) {
+    Optional<List<Alert>> alerts,
+    ClusterLog cluster) {
 
   public CallGraphFigures {
     services = List.copyOf(services);

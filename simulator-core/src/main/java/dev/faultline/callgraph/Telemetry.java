@@ -1,6 +1,8 @@
 package dev.faultline.callgraph;
 
 import dev.faultline.trace.SilentFact;
+import dev.faultline.values.NodeId;
+import java.util.Optional;
 
 /** The measurements that services report to the run. They do not affect it. */
 public sealed interface Telemetry extends SilentFact {
@@ -24,6 +26,20 @@ public sealed interface Telemetry extends SilentFact {
 
   /** A container of a service has been started again. */
   record Restarted(int service) implements Telemetry {}
+
+  /** The orchestrator has done something that belongs in the {@link ClusterLog}. */
+  record Logged(ClusterEvent.Kind kind, String text) implements Telemetry {}
+
+  /**
+   * A rollout or a drain has begun, or its state has changed.
+   *
+   * @param command numbers the commands of a run
+   * @param incomplete what to report if it gets no further; empty once it has completed
+   */
+  record CommandProgressed(int command, Optional<String> incomplete) implements Telemetry {}
+
+  /** A pod has got a host or another role; {@code host} is empty once the pod is deleted. */
+  record PodPlaced(NodeId pod, Optional<NodeId> host, boolean isPrimary) implements Telemetry {}
 
   /**
    * A span of a sampled request has started.

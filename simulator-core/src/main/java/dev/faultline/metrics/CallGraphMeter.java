@@ -7,6 +7,8 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.Replicas;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
+import dev.faultline.callgraph.ClusterEvent;
+import dev.faultline.callgraph.ClusterLogCollector;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.callgraph.TraceCollector;
 import dev.faultline.values.NodeId;
@@ -33,6 +35,7 @@ public final class CallGraphMeter {
   private final List<List<Replicas>> replicas;
   private final long[] restarts;
   private final TraceCollector traces = new TraceCollector();
+  private final ClusterLogCollector cluster = new ClusterLogCollector();
   private final List<Alert> alerts = new ArrayList<>();
 
   /** The position in {@link #alerts} of each alert that is firing. */
@@ -59,7 +62,16 @@ public final class CallGraphMeter {
         }
       }
       case Telemetry.SpanEnded span -> traces.ended(span, now);
-      case Telemetry.Restarted(int service) -> restarts[service] += period.contains(now) ? 1 : 0;
+      case Telemetry.Restarted(int service) -> {
+        restarts[service] += period.contains(now) ? 1 : 0;
+        cluster.add(
+            ClusterEvent.Kind.RESTART,
+            "a container of " + graph.services().get(service) + " restarts",
+            now);
+      }
+      case Telemetry.Logged logged -> cluster.add(logged.kind(), logged.text(), now);
+      case Telemetry.CommandProgressed progress -> cluster.add(progress, now);
+      case Telemetry.PodPlaced placed -> cluster.add(placed, now);
       case Telemetry.ReplicasChanged(int service, int desired, int ready) -> {
         if (now < period.until()) {
           addChange(replicas.get(service), new Replicas(now, desired, ready));
@@ -137,7 +149,8 @@ public final class CallGraphMeter {
         ofEdges,
         period.window(),
         traces.traces(),
-        isMonitored ? Optional.of(fired) : Optional.empty());
+        isMonitored ? Optional.of(fired) : Optional.empty(),
+        cluster.log());
   }
 
   private IntSummaryStatistics readyInPeriod(List<Replicas> changes) {

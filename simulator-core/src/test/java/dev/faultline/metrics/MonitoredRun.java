@@ -4,6 +4,7 @@ import static dev.faultline.metrics.Histories.millis;
 
 import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LedgerContext;
@@ -62,7 +63,12 @@ final class MonitoredRun {
     return ending(
         Optional.of(
             new CallGraphFigures(
-                List.of(), List.of(), seconds(1), List.of(), Optional.of(alerts))));
+                List.of(),
+                List.of(),
+                seconds(1),
+                List.of(),
+                Optional.of(alerts),
+                ClusterLog.EMPTY)));
   }
 
   Ending withoutMonitoring() {
@@ -73,7 +79,8 @@ final class MonitoredRun {
       List<CallGraphFigures.ServiceFigures> services, List<CallGraphFigures.EdgeFigures> edges) {
     return ending(
         Optional.of(
-            new CallGraphFigures(services, edges, seconds(1), List.of(), Optional.empty())));
+            new CallGraphFigures(
+                services, edges, seconds(1), List.of(), Optional.empty(), ClusterLog.EMPTY)));
   }
 
   Ending ending(Optional<CallGraphFigures> figures) {

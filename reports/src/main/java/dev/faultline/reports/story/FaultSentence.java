@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 record FaultSentence(Account account, FaultSpan fault, long until) {
 
   String text() {
-    String names = NodeListText.joined(fault.nodes());
+    String names = NodeListText.joined(fault.nodes()) + domains();
     String length = " for " + Durations.format(fault.to() - fault.from());
     return switch (fault.kind()) {
       case "partition" -> partition(names);
@@ -23,6 +23,18 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
       case "upgrade" -> names + verb(" is upgraded", " are upgraded");
       default -> (fault.isOrder() ? "Admin command: " : "A fault: ") + fault.label();
     };
+  }
+
+  /** Names the zones or other domains that a fault of a system of services hits as a whole. */
+  private String domains() {
+    String prefix = fault.kind() + " ";
+    if (account.result().readings().callGraph().isEmpty()
+        || fault.nodes().isEmpty()
+        || !fault.label().startsWith(prefix)) {
+      return "";
+    }
+    String target = fault.label().substring(prefix.length());
+    return target.startsWith(fault.nodes().getFirst().name()) ? "" : " (" + target + ")";
   }
 
   private String verb(String one, String many) {

@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 final class OverloadStory {
   private static final String OVERLOAD_REASON =
       "The backlog, retries and work for requests that already timed out can keep a system overloaded long after a fault has ended.";
+  private static final String RESTART_REASON =
+      "Containers kept restarting after the faults had ended. Each restart moves load to the other pods, which can then fail their liveness probes too.";
   private static final String FAILURE_REASON =
       "Each operation that fails or times out is a user who was not served.";
 
@@ -68,11 +70,15 @@ final class OverloadStory {
         result.readings().servers().stream().max(Comparator.comparingDouble(ServerLoad::meanQueue));
     describeFaults(busiest.map(server -> NodeId.of(server.name())));
     busiest.ifPresent(this::describeQueue);
+    ClusterSentences cluster = new ClusterSentences(result);
+    cluster.addTo(
+        builder,
+        violation.check().equals(StallStory.LIVENESS) ? violation.time() : result.measured());
     return switch (violation.check()) {
       case StallStory.LIVENESS -> {
         describeFailures();
         describeRecovery();
-        yield story(OVERLOAD_REASON);
+        yield story(cluster.keptRestarting() ? RESTART_REASON : OVERLOAD_REASON);
       }
       case String check when isAboutFailures(check) -> {
         describeFailures();

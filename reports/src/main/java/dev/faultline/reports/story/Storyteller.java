@@ -21,7 +21,13 @@ public final class Storyteller {
   public static Story of(Account account) {
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
-      return listingFaults(account, headlineWithoutViolation(account), "");
+      String incomplete =
+          new ClusterSentences(account.result())
+              .log().incomplete().stream()
+                  .findFirst()
+                  .map(event -> ", but " + event.text())
+                  .orElse("");
+      return listingFaults(account, headlineWithoutViolation(account) + incomplete, "");
     }
     Violation broken = violation.get();
     if (broken.stack().isPresent()) {

@@ -5,12 +5,16 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
+import dev.faultline.callgraph.ClusterEvent;
+import dev.faultline.callgraph.ClusterLog;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
@@ -31,12 +35,39 @@ final class CallGraphJson {
   private void write(CallGraphFigures figures, RunResult result) {
     JsonText.objects(json, "services", figures.services(), this::service);
     JsonText.objects(json, "edges", figures.edges(), this::edge);
+    JsonText.objects(json, "clusterEvents", figures.cluster().events(), this::event);
+    JsonText.objects(json, "podsHit", podsHit(figures.cluster(), result), this::podHit);
     List<Alert> falsePages = result.paging().map(PagingReport::falsePages).orElse(List.of());
     figures
         .alerts()
         .ifPresent(alerts ->
             JsonText.objects(
                 json, "alerts", alerts, each -> alert(each, falsePages.contains(each))));
+  }
+
+  private void event(ClusterEvent event) {
+    json.writeStringProperty("kind", event.kind().name().toLowerCase(Locale.ROOT));
+    json.writeStringProperty("text", event.text());
+    json.writeNumberProperty("count", event.count());
+    json.writeNumberProperty("firstMillis", JsonValues.millis(event.first()));
+    json.writeNumberProperty("lastMillis", JsonValues.millis(event.last()));
+  }
+
+  private record PodHit(FaultSpan fault, ClusterLog.Binding binding) {}
+
+  private static List<PodHit> podsHit(ClusterLog log, RunResult result) {
+    return result.faults().stream()
+        .filter(fault -> fault.skipped().isEmpty())
+        .flatMap(fault ->
+            log.podsOn(fault.nodes(), fault.from()).stream().map(pod -> new PodHit(fault, pod)))
+        .toList();
+  }
+
+  private void podHit(PodHit hit) {
+    json.writeStringProperty("fault", hit.fault().id());
+    json.writeStringProperty("pod", hit.binding().pod().name());
+    json.writeStringProperty("host", hit.binding().host().name());
+    json.writeBooleanProperty("primary", hit.binding().isPrimary());
   }
 
   private void service(ServiceFigures service) {

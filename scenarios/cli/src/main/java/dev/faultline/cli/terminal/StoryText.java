@@ -31,6 +31,7 @@ public final class StoryText {
     text.write();
     if (story.opening() == Story.Opening.FAULTS) {
       new FaultRows(text.rows, result, names).write();
+      new ClusterRows(text.rows, result).events();
     }
     return text.rows.toString();
   }

@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
@@ -16,6 +17,7 @@ import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Semantics;
+import dev.faultline.work.Period;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +58,10 @@ public final class Summary {
     }
     new Violations(rows, result.violations()).write();
     rows.gap();
+    ClusterRows cluster = new ClusterRows(rows, result);
+    cluster.incomplete();
     undecided();
+    period();
     operations();
     if (!result.endedInWarmUp()) {
       rows.row("servers", ServerLoadText.of(result.readings()));
@@ -78,6 +83,8 @@ public final class Summary {
     }
     rows.row("places", FailureDomainRows.of(run));
     new FaultRows(rows, result, run.names()).write();
+    cluster.pods(result.faults());
+    cluster.events();
     ImpactTable.write(rows, result, run.names(), ink);
 
     result.paging().ifPresent(report -> PagingRows.write(rows, report, run.names(), ink));
@@ -128,6 +135,21 @@ public final class Summary {
         }
       }
       rows.row("undecided", why);
+    }
+  }
+
+  /** Says that the figures of a system of services do not reach a violation that came later. */
+  private void period() {
+    Period period = result.readings().period();
+    if (result.readings().callGraph().isPresent()
+        && result.violations().stream()
+            .anyMatch(
+                each -> each.event() != Violation.AT_THE_END && each.time() > period.until())) {
+      rows.row(
+          "period",
+          "the figures and tables below cover only "
+              + Figures.stretch(period.from(), period.until())
+              + ", not the recovery phase in which the violation occurred");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.control;
 
+import dev.faultline.callgraph.ClusterEvent.Kind;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.services.ApiObject;
@@ -13,6 +14,7 @@ import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
@@ -21,6 +23,7 @@ final class ChangeReporter {
 
   private final Context<?> context;
 
+  private final Plan plan;
   private final ClusterState state;
   private final int[] unready;
   private long totalUnready = -1;
@@ -28,6 +31,7 @@ final class ChangeReporter {
   ChangeReporter(Context<?> context, Plan plan, ClusterState state) {
     this.context = context;
 
+    this.plan = plan;
     this.state = state;
     this.unready = new int[plan.services().size()];
   }
@@ -40,6 +44,9 @@ final class ChangeReporter {
         if (isReady != ((HostState) before).isReady()) {
           context.report(
               isReady ? new ServicesFact.HostReady(host) : new ServicesFact.HostNotReady(host));
+          if (!isReady) {
+            log(Kind.HOST, withZone(host) + " is marked as not ready");
+          }
         }
       }
     }
@@ -54,21 +61,74 @@ final class ChangeReporter {
     }
     if (before.isStandby() && !pod.isStandby()) {
       context.report(new ServicesFact.PrimaryPromoted(pod.name()));
+      logFailover(pod);
+    }
+    if (!placement(before).equals(placement(pod))) {
+      context.report(placement(pod));
     }
     if ((before.routing() == Routing.READY) != (pod.routing() == Routing.READY)) {
       context.report(new ServicesFact.EndpointChanged(pod.name(), pod.routing(), revision));
     }
   }
 
+  private Telemetry.PodPlaced placement(Pod pod) {
+    boolean isDatabase = plan.service(pod.service()).spec().database().isPresent();
+    Optional<NodeId> host =
+        pod.lifecycle() == ApiObject.Lifecycle.DELETED ? Optional.empty() : pod.host();
+    return new Telemetry.PodPlaced(pod.name(), host, isDatabase && !pod.isStandby());
+  }
+
+  /** The old primary, unless it has been deleted, is demoted after the new one is promoted. */
+  private void logFailover(Pod promoted) {
+    String from =
+        state.pods(promoted.service()).stream()
+            .filter(pod -> !pod.isStandby() && !pod.name().equals(promoted.name()))
+            .findFirst()
+            .map(old -> " from " + withHost(old))
+            .orElse("");
+    log(
+        Kind.FAILOVER,
+        state.deployment(promoted.service()).name()
+            + " fails over"
+            + from
+            + " to "
+            + withHost(promoted));
+  }
+
+  private String withHost(Pod pod) {
+    return pod.name() + pod.host().map(host -> " on " + withZone(host)).orElse("");
+  }
+
+  private String withZone(NodeId host) {
+    String zone = context.topology().locality(host).zone();
+    return host + (zone.isEmpty() ? "" : " (" + zone + ")");
+  }
+
+  private void log(Kind kind, String text) {
+    context.report(new Telemetry.Logged(kind, text));
+  }
+
   private void reportDeployment(ServiceDeployment before, ServiceDeployment after) {
     int revision = after.template().revision();
     if (before.replicas() != after.replicas()) {
       context.report(new ServicesFact.Scaled(after.name(), before.replicas(), after.replicas()));
+      log(
+          Kind.SCALING,
+          after.name()
+              + " is scaled from "
+              + before.replicas()
+              + " to "
+              + after.replicas()
+              + " replicas");
     }
     if (before.template().revision() != revision) {
       context.report(new ServicesFact.RolloutStarted(after.name(), revision));
+      if (revision < before.template().revision()) {
+        log(Kind.ROLLOUT, after.name() + " begins to roll back to revision " + revision);
+      }
     } else if (!before.isComplete() && after.isComplete()) {
       context.report(new ServicesFact.RolloutCompleted(after.name(), revision));
+      log(Kind.ROLLOUT, after.name() + " completes its rollout of revision " + revision);
     }
   }
 
@@ -107,6 +167,10 @@ final class ChangeReporter {
   }
 
   void reportReplicas(IntStream services) {
+    if (totalUnready < 0) {
+      // The first report of this process: the initial or recovered pods were not seen as changes.
+      state.pods().map(this::placement).forEach(context::report);
+    }
     services.forEach(service -> {
       int desired = state.deployment(service).replicas();
       int ready = state.healthyPods(service);

@@ -39,6 +39,7 @@ public final class Kubectl implements Node<ServicesMessage>, Operator {
   private final ClusterState state;
   private final ApiWatch watch;
   private final Timer evictions;
+  private final CommandReporter progress;
 
   /** For each service that was ever rolled out: its versions that are not rolled back, in order. */
   private final SequencedMap<Integer, List<Version>> versions = new LinkedHashMap<>();
@@ -67,6 +68,7 @@ public final class Kubectl implements Node<ServicesMessage>, Operator {
     this.state = new ClusterState(initial.objects());
     this.watch = new ApiWatch(context, Scope.ALL, this::changed);
     this.evictions = context.timer("evict", this::evict);
+    this.progress = new CommandReporter(context, plan, state);
   }
 
   @Override
@@ -82,8 +84,11 @@ public final class Kubectl implements Node<ServicesMessage>, Operator {
     int image = release.restart() ? wanted(history).image() : revisions;
     Version version = new Version(new Template(revisions, image, release), completed);
     history.add(version);
+    Runnable unfollow =
+        progress.followRollout(plan.service(service.name()).index(), version.template);
     reconcile();
     return () -> {
+      unfollow.run();
       if (!version.isComplete) {
         history.remove(version);
         reconcile();
@@ -98,8 +103,10 @@ public final class Kubectl implements Node<ServicesMessage>, Operator {
   @Override
   public Runnable drain(List<NodeId> hosts) {
     hosts.forEach(host -> drains.merge(host, 1, Integer::sum));
+    Runnable unfollow = progress.followDrain(hosts);
     reconcile();
     return () -> {
+      unfollow.run();
       hosts.forEach(host -> drains.merge(host, -1, Integer::sum));
       reconcile();
     };
@@ -114,6 +121,7 @@ public final class Kubectl implements Node<ServicesMessage>, Operator {
 
   private void changed(List<ApiObject> objects) {
     objects.forEach(state::put);
+    progress.report();
     reconcile();
     if (objects.stream()
         .anyMatch(object -> object instanceof HostState host && isDraining(host.name()))) {

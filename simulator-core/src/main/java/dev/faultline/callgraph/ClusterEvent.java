@@ -1,0 +1,27 @@
+package dev.faultline.callgraph;
+
+import org.apiguardian.api.API;
+
+/**
+ * Something that the orchestrator did, once or repeatedly. Times are virtual nanoseconds.
+ *
+ * @param text a sentence without a capital or a full stop, which all repetitions share
+ */
+@API(status = API.Status.STABLE)
+public record ClusterEvent(Kind kind, String text, long first, long last, long count) {
+
+  /** What an event is about, the most important first. */
+  public enum Kind {
+    /** A rollout or a drain that did not complete; its time is that of the command. */
+    INCOMPLETE,
+    FAILOVER,
+    HOST,
+    RESTART,
+    ROLLOUT,
+    SCALING
+  }
+
+  ClusterEvent repeatedAt(long time) {
+    return new ClusterEvent(kind, text, first, time, count + 1);
+  }
+}

@@ -1,0 +1,127 @@
+package dev.faultline.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.InProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The summary, the JSON result and the explanation say what the orchestrator did. */
+class ClusterLogTest {
+  private static final String SHOP =
+      """
+      duration: 90s
+      system:
+        protocol: services
+        nodes: 4
+        config:
+          services:
+            api:
+              replicas: 4
+              readinessProbe: { periodSeconds: 5 }
+              endpoints: { order: { calls: [db] } }
+            db:
+              replicas: 2
+              database: { failover: 10s }
+              podAntiAffinity: topology.kubernetes.io/zone
+      network: { zones: [a, b] }
+      workload: { clients: 1, rate: 5/s, timeout: 1s }
+      checks: [services]
+      recovery: false
+      """;
+  private static final String API = "--set=system.config.services.api.";
+  private static final String ZONE_LOSS =
+      "--set=faults=[{ id: zone, at: 5s, crash: { target: b } }]";
+  private static final String DRAIN = "--set=faults=[{ at: 5s, for: 60s, drain: { target: h1 } }]";
+
+  private final Path scenario;
+
+  ClusterLogTest(@TempDir Path folder) throws IOException {
+    scenario = Files.writeString(folder.resolve("shop.yaml"), SHOP);
+  }
+
+  /** Returns the output without its line breaks and padding. */
+  private String output(String command, String... options) {
+    String[] arguments =
+        Stream.concat(Stream.of(command, scenario.toString()), Stream.of(options))
+            .toArray(String[]::new);
+    return InProcess.run(arguments).output().replaceAll("\\s+", " ");
+  }
+
+  private String summary(String... options) {
+    return output(
+        "run", Stream.concat(Stream.of("--no-files"), Stream.of(options)).toArray(String[]::new));
+  }
+
+  @Test
+  void aBlockedDrainNamesThePodsThatItCouldNotEvict() {
+    assertThat(summary(DRAIN, API + "disruptionBudget={ minAvailable: 100% }"))
+        .containsPattern(
+            "incomplete 5 s the drain of h1 did not complete: a disruption budget blocks the eviction of api-\\d");
+    assertThat(output("explain", DRAIN, API + "disruptionBudget={ minAvailable: 100% }"))
+        .contains("but the drain of h1 did not complete");
+  }
+
+  @Test
+  void commandsThatCompleteAreNotReportedAsIncomplete() {
+    assertThat(summary(DRAIN, API + "disruptionBudget={ maxUnavailable: 1 }"))
+        .contains("pods hit")
+        .doesNotContain("incomplete");
+    assertThat(
+            summary("--set=faults=[{ at: 5s, for: 50s, rollout: { target: api, errors: 30% } }]"))
+        .containsSubsequence(
+            "api completes its rollout of revision 1",
+            "api begins to roll back to revision 0",
+            "api completes its rollout of revision 0")
+        .doesNotContain("incomplete");
+  }
+
+  @Test
+  void aStuckRolloutNamesThePodsThatAreNotReady() {
+    assertThat(summary("--set=faults=[{ at: 5s, rollout: { target: api, neverReady: true } }]"))
+        .contains(
+            "the rollout of api did not complete: 0 of 4 replicas are updated and ready; not ready: api-5, api-6");
+  }
+
+  @Test
+  void theLossOfAZoneShowsItsPodsAndTheFailover() {
+    assertThat(summary(ZONE_LOSS))
+        .contains("pods hit 5 s crash b: db-1 (primary), api-", "h2 (b) is marked as not ready")
+        .containsPattern("db fails over from db-1 on h. \\(b\\) to db-2 on h. \\(a\\)");
+    JsonNode result = JsonMapper.shared().readTree(summary(ZONE_LOSS, "--json"));
+    assertThat(result.at("/clusterEvents/0/kind").asString()).isEqualTo("failover");
+    assertThat(result.at("/podsHit/0/fault").asString()).isEqualTo("zone");
+    assertThat(result.at("/podsHit/0/primary").asBoolean()).isTrue();
+  }
+
+  @Test
+  void theExplanationNamesTheZoneAndTheFailover() {
+    assertThat(output("explain", ZONE_LOSS, "--set=checks=[{ availability: { atLeast: 99% } }]"))
+        .containsSubsequence("h2 and h4 (b) crash", "db fails over from db-1");
+  }
+
+  @Test
+  void aViolationInTheRecoveryPhaseShowsItsRestartsAndThePeriodOfTheTables() {
+    String[] cascade = {
+      "--set=duration=4s",
+      "--set=recovery=true",
+      "--set=system.config.recoverWithin=60s",
+      "--set=faults=[{ at: 3s, for: 0s, kill: { target: api } }]",
+      API + "startupTime=20s",
+      API + "livenessProbe={ periodSeconds: 2 }"
+    };
+    assertThat(summary(cascade))
+        .contains("cover only 0–4 s, not the recovery phase")
+        .containsPattern("a container of api restarts.*, \\d+ times until");
+    assertThat(output("explain", cascade))
+        .contains("Containers kept restarting")
+        .doesNotContain("backlog");
+  }
+}
