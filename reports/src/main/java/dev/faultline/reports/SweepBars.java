@@ -17,8 +17,16 @@ record SweepBars(SweepView view) {
   /** The latency axis ends this factor beyond a limit, so that a clipped bar crosses the limit. */
   private static final double PAST_LIMIT = 1.2;
 
-  /** Returns a chart that ranks the combinations of settings by p99 latency, with a table. */
+  /**
+   * Returns a chart that ranks the combinations of settings by p99 latency, with a table. Faults
+   * that are judged by availability alone get a chart of that instead.
+   */
   SweepLayout ranking() {
+    if (view.worstCase().isPresent()
+        && SweepMeasure.latency(view).limit().isEmpty()
+        && SweepMeasure.availability(view).limit().isPresent()) {
+      return availability(SweepHeadline.of(view));
+    }
     return new SweepLayout(
         view,
         SweepHeadline.of(view),
@@ -89,13 +97,19 @@ record SweepBars(SweepView view) {
   /** Shows the success rate beside the total outage time. */
   SweepLayout availability() {
     SweepMeasure share = SweepMeasure.availability(view);
-    return new SweepLayout(
-        view,
+    return availability(
         share.title()
             + view.where()
             + ": "
             + SweepView.range(
-                view.compared().stream().map(Entry::point), share::at, Units::percent),
+                view.compared().stream().map(Entry::point), share::at, Units::percent));
+  }
+
+  private SweepLayout availability(String title) {
+    SweepMeasure share = SweepMeasure.availability(view);
+    return new SweepLayout(
+        view,
+        title,
         SweepLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "whiskers")
             + (share.limit().isPresent()
                 ? " Orange: a seed is below the limit."

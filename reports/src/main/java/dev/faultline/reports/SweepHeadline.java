@@ -14,6 +14,9 @@ final class SweepHeadline {
   private SweepHeadline() {}
 
   static String of(SweepView view) {
+    if (view.worstCase().isPresent()) {
+      return "Worst case: " + view.worstCase().get();
+    }
     if (view.isOneLine()) {
       return ofLine(view.along().orElseThrow().name(), view.lines().getFirst().holding())
           + (view.seeds() == 1 ? ", on one seed" : "");
@@ -38,7 +41,7 @@ final class SweepHeadline {
     List<String> close =
         sound.stream()
             .skip(1)
-            .filter(other -> isClose(other, best, margin))
+            .filter(other -> other.point().holds() && isClose(other, best, margin))
             .map(Entry::name)
             .toList();
     return "Lowest p99"
@@ -55,7 +58,7 @@ final class SweepHeadline {
   static String ofLine(String setting, String holding) {
     // A lower bound already names its setting; the remark after it is left to the tables.
     if (holding.startsWith("with ")) {
-      return "All checks hold " + holding.replaceFirst(" \\(.*", "");
+      return "All checks hold " + holding.replaceFirst(" \\(.*\\)", "");
     }
     return holding.startsWith("up to ")
         ? "All checks hold with " + setting + " " + holding

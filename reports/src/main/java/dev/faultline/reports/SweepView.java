@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param availabilityLimit the minimum availability that the checks allow
  * @param gates the per-window and per-fault gates that were measured at every point
  * @param cases present if the lines differ only in their faults, so that all of them must pass
+ * @param worstCase describes the worst point, if only faults vary, so that none is a best choice
  */
 public record SweepView(
     String scenario,
@@ -36,7 +37,8 @@ public record SweepView(
     Map<Double, Double> limits,
     Optional<Double> availabilityLimit,
     List<Gate> gates,
-    Optional<Cases> cases) {
+    Optional<Cases> cases,
+    Optional<String> worstCase) {
 
   /** Creates a view whose lines are not fault cases. */
   public SweepView(
@@ -61,6 +63,7 @@ public record SweepView(
         limits,
         availabilityLimit,
         gates,
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -70,7 +70,23 @@ class SweepChartsTest {
   }
 
   @Test
+  void aCandidateThatMissesACheckIsNoTie() {
+    Measured equal = entry("b", false, 10).point();
+    Measured missing =
+        new Measured(
+            0, equal.latency(), 10_000, equal.availability(), equal.outage(), false, false);
+
+    assertThat(
+            headline(entry("a", false, 10), new Entry("b", 1, missing, "missed", Optional.empty())))
+        .isEqualTo("Lowest p99: a, 10 ms");
+  }
+
+  @Test
   void theHeadlineOfOneLineIsItsLimit() {
+    assertThat(
+            SweepHeadline.ofLine(
+                "nodes", "with at least 3 nodes (also at 1), but a fault never acted"))
+        .endsWith("3 nodes, but a fault never acted");
     assertThat(SweepHeadline.ofLine("rate", "up to 700/s"))
         .isEqualTo("All checks hold with rate up to 700/s");
     assertThat(

@@ -6,8 +6,12 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +86,9 @@ class ServiceSettingWarningsTest {
           .monitoring={ scrape_interval: 5s, alerts: { A: { metric: unavailable-replicas, service: db } } } | monitoring.scrape_interval has no effect: it needs an slo
           system.serviceTime=1ms | services: system.serviceTime delays only the kubelets
           faults=[{ at: 1s, rollout: { target: db, neverReady: true } }] | services.db: it has no readinessProbe, so neverReady has no effect
+          .services.db.autoscaler={ minReplicas: 2, maxReplicas: 4, busyThreads: 2 } | services.db.replicas: 1 is only the starting count; the autoscaler then keeps 2 to 4 pods
+          .services.db={ replicas: 5, autoscaler: { maxReplicas: 4, busyThreads: 2 } } | services.db.replicas: 5 is only the starting count
+          faults=[{ at: 1s, kill: { target: api-3 } }] | services.api.replicas: a fault names api-3, but the service has 2 pods and nothing creates another
           """)
   void oneWarningSaysWhatIsNeeded(String overrides, String warning) {
     assertThat(SettingWarningsTest.warnings(load(SCENARIO, overrides)))
@@ -98,7 +105,11 @@ class ServiceSettingWarningsTest {
         ".services.api.podAntiAffinity=topology.kubernetes.io/zone; network.zones=[a, b]",
         ".services.api.endpoints.ping.cpu=2ms; .services.api.livenessProbe.endpoint=ping",
         ".services.api.edges.db={ timeout: 1s, attemptTimeout: 1s }; .services.api.endpoints.get.calls=[db, { call: db, timeout: 2s }]",
-        ".monitoring.slo=99%"
+        ".monitoring.slo=99%",
+        "faults=[{ at: 1s, kill: { target: api-2 } }]",
+        "faults=[{ at: 1s, rollout: { target: api } }, { at: 5s, kill: { target: api-3 } }]",
+        "faults=[{ at: 1s, drain: { target: h1 } }, { at: 5s, kill: { target: api-3 } }]",
+        "faults=[{ at: 1s, kill: { target: api-3 } }]; .services.api.autoscaler={ maxReplicas: 4, busyThreads: 2 }"
       })
   void aSettingThatAppliesGetsNone(String overrides) {
     assertThat(SettingWarningsTest.warnings(load(SCENARIO, overrides))).isEmpty();
@@ -114,5 +125,41 @@ class ServiceSettingWarningsTest {
     assertThat(SettingWarningsTest.warnings(load(effective, "seed=1"))).isEmpty();
     assertThat(SettingWarningsTest.warnings(load(effective, ".services.db.database.failover=9s")))
         .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          services.apy.replicas=2 | services.apy | api
+          services.api.endpoints.gett.cpu=1ms | services.api.endpoints.gett | get
+          monitoring.alerts.Eror.above=5% | monitoring.alerts.Eror | Error
+          services.apy={ replicas: 2 } | |
+          services.payments.replicas=2 | |
+          services.apy.replicas=null | |
+          services.api.readinessProbe.periodSeconds=2 | |
+          """)
+  void anOverrideInsideAMisspelledNameGetsAWarning(
+      String override, @Nullable String added, @Nullable String meant) {
+    List<String> remarks = new ArrayList<>();
+    new ScenarioLoader(PROTOCOLS, remarks::add)
+        .parse(
+            SCENARIO,
+            "test",
+            Stream.of("monitoring.alerts={ Error: {} }", "services.api.livenessProbe={}", override)
+                .map("system.config."::concat)
+                .toList());
+
+    assertThat(remarks)
+        .isEqualTo(
+            added == null
+                ? List.of()
+                : List.of(
+                    "warning: system.config."
+                        + added
+                        + " is not in the scenario, so the override adds it; did you mean '"
+                        + meant
+                        + "'?"));
   }
 }

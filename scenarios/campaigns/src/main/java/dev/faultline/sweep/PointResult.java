@@ -1,6 +1,7 @@
 package dev.faultline.sweep;
 
 import dev.faultline.check.WorstSpan;
+import dev.faultline.fault.IdleFault;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import java.util.Comparator;
@@ -20,6 +21,10 @@ import java.util.stream.Stream;
  * @param seeds the planned number of runs
  */
 public record PointResult(Point point, List<RunSummary> runs, long seeds) {
+
+  /** Follows a statement that checks hold, if they {@linkplain #holdsUntested hold untested}. */
+  static final String UNTESTED = ", but a fault never acted";
+
   /**
    * Orders points by their check status, then unfinished after finished, then by lost operations.
    */
@@ -52,6 +57,23 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
   /** Returns whether more runs are needed to decide if the point passes. */
   public boolean isOpen() {
     return runs.size() < seeds && standing() == Standing.HOLD;
+  }
+
+  /** Returns the faults that had no effect in any run, so that this point did not test them. */
+  public List<IdleFault> idleFaults() {
+    return runs.stream()
+        .limit(1)
+        .flatMap(run -> run.idleFaults().stream())
+        .filter(fault ->
+            runs.stream()
+                .allMatch(run ->
+                    run.idleFaults().stream().map(IdleFault::id).anyMatch(fault.id()::equals)))
+        .toList();
+  }
+
+  /** Returns whether no check failed, but possibly only because a fault had no effect. */
+  public boolean holdsUntested() {
+    return standing() == Standing.HOLD && !idleFaults().isEmpty();
   }
 
   /** Returns whether any of its runs had a scheduled operation. */
@@ -125,7 +147,8 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
       String names = String.join(", ", misses.keySet());
       return standing.word()
           + (names.isEmpty() ? "" : ": " + names)
-          + (worstRuns.size() == seeds ? "" : ofSeeds(worstRuns.size()));
+          + (worstRuns.size() == seeds ? "" : ofSeeds(worstRuns.size()))
+          + (holdsUntested() ? UNTESTED : "");
     }
     return misses.entrySet().stream()
         .map(each -> each.getKey() + ofSeeds(each.getValue()))

@@ -1,6 +1,7 @@
 package dev.faultline.sweep;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.fault.IdleFault;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
 import dev.faultline.reports.WorstSloGateMeasurement;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param outage the total outage time
  * @param servers the load of the servers; empty if no server has workers
  * @param judged the values that the gates with {@code window} or {@code during} measured
+ * @param idleFaults the faults that had no effect
  */
 public record RunSummary(
     long seed,
@@ -45,7 +47,8 @@ public record RunSummary(
     long messages,
     Optional<Servers> servers,
     Harm harm,
-    List<WorstSloGateMeasurement> judged) {
+    List<WorstSloGateMeasurement> judged,
+    List<IdleFault> idleFaults) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -86,8 +89,9 @@ public record RunSummary(
   }
 
   public RunSummary {
-    // The journals of earlier versions lack the list.
+    // The journals of earlier versions lack the lists.
     judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
+    idleFaults = List.copyOf(Objects.requireNonNullElse(idleFaults, List.of()));
   }
 
   /** Creates the summary of a run that has no gates with {@code window} or {@code during}. */
@@ -127,6 +131,7 @@ public record RunSummary(
         messages,
         servers,
         harm,
+        List.of(),
         List.of());
   }
 
@@ -194,7 +199,8 @@ public record RunSummary(
         result.messages(),
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of),
         Harm.of(result.impacts(), result.readings().symptoms()),
-        WorstSloGateMeasurement.of(result));
+        WorstSloGateMeasurement.of(result),
+        result.idleFaults());
   }
 
   /** Returns the measurement of the gate with this {@linkplain WorstSloGateMeasurement#key key}. */

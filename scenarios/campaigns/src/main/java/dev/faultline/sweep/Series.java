@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One line in the chart of a sweep: the results of the grid points that differ only on the x-axis,
@@ -36,6 +37,30 @@ public record Series(String name, List<PointResult> points) {
 
   /** Describes the x-axis values at which all checks pass, such as {@code up to 700/s}. */
   public String holding(Axis along) {
+    return holding(along, points.stream());
+  }
+
+  /** Like {@link #holding(Axis)}, for a line that stands for all of these points. */
+  String holding(Axis along, Stream<PointResult> covered) {
+    boolean isUntested =
+        highestHolding().isPresent() && covered.anyMatch(PointResult::holdsUntested);
+    return holdingValues(along) + (isUntested ? PointResult.UNTESTED : "");
+  }
+
+  /** Names the sizes that were skipped just below {@link #holdsFrom}: {@code 2 and 16 replicas}. */
+  Optional<String> gapBelowAnswer(Axis along) {
+    int first = holdsFrom().map(along.values()::indexOf).orElse(0);
+    if (first == 0 || !along.isSize() || points.get(first - 1).isOpen()) {
+      return Optional.empty();
+    }
+    String failing = value(points.get(first - 1));
+    String holding = value(points.get(first));
+    return Axis.position(holding) - Axis.position(failing) > 1
+        ? Optional.of(failing + " and " + holding + " " + along.key())
+        : Optional.empty();
+  }
+
+  private String holdingValues(Axis along) {
     if (points.stream().anyMatch(PointResult::isOpen)) {
       return highestHolding().isEmpty() ? "not known yet" : "so far " + passingRanges();
     }

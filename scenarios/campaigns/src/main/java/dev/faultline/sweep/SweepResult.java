@@ -112,6 +112,33 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     return Optional.of(new Series("", worst));
   }
 
+  /** Describes the x-axis values at which the checks of all {@linkplain #worstCases cases} hold. */
+  public Optional<String> holdingInAllCases() {
+    return worstCases().map(worst -> worst.holding(sweep.grid().along().orElseThrow(), points()));
+  }
+
+  /** Names the skipped sizes that might be smaller answers, such as {@code 2 and 16 replicas}. */
+  public List<String> gapsBelowAnswers() {
+    List<Series> answering = worstCases().map(List::of).orElse(lines);
+    return sweep.grid().along().stream()
+        .flatMap(along -> answering.stream().flatMap(line -> line.gapBelowAnswer(along).stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the points with traffic, the worst first, if the lines and x values are all faults. */
+  public List<PointResult> worstFaults() {
+    List<Axis> varied =
+        sweep.grid().axes().stream().filter(axis -> axis.values().size() > 1).toList();
+    if (varied.isEmpty() || sweep.isOneLine() || !varied.stream().allMatch(Axis::isOfFaults)) {
+      return List.of();
+    }
+    return points()
+        .filter(PointResult::hasTraffic)
+        .sorted(PointResult.BY_SEVERITY.thenComparing(PointResult::rank).reversed())
+        .toList();
+  }
+
   /** Returns the name of the line that a point belongs to. */
   public String lineName(PointResult point) {
     return sweep.grid().lineName(point.point().values());

@@ -9,6 +9,7 @@ import org.apiguardian.api.API;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Tag("system")
@@ -96,5 +97,45 @@ class ReplicaSweepTest {
     assertThat(sweep(storm, REPLICAS + "1,8"))
         .contains("missed: liveness", "with at least 8 replicas")
         .containsPattern("requests\\s+wait\\s+for\\s+the\\s+CPU\\s+of\\s+api-1");
+  }
+
+  @Test
+  void aPointWhoseFaultHitsNothingQualifiesTheAnswer() {
+    String summary = sweep(API, REPLICAS + "2,3", "faults[0].crash.target=api-1,api-3");
+    Path files = folder.resolve("api/sweep-replicas-target");
+    String answer = "at every value tried, but a fault never acted";
+    String idle = "crash api-3: nobody to hit (1 of 4 points)";
+
+    assertThat(summary)
+        .contains(
+            "1 seed · a fault never acted", "never acted   " + idle, "for every target " + answer)
+        .containsPattern("\n  api-3 +\\? 100 % +[\\d.]+ % +" + answer);
+    assertThat(files.resolve("sweep.md")).content().contains(idle);
+    assertThat(files.resolve("sweep.svg")).content().contains(answer);
+    JsonNode json = JsonMapper.shared().readTree(files.resolve("sweep.json"));
+    assertThat(json.at("/allCases/answer").asString()).isEqualTo(answer);
+    assertThat(json.at("/neverActed/0").asString()).isEqualTo(idle);
+    assertThat(sweep(API, REPLICAS + "2,3", "faults[0].crash.target=api-1,api-3"))
+        .contains("reused", idle);
+  }
+
+  @Test
+  void theSummarySaysWhatWasNotTriedAndWhatPercentilesCover() {
+    assertThat(sweep(API, REPLICAS + "1,6", ZONES))
+        .contains(
+            "nothing was tried between 1 and 6 replicas", "count failed operations as the slowest");
+    assertThat(sweep(API, REPLICAS + "1,2,6", ZONES))
+        .doesNotContain("nothing was tried", "never acted");
+  }
+
+  @Test
+  void theChartOfFaultsAloneNamesTheWorstByAvailability() {
+    sweep(API.replace("crash", "pause"), "faults[0].pause.target=api-2,api-1");
+
+    assertThat(folder.resolve("api/sweep-target/sweep.svg"))
+        .content()
+        .containsPattern("Worst case: api-1, [\\d.]+ % available; checks missed: availability")
+        .contains("limit 70 %")
+        .doesNotContain("p99");
   }
 }

@@ -11,12 +11,14 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.TreeReader;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Reads scenario files. */
 public final class ScenarioLoader {
@@ -30,7 +32,7 @@ public final class ScenarioLoader {
   }
 
   /**
-   * Creates a loader that reports how it interprets the data files of scenarios.
+   * Creates a loader that reports how it interprets data files, and overrides that seem misspelled.
    *
    * @param remarks receives each line once; a line begins with {@code note: } or {@code warning: }
    */
@@ -71,13 +73,18 @@ public final class ScenarioLoader {
   private Scenario read(
       String source, String text, String name, Path folder, List<String> overrides) {
     try {
-      Tree tree = overridden(tree(source, text), overrides);
+      List<SuspectedTypo> typos = new ArrayList<>();
+      Tree tree = overridden(tree(source, text), overrides, typos);
       DataFiles ofThis = files.fork();
       Scenario scenario =
           new ScenarioReader(protocols, folder)
               .read(new Value(tree, "", Optional.of(ofThis)), name);
       // Remarks are reported only after success, so that an error stays a single line.
-      ofThis.remarks().stream().filter(reported::add).forEach(remarks);
+      Stream.concat(
+              ofThis.remarks().stream(),
+              typos.stream().filter(typo -> typo.isName(scenario)).map(SuspectedTypo::warning))
+          .filter(reported::add)
+          .forEach(remarks);
       return scenario;
     } catch (InputException e) {
       throw new ScenarioException(e.line() + LookAlikes.hint(text, e.place()));
@@ -121,12 +128,14 @@ public final class ScenarioLoader {
     }
   }
 
-  private Tree overridden(Tree original, List<String> overrides) {
+  private Tree overridden(Tree original, List<String> overrides, List<SuspectedTypo> typos) {
     Tree tree = original;
     Optional<String> replaced = Optional.empty();
     for (String override : overrides) {
       Optional<String> before = ProtocolOverrideAdapter.protocol(tree, protocols);
+      Tree unchanged = tree;
       tree = override(override, tree, protocols);
+      SuspectedTypo.in(override, unchanged).ifPresent(typos::add);
       if (!before.equals(ProtocolOverrideAdapter.protocol(tree, protocols))) {
         replaced = before;
       }

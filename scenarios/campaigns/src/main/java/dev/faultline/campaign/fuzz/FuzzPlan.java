@@ -68,7 +68,7 @@ public record FuzzPlan(
     SequencedMap<String, String> text =
         CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);
     if (hasGaps) {
-      CampaignPlan.omitCounts(text);
+      CampaignPlan.omitCounts(text, scenario);
     }
     if (strategy != Search.RANDOM) {
       text.put("strategy", strategy + " may change the scenario of any drawn seed");

@@ -28,7 +28,7 @@ public final class CampaignPlan {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     SequencedMap<String, String> plan = new LinkedHashMap<>();
     if (UnmodifiedSeedSelector.applies(base)) {
-      plan.put(AS_WRITTEN, asWritten(first, count));
+      plan.put(AS_WRITTEN, asWritten(base, first, count));
     }
     List<String> kept = sections(pinned, true);
     if (!kept.isEmpty()) {
@@ -40,21 +40,22 @@ public final class CampaignPlan {
   }
 
   /** Removes from a description the counts that hold only for consecutive seeds. */
-  public static void omitCounts(SequencedMap<String, String> plan) {
+  public static void omitCounts(SequencedMap<String, String> plan, Scenario base) {
     plan.replace(
-        AS_WRITTEN,
-        "every "
-            + UnmodifiedSeedSelector.ONE_IN
-            + "th seed runs the scenario's own faults and workload");
+        AS_WRITTEN, "every " + UnmodifiedSeedSelector.ONE_IN + "th seed runs " + ownParts(base));
   }
 
-  private static String asWritten(long first, long count) {
+  private static String ownParts(Scenario base) {
+    return base.faults().isEmpty()
+        ? "the scenario's own workload, without faults"
+        : "the scenario's own faults and workload";
+  }
+
+  private static String asWritten(Scenario base, long first, long count) {
     long next = UnmodifiedSeedSelector.next(first);
     long left = count - (next - first);
     if (left <= 0) {
-      return "none of these seeds; seed "
-          + next
-          + " would run the scenario's own faults and workload";
+      return "none of these seeds; seed " + next + " would run " + ownParts(base);
     }
     long seeds = (left - 1) / UnmodifiedSeedSelector.ONE_IN + 1;
     return (seeds == 1
@@ -65,7 +66,8 @@ public final class CampaignPlan {
                 + "th from "
                 + next
                 + ", run")
-        + " the scenario's own faults and workload";
+        + " "
+        + ownParts(base);
   }
 
   private static List<String> sections(PinnedScenarioSections pinned, boolean kept) {

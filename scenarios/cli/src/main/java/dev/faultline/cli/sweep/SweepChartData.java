@@ -55,9 +55,16 @@ final class SweepChartData {
     this.report = report;
     this.result = report.result();
     this.sweep = result.sweep();
+    List<String> worst =
+        result.worstFaults().stream()
+            .map(result::lineName)
+            .distinct()
+            .limit(SweepCharts.MOST_LINES)
+            .toList();
     this.shown =
         result.ranking().stream()
             .filter(line -> !detailed(line).isEmpty())
+            .filter(line -> worst.isEmpty() || worst.contains(line.name()))
             .limit(SweepCharts.MOST_LINES)
             .toList();
     this.gates = commonGates();
@@ -105,7 +112,21 @@ final class SweepChartData {
         limits(),
         common(scenarios().map(SweepChartData::availabilityLimit)).flatMap(limit -> limit),
         gates,
-        report.answerForAllCases().map(this::cases));
+        report.answerForAllCases().map(this::cases),
+        result.worstFaults().stream().findFirst().map(this::describe));
+  }
+
+  private String describe(PointResult point) {
+    return result.lineName(point)
+        + sweep
+            .grid()
+            .along()
+            .map(axis -> ", " + sweep.grid().name(axis) + " " + point.point().values().getLast())
+            .orElse("")
+        + ", "
+        + Figures.percent(point.availability().middle())
+        + " available; checks "
+        + point.checks();
   }
 
   /**
@@ -248,8 +269,16 @@ final class SweepChartData {
     if (!result.isComplete()) {
       caption.add("unfinished: " + report.progress());
     }
+    long untested = result.points().filter(PointResult::holdsUntested).count();
+    if (untested > 0) {
+      caption.add("a fault never acted at " + Figures.count(untested, "point"));
+    }
     if (shown.size() < result.lines().size()) {
-      String best = "the best " + shown.size() + " of " + Figures.count(result.lines().size());
+      String best =
+          (result.worstFaults().isEmpty() ? "the best " : "the worst ")
+              + shown.size()
+              + " of "
+              + Figures.count(result.lines().size());
       caption.add(sweep.grid().hasFaultCases() ? "charts of lines show " + best : best);
     }
     common(result.points().flatMap(SweepChartData::servers).map(RunSummary.Servers::count))

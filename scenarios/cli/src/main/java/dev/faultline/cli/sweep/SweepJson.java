@@ -43,11 +43,12 @@ public final class SweepJson {
         .worstCases()
         .ifPresent(worst -> {
           json.writeObjectPropertyStart("allCases");
-          holding(worst);
+          holding(worst, result.holdingInAllCases().orElseThrow());
           json.writeEndObject();
         });
     JsonText.objects(json, "examples", result.examples(), this::example);
     JsonText.strings(json, "notes", report.notes());
+    JsonText.strings(json, "neverActed", report.idleFaults());
     JsonText.objects(json, "runs", result.rows().toList(), row -> table.write(row, json));
   }
 
@@ -58,10 +59,10 @@ public final class SweepJson {
           grid.across().get(i).path(), result.focus(line).point().values().get(i));
     }
     json.writeEndObject();
-    holding(line);
+    holding(line, grid.along().map(line::holding).orElseGet(result.focus(line)::checks));
   }
 
-  private void holding(Series line) {
+  private void holding(Series line, String answer) {
     json.writeBooleanProperty(
         "holdsEverywhere", line.points().stream().allMatch(PointResult::holds));
     if (grid.along().isPresent()) {
@@ -69,8 +70,7 @@ public final class SweepJson {
       json.writeBooleanProperty("monotone", line.isMonotone());
       json.writeStringProperty("holdsFrom", line.holdsFrom().orElse(null));
     }
-    json.writeStringProperty(
-        "answer", grid.along().map(line::holding).orElseGet(result.focus(line)::checks));
+    json.writeStringProperty("answer", answer);
   }
 
   private void example(SweepResult.Row row) {

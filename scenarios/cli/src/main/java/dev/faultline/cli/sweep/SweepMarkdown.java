@@ -26,13 +26,19 @@ final class SweepMarkdown {
     blocks.add("# " + text(result.sweep().name()));
     blocks.add(report.extent() + " · faultline " + text(report.version()));
     blocks.add(code(report.command()));
+    report.idleFaults().forEach(fault -> blocks.add("**Never acted:** " + text(fault) + "."));
     report
         .answerForAllCases()
         .ifPresent(answer -> blocks.add("All checks hold " + text(answer) + "."));
     SweepSummaryTable.cases(result)
         .ifPresent(cases ->
             blocks.addAll(
-                List.of(table(cases), SweepSummaryTable.MARK + ": not all checks hold.")));
+                List.of(
+                    table(cases),
+                    SweepSummaryTable.MARK
+                        + ": not all checks hold. "
+                        + SweepSummaryTable.UNTESTED
+                        + ": a fault never acted.")));
     if (!result.sweep().isOneLine()) {
       blocks.add(table(SweepSummaryTable.overview(result)));
     }

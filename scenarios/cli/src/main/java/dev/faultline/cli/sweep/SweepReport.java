@@ -9,7 +9,9 @@ import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepResult;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -21,6 +23,9 @@ import java.util.function.Function;
  */
 public record SweepReport(
     SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {
+
+  private static final int MAX_IDLE_FAULTS = 10;
+
   /** Returns the command for one run, which continues after a violation as in the sweep. */
   String replay(SweepResult.Row row) {
     return replayer.apply(new Sweep.Run(row.point(), row.run().seed()))
@@ -58,10 +63,27 @@ public record SweepReport(
                 .equals(List.of("target"))
             ? "target"
             : "fault";
-    return result
-        .worstCases()
-        .map(worst -> worst.holding(grid.along().orElseThrow()))
-        .map(holding -> "for every " + varied + " " + holding);
+    return result.holdingInAllCases().map(holding -> "for every " + varied + " " + holding);
+  }
+
+  /** Describes each fault that never acted at some point, and says at how many. */
+  List<String> idleFaults() {
+    Map<String, Integer> points = new LinkedHashMap<>();
+    result
+        .points()
+        .flatMap(
+            point -> point.idleFaults().stream().map(it -> it.label() + ": " + it.why()).distinct())
+        .forEach(fault -> points.merge(fault, 1, Integer::sum));
+    String all = Figures.count(result.sweep().points().size(), "point");
+    List<String> lines = new ArrayList<>();
+    points.entrySet().stream()
+        .limit(MAX_IDLE_FAULTS)
+        .forEach(each ->
+            lines.add(each.getKey() + " (" + Figures.count(each.getValue()) + " of " + all + ")"));
+    if (points.size() > MAX_IDLE_FAULTS) {
+      lines.add("and " + Figures.count(points.size() - MAX_IDLE_FAULTS) + " more");
+    }
+    return lines;
   }
 
   /** Returns the caveats that readers need to interpret the results. */
@@ -80,6 +102,13 @@ public record SweepReport(
             notes.add(
                 busy
                     + ". They count as failed; unless the system is saturated, set workload.open to unlimited"));
+    List<String> gaps = result.gapsBelowAnswers();
+    if (!gaps.isEmpty()) {
+      notes.add(
+          "nothing was tried between "
+              + String.join(", or between ", gaps)
+              + ", so fewer may be enough");
+    }
     return notes;
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.cli.sweep;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
 import java.util.List;
@@ -23,8 +24,18 @@ public final class SweepSummary {
   public static Rows of(SweepReport report, Ink ink, boolean failsOnMiss) {
     SweepResult result = report.result();
     Rows rows = new Rows(ink);
-    String title = ink.strong(result.sweep().name()) + "  " + report.extent();
+    String title =
+        ink.strong(result.sweep().name())
+            + "  "
+            + report.extent()
+            + (result.points().anyMatch(PointResult::holdsUntested)
+                ? " · " + ink.doubtful("a fault never acted")
+                : "");
     rows.line(0, verdict(result, ink, failsOnMiss) + "  " + title).gap();
+    List<String> idle = report.idleFaults();
+    if (!idle.isEmpty()) {
+      rows.row("never acted", idle).gap();
+    }
     Optional<SweepSummaryTable> cases = SweepSummaryTable.cases(result);
     cases.ifPresent(table -> table(table, rows, ink));
     SweepSummaryTable overview = SweepSummaryTable.overview(result);
@@ -33,6 +44,14 @@ public final class SweepSummary {
     SweepSummaryTable.faultImpact(result).ifPresent(impact -> table(impact, rows, ink));
     if (cases.isPresent() && result.points().anyMatch(point -> point.standing() != Standing.HOLD)) {
       rows.row(SweepSummaryTable.MARK, "not all checks hold");
+    }
+    if (cases.isPresent() && result.points().anyMatch(PointResult::holdsUntested)) {
+      rows.row(SweepSummaryTable.UNTESTED, "the checks hold, but a fault never acted");
+    }
+    if (result.rows().anyMatch(row -> row.run().succeeded() < row.run().due())) {
+      rows.row(
+          "percentiles",
+          "count failed operations as the slowest; those of run cover successes only");
     }
     if (overview.rows().stream().anyMatch(row -> row.contains(SweepSummaryTable.FAILED))) {
       rows.row(SweepSummaryTable.FAILED, "too few operations succeeded to reach this percentile");

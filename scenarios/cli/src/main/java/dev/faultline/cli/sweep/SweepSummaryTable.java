@@ -33,6 +33,9 @@ record SweepSummaryTable(List<List<String>> rows) {
   /** Marks a point at which not all checks hold. */
   static final String MARK = "!";
 
+  /** Marks a point at which the checks hold, but a fault never acted. */
+  static final String UNTESTED = "?";
+
   private static final List<String> MEASURES =
       List.of("p50", "p99", "p99.9", "available", "outages");
   private static final String NONE = "-";
@@ -76,6 +79,7 @@ record SweepSummaryTable(List<List<String>> rows) {
 
   private static String cell(PointResult point) {
     return (point.standing() == Standing.HOLD ? "" : MARK + " ")
+        + (point.holdsUntested() ? UNTESTED + " " : "")
         + (point.hasTraffic() ? Figures.percent(point.availability().middle()) : NONE);
   }
 

@@ -187,14 +187,14 @@ public final class Summary {
   /**
    * Returns "successes only" for the latency row if the run has a latency gate and unanswered
    * operations. The gate counts those too, so its figure can be far above the row's. A system of
-   * services gets the remark whenever it lost so many operations that they would be its p99.
+   * services gets the remark whenever it lost operations, which a sweep counts in its percentiles.
    */
   private String ofSuccesses() {
     boolean hasGate =
         run.scenario().thresholds().stream()
             .anyMatch(check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold);
     boolean hidesLosses =
-        result.readings().callGraph().isPresent() && result.availability().share() < 0.99;
+        result.readings().callGraph().isPresent() && result.availability().share() < 1;
     return hidesLosses || (hasGate && result.traffic().measured().unanswered().count() > 0)
         ? " · successes only"
         : "";

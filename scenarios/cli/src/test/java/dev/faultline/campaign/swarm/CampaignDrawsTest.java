@@ -70,6 +70,16 @@ class CampaignDrawsTest {
   }
 
   @Test
+  void thePlanMentionsOwnFaultsOnlyIfThereAreAny() {
+    Scenario faultless = load(PAUSES).edited(draft -> draft.faults = List.of());
+
+    assertThat(CampaignPlan.of(load(PAUSES), PROTOCOLS, 1, 1).get("as written"))
+        .endsWith("own faults and workload");
+    assertThat(CampaignPlan.of(faultless, PROTOCOLS, 1, 1).get("as written"))
+        .endsWith("own workload, without faults");
+  }
+
+  @Test
   void thePlanSaysWhatIsKeptDrawnAndNotJudged() {
     Map<String, String> plan = CampaignPlan.of(load(PAUSES), PROTOCOLS, 1, 101);
     assertThat(plan.get("as written")).startsWith("3 seeds, every 50th from 1, run");

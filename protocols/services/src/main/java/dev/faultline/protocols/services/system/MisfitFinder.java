@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.system;
 
+import dev.faultline.callgraph.PodNames;
 import dev.faultline.fault.Effect;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.services.config.ClusterSpec;
@@ -24,6 +25,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Finds the settings that do not suit the hosts, the network or the faults of a run. */
 record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
@@ -44,6 +47,8 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
         misfits.add(new Misfit(path(service), "a failure domain has this name too", true));
       }
       addMinutesOfCpu(service, misfits);
+      addReplicasOutsideAutoscaler(service, misfits);
+      addMissingPods(service, misfits);
       if (isRolledOutNeverReady(service) && service.spec().pod().readinessProbe().isEmpty()) {
         misfits.add(
             new Misfit(
@@ -186,6 +191,66 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
                     false));
           }
         });
+  }
+
+  private static void addReplicasOutsideAutoscaler(ServicePlan service, List<Misfit> misfits) {
+    int replicas = service.spec().replicas();
+    service
+        .spec()
+        .autoscaler()
+        .filter(scaler ->
+            replicas > 0 && (replicas < scaler.lowestReplicas() || replicas > scaler.maxReplicas()))
+        .ifPresent(scaler ->
+            misfits.add(
+                new Misfit(
+                    path(service) + ".replicas",
+                    replicas
+                        + " is only the starting count; the autoscaler then keeps "
+                        + scaler.lowestReplicas()
+                        + " to "
+                        + scaler.maxReplicas()
+                        + " pods",
+                    false)));
+  }
+
+  private void addMissingPods(ServicePlan service, List<Misfit> misfits) {
+    int replicas = service.spec().replicas();
+    if (service.spec().autoscaler().isPresent()
+        || InactiveSettingsFinder.effects(run)
+            .anyMatch(effect -> mayReplacePods(effect, service))) {
+      return;
+    }
+    InactiveSettingsFinder.effects(run)
+        .flatMap(effect -> effect.named().stream())
+        .distinct()
+        .filter(node -> PodNames.serviceOf(node.toString()).equals(Optional.of(service.name())))
+        .filter(pod ->
+            IntStream.rangeClosed(1, replicas)
+                .noneMatch(number -> PodNames.of(service.id(), number).equals(pod)))
+        .forEach(pod ->
+            misfits.add(
+                new Misfit(
+                    path(service) + ".replicas",
+                    "a fault names "
+                        + pod
+                        + ", but the service has "
+                        + (replicas == 1 ? "1 pod" : replicas + " pods")
+                        + " and nothing creates another",
+                    false)));
+  }
+
+  /** A fault on pods only restarts their containers, whereas one on hosts can get them evicted. */
+  private boolean mayReplacePods(Effect effect, ServicePlan service) {
+    if (effect instanceof Effect.Rollout rollout) {
+      return rollout.service().equals(service.id());
+    }
+    return effect.named().isEmpty() || !effect.named().stream().allMatch(this::isServiceOrPod);
+  }
+
+  private boolean isServiceOrPod(NodeId node) {
+    Set<String> services = plan.config().services().keySet();
+    return services.contains(node.toString())
+        || PodNames.serviceOf(node.toString()).filter(services::contains).isPresent();
   }
 
   private boolean isRolledOutNeverReady(ServicePlan service) {
