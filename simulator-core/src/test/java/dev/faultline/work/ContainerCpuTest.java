@@ -124,6 +124,17 @@ class ContainerCpuTest {
     assertThat(finishAll()).containsExactly(15L);
   }
 
+  @Test
+  void theUsageIncludesAJobThatIsStillRunning() {
+    ContainerCpu cpu = container(new HostCpu(1), 1, NO_LIMIT, 8);
+    List<Long> readings = new ArrayList<>();
+    submit(cpu, 100);
+    engine.schedule(40 * MILLI, event -> readings.add(cpu.usedNanos()));
+    finishAll();
+
+    assertThat(readings).containsExactly(40 * MILLI);
+  }
+
   private void change(ContainerCpu cpu, boolean paused, double factor) {
     isPaused = paused;
     slowness = factor;

@@ -199,4 +199,30 @@ class AlertRulesTest {
     // The first of twenty scrapes in a minute fails, and not only the nineteenth.
     assertThat(run.timeOf(AlertFired.class)).isBetween(11.0, 30.0);
   }
+
+  @Test
+  void eachLatencyAlertHasItsOwnBound() {
+    ObservedRun run =
+        ObservedRun.of(
+            MONITORED,
+            "duration=30s",
+            ".api.endpoints={ get: { wait: 50ms } }",
+            alert("metric: slow-ratio, slowerThan: 10ms, window: 10s"),
+            "system.config.monitoring.alerts.Lax={ metric: slow-ratio, slowerThan: 500ms, window: 10s }");
+
+    assertThat(run.facts(AlertFired.class)).map(AlertFired::alert).containsExactly("Test");
+  }
+
+  @Test
+  void aTargetThatAnswersAfterTheScrapeTimeoutStaysDown() {
+    ObservedRun run =
+        ObservedRun.of(
+            MONITORED,
+            "duration=60s",
+            alert("metric: targets-down, service: api, above: 90%, for: 15s"),
+            "system.config.monitoring.scrape_timeout=1s",
+            "faults=[{ at: 10s, network: { from: api, to: monitoring, latency: 2s } }]");
+
+    assertThat(run.timeOf(AlertFired.class)).isBetween(10.0 + 15, 10.0 + 5 + 1 + 15 + 1);
+  }
 }

@@ -74,6 +74,15 @@ class AutoscalerOutcomesTest {
     assertThat(desiredAt(run, 150)).isEqualTo(12);
   }
 
+  @Test
+  void itDoesNotScaleOnSamplesThatAreNoLongerRenewed() {
+    String idle = ".api.autoscaler={ maxReplicas: 4, busyThreads: 1.5 }";
+    String cut = "faults=[{ at: 60s, partition: [[api], [kube-controller-manager]] }]";
+
+    assertThat(desiredAt(ObservedRun.of(SLOW_DEPENDENCY, idle, "faults=[]"), 420)).isOne();
+    assertThat(desiredAt(ObservedRun.of(SLOW_DEPENDENCY, idle, cut), 420)).isEqualTo(4);
+  }
+
   private static int desiredAt(ObservedRun run, int seconds) {
     return run.service("api").replicas().stream()
         .filter(change -> change.time() <= seconds * 1e9)

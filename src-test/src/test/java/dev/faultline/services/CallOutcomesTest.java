@@ -187,4 +187,137 @@ class CallOutcomesTest {
         .filter(outage -> outage.from() > seconds * 1e9 && outage.to() < 100e9)
         .count();
   }
+
+  @Test
+  void aDrainingProcessRefusesNewConnectionsWhileItClosesOldOnes() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".api.endpoints.get.calls=[last, middle]",
+            ".api.edges={ last: { keepAlive: true } }",
+            "system.config.cluster={ endpointPropagation: 500ms }",
+            ".last.strategy={ type: Recreate }",
+            "duration=10800ms",
+            "faults=[{ at: 10s, rollout: { target: last } }]");
+
+    assertThat(run.edge("middle", "last").failed())
+        .as("while the old pod is an endpoint")
+        .isGreaterThanOrEqualTo(3);
+  }
+
+  @Test
+  void aNewProcessIgnoresTheResponsesToItsPredecessor() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "duration=6s",
+            ".middle.endpoints.get.wait=3s",
+            "faults=[{ at: 2s, for: 0s, kill: { target: api } }]");
+
+    assertThat(run.edge("api", "middle").p50()).isGreaterThanOrEqualTo(2_900_000_000L);
+  }
+
+  @Test
+  void aKeptConnectionOutlastsTheLastEndpoint() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".middle.endpoints={ get: {}, health: { calls: [last] } }",
+            ".middle.readinessProbe={ endpoint: health, periodSeconds: 1 }",
+            ".api.endpoints.get.calls=[middle/get]",
+            ".api.edges={ middle: { keepAlive: true } }",
+            "faults=[{ at: 5s, errors: { target: last } }]");
+
+    assertThat(run.service("middle").minReady()).isZero();
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void anExpiredRequestCallsNoFallback() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "system.config.ingress.edges={ api: { timeout: 100ms, propagateDeadline: true } }",
+            ".middle.endpoints.get={ wait: 200ms }",
+            ".api.endpoints.get.calls=[{ call: middle, fallback: last }]");
+
+    assertThat(run.edge("api", "middle").failed()).isPositive();
+    assertThat(run.edge("api", "last").calls()).isZero();
+  }
+
+  @Test
+  void aRequestThatExpiresInTheQueueUsesNoCpu() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".last={ threads: 1, endpoints: { get: { cpu: 50ms } } }",
+            ".middle.edges={ last: { timeout: 300ms, propagateDeadline: true } }",
+            "faults=[{ at: 5s, for: 5s, slow: { target: last, factor: 1000x } }]");
+
+    // Working off the 50 expired requests would take until 15s.
+    assertThat(run.failures().getLast()).isBetween(9.5, 10.5);
+  }
+
+  @Test
+  void anIngressThatMissedAChangeOfTheEndpointsAsksAgain() {
+    // The second change arrives before the periodic renewal of the watch at 10s.
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".api.replicas=3",
+            "system.config.cluster={ endpointPropagation: 100ms }",
+            "faults=[{ at: 5500ms, for: 2s, partition: [[clients], [kube-apiserver]] }, { at: 6s, kill: { target: api-1 } }, { at: 8s, kill: { target: api-2 } }]");
+
+    assertThat(run.failures()).isNotEmpty().allMatch(time -> time < 8.5);
+  }
+
+  @Test
+  void aRestartedHostRoutesToTheCurrentEndpointsAtOnce() {
+    // The first pod of middle is long gone. The ingress sees the reboot only from 26s.
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "duration=40s",
+            "system.nodes=1",
+            "system.config.cluster={ endpointPropagation: 5s }",
+            ".middle.preStop=6s",
+            "faults=[{ at: 1s, rollout: { target: middle } }, { at: 20s, for: 1s, crash: { target: h1 } }]");
+
+    assertThat(run.failures()).isNotEmpty().noneMatch(time -> time > 23 && time < 25);
+  }
+
+  @Test
+  void theIngressDividesTheRequestsByTheSharesOfItsRoutes() {
+    ObservedRun run = ObservedRun.of(CHAIN, "system.config.ingress.routes={ api: 10%, last: 90% }");
+
+    assertThat((double) run.service("api").calls().calls())
+        .isCloseTo(20, within(ObservedRun.binomialMargin(200, 0.1)));
+  }
+
+  @Test
+  void eachEdgeOfACallerHasItsOwnTimeout() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".last.endpoints={ get: { wait: 100ms } }",
+            ".api.endpoints.get.calls=[last, middle]",
+            ".api.edges={ middle: { timeout: 50ms } }");
+
+    assertThat(run.edge("api", "last").failed()).isZero();
+    assertThat(run.edge("api", "middle").failed()).isCloseTo(200, within(2L));
+  }
+
+  @Test
+  void aCallCountsAtTheTimeOfItsStart() {
+    // The calls of the warm-up time out after it.
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "measure.from=10s",
+            ".api.edges={ middle: { timeout: 3s } }",
+            "faults=[{ at: 8s, for: 1s, partition: [[api], [middle]] }]");
+
+    assertThat(run.edge("api", "middle").failedPerWindow()).anyMatch(failed -> failed > 0);
+    assertThat(run.edge("api", "middle").failed()).isZero();
+  }
 }

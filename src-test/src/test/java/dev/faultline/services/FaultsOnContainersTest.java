@@ -159,4 +159,39 @@ class FaultsOnContainersTest {
     // Both pods are on h1 by then, so the second pause stops every request.
     assertThat(run.failures()).filteredOn(time -> time > 39).hasSizeGreaterThan(75);
   }
+
+  @Test
+  void aSlowdownOfAHostSparesThePodsThatAreCreatedAfterItsEnd() {
+    CallStats calls =
+        ObservedRun.of(
+                SYSTEM,
+                "system.nodes=1",
+                ".db.endpoints={ get: { cpu: 10ms } }",
+                "faults=[{ at: 1s, for: 1s, slow: { target: h1, factor: 5x } }, { at: 5s, rollout: { target: db } }]")
+            .edge("api", "db");
+
+    assertThat(calls.p50() / 1e6).isBetween(10.0, 15.0);
+  }
+
+  @Test
+  void aOneWayCutToAServiceAlsoStopsThePodsOnItsOwnHost() {
+    CallStats calls =
+        ObservedRun.of(
+                SYSTEM, "faults=[{ at: 0s, partition: { oneWay: { from: [h1, h2], to: db } } }]")
+            .edge("api", "db");
+
+    assertThat(calls.calls()).isPositive();
+    assertThat(calls.succeeded()).isZero();
+  }
+
+  @Test
+  void restartsInTheWarmUpAreNotCounted() {
+    ObservedRun run =
+        ObservedRun.of(
+            SYSTEM,
+            "measure.from=10s",
+            "faults=[{ at: 5s, for: 0s, kill: { target: api-1 } }, { at: 15s, for: 0s, kill: { target: api-2 } }]");
+
+    assertThat(run.service("api").restarts()).isOne();
+  }
 }

@@ -261,4 +261,27 @@ class KubeletRulesTest {
         .mapToObj(i -> Math.round(times.get(i) - times.get(i - 1)) - less)
         .toList();
   }
+
+  @Test
+  void aProcessExitsIfItsCallAtStartFails() {
+    ObservedRun run =
+        ObservedRun.of(
+            POD,
+            ROLLOUT,
+            "system.config.ingress={ routes: { api/get: 100% } }",
+            ".api={ onStart: load, endpoints: { get: {}, load: { errors: 100% } } }");
+
+    assertThat(run.facts(ContainerRestarted.class)).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void thePolicyAlwaysDoesNotDownloadAnImageThatTheHostHas() {
+    ObservedRun run =
+        ObservedRun.of(
+            POD,
+            ".api.imagePullPolicy=Always",
+            "faults=[{ at: 10s, for: 0s, kill: { target: api-1 } }]");
+
+    assertThat(run.timeOf(ContainerRestarted.class)).isCloseTo(10, within(DELAYS));
+  }
 }

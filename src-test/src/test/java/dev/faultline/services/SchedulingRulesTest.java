@@ -52,6 +52,7 @@ class SchedulingRulesTest {
       strings = {
         ".api.resources={ requests: { cpu: 4 } }",
         ".api.resources={ requests: { memory: 16Gi } }",
+        ".api.resources={ limits: { memory: 16Gi } }",
         "system.config.cluster={ maxPods: 1 }",
         ".api.podAntiAffinity=kubernetes.io/hostname"
       })

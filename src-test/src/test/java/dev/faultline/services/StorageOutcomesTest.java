@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.protocols.services.ServicesFact.PrimaryPromoted;
+import dev.faultline.protocols.services.ServicesFact.ProbeFailed;
 import org.junit.jupiter.api.Test;
 
 /** Databases and caches. */
@@ -144,5 +145,49 @@ class StorageOutcomesTest {
     // Each of 50 requests during the fill misses, and the last renews the TTL 0.5s later.
     assertThat((double) stampede.edge("cache", "db").calls())
         .isCloseTo(30 / 3.0 * 50, within(50 + 4 * Math.sqrt(500)));
+  }
+
+  @Test
+  void steadyTrafficLetsTheSurplusConnectionsOfABurstExpire() {
+    // The slow queries fill all four connections of the first pod, which needs only one afterwards.
+    ObservedRun run =
+        ObservedRun.of(
+            DATABASE,
+            "workload.arrivals=constant",
+            ".api.replicas=1",
+            ".api.edges.db.connections=4",
+            ".api.preStop=5s",
+            ".db.database={ maxConnections: 4, idleTimeout: 2s }",
+            "faults=[{ at: 5s, for: 1s, slow: { target: db, factor: 200x } }, { at: 20s, rollout: { target: api } }]");
+
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void aProbeIsNotAnsweredFromTheCache() {
+    ObservedRun run =
+        ObservedRun.of(
+            CACHE,
+            ".cache.cache={ hitRate: 100% }",
+            ".cache.readinessProbe={ endpoint: get, periodSeconds: 1 }",
+            "faults=[{ at: 10s, errors: { target: db } }]");
+
+    assertThat(run.timeOf(ProbeFailed.class)).isBetween(12.0, 13.1);
+  }
+
+  @Test
+  void theRequestsThatWaitForAFillFailWithIt() {
+    ObservedRun run =
+        ObservedRun.of(
+            CACHE,
+            "duration=10s",
+            "workload.arrivals=constant",
+            ".cache.cache={ hitRate: 100%, ttl: 1s, coalescing: true }",
+            ".db.endpoints.query={ cpu: 500ms, errors: 100% }");
+
+    assertThat(run.edge("cache", "db").calls()).isBetween(15L, 20L);
+    assertThat(run.service("cache").calls().succeeded())
+        .as("the hits until the initial entry expires")
+        .isLessThanOrEqualTo(100);
   }
 }
