@@ -24,8 +24,12 @@ public sealed interface Telemetry extends SilentFact {
    */
   record ReplicasChanged(int service, int desired, int ready) implements Telemetry {}
 
-  /** A container of a service has been started again. */
-  record Restarted(int service) implements Telemetry {}
+  /**
+   * A container of a service has been started again.
+   *
+   * @param failedProbe the kind of probe that ordered the restart, such as {@code liveness}
+   */
+  record Restarted(int service, Optional<String> failedProbe) implements Telemetry {}
 
   /** The orchestrator has done something that belongs in the {@link ClusterLog}. */
   record Logged(ClusterEvent.Kind kind, String text) implements Telemetry {}

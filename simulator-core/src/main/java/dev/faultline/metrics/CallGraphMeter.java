@@ -62,11 +62,12 @@ public final class CallGraphMeter {
         }
       }
       case Telemetry.SpanEnded span -> traces.ended(span, now);
-      case Telemetry.Restarted(int service) -> {
+      case Telemetry.Restarted(int service, Optional<String> failedProbe) -> {
+        String cause = failedProbe.map(kind -> " after a failed " + kind + " probe").orElse("");
         restarts[service] += period.contains(now) ? 1 : 0;
         cluster.add(
             ClusterEvent.Kind.RESTART,
-            "a container of " + graph.services().get(service) + " restarts",
+            "a container of " + graph.services().get(service) + " restarts" + cause,
             now);
       }
       case Telemetry.Logged logged -> cluster.add(logged.kind(), logged.text(), now);

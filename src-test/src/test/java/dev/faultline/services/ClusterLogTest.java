@@ -85,7 +85,11 @@ class ClusterLogTest {
 
   @Test
   void aStuckRolloutNamesThePodsThatAreNotReady() {
-    assertThat(summary("--set=faults=[{ at: 5s, rollout: { target: api, neverReady: true } }]"))
+    assertThat(
+            summary(
+                "--set=faults=[{ at: 5s, rollout: { target: api, neverReady: true } }]",
+                API + "progressDeadlineSeconds=30"))
+        .contains("api stalls")
         .contains(
             "the rollout of api did not complete: 0 of 4 replicas are updated and ready; not ready: api-5, api-6");
   }
@@ -119,7 +123,8 @@ class ClusterLogTest {
     };
     assertThat(summary(cascade))
         .contains("cover only 0–4 s, not the recovery phase")
-        .containsPattern("a container of api restarts.*, \\d+ times until");
+        .containsPattern(
+            "a container of api restarts after a failed liveness probe, \\d+ times until");
     assertThat(output("explain", cascade))
         .contains("Containers kept restarting")
         .doesNotContain("backlog");

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services.control;
 
+import dev.faultline.callgraph.ClusterEvent;
+import dev.faultline.callgraph.Telemetry;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.DeploymentStatus;
@@ -211,5 +213,7 @@ final class DeploymentController {
     loop.context()
         .report(
             new ServicesFact.RolloutStalled(deployment.name(), deployment.template().revision()));
+    String text = deployment.name() + " stalls: its rollout exceeds progressDeadlineSeconds";
+    loop.context().report(new Telemetry.Logged(ClusterEvent.Kind.ROLLOUT, text));
   }
 }

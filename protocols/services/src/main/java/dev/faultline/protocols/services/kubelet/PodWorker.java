@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -53,6 +54,7 @@ final class PodWorker {
   private boolean isStopping;
   private boolean isTerminating;
   private int restarts;
+  private Optional<String> failedProbe = Optional.empty();
   private long startedNanos;
   private long cpuReadNanos;
   private boolean ranSinceCpuRead;
@@ -101,7 +103,8 @@ final class PodWorker {
     if (hasRun && !isWarm) {
       restarts++;
       context.report(new ServicesFact.ContainerRestarted(pod.name(), restarts));
-      context.report(new Telemetry.Restarted(service.index()));
+      context.report(new Telemetry.Restarted(service.index(), failedProbe));
+      failedProbe = Optional.empty();
     }
     Application.Environment environment =
         new Application.Environment(
@@ -150,6 +153,7 @@ final class PodWorker {
     if (kind == ProbeKind.READINESS) {
       isReady = isHealthy;
     } else if (!isHealthy) {
+      failedProbe = Optional.of(kind.name().toLowerCase(Locale.ROOT));
       stopContainer();
     } else if (kind == ProbeKind.STARTUP) {
       started();
