@@ -286,7 +286,8 @@ final class ImpactAnalysis {
     long lastEnd = 0;
     for (Dip dip : own) {
       long since = fault.from();
-      if (dip.from() >= fault.spent()) {
+      // The rollback of a rollout only begins when the fault ends.
+      if (dip.from() >= fault.spent() && !fault.kind().equals("rollout")) {
         long change = changeUpTo(dip.from());
         boolean standsAlone = dip.lost() == 0 && dip.from() - Math.max(change, lastEnd) >= NEAR;
         since = standsAlone ? dip.from() : change;

@@ -126,4 +126,25 @@ class RolloutOutcomesTest {
     assertThat(ObservedRun.of(ROLLOUT, budget, ".api.strategy={}").service("api").minReady())
         .isEqualTo(3);
   }
+
+  @Test
+  void theTimeToRecoverFromABadVersionIncludesItsRollback() {
+    ObservedRun run =
+        ObservedRun.of(
+"""
+duration: 150s
+workload: { clients: 1, rate: 10/s }
+system:
+  protocol: services
+  config:
+    services:
+      api: { replicas: 4, startupTime: 8s, readinessProbe: { periodSeconds: 1 }, preStop: 3s }
+faults:
+  - { at: 10s, for: 60s, rollout: { target: api, errors: 30% } }
+""");
+
+    assertThat(run.failures().getLast()).isGreaterThan(75);
+    assertThat(run.result().impacts().getFirst().recover().nanos() / 1e9)
+        .isCloseTo(run.failures().getLast() - 10, within(1.5));
+  }
 }

@@ -36,12 +36,13 @@ class ImportedValuesTest {
   }
 
   @Test
-  void onlyTheTolerationOfUnreachableHostsDelaysAnEviction() throws IOException {
+  void onlyTheFirstTolerationOfUnreachableHostsDelaysAnEviction() throws IOException {
     String pod =
         "containers: ["
             + CONTAINER
             + "], tolerations: ["
             + "{ key: node.kubernetes.io/unreachable, tolerationSeconds: 20 }, "
+            + "{ key: node.kubernetes.io/unreachable, tolerationSeconds: 90 }, "
             + "{ key: node.kubernetes.io/not-ready, tolerationSeconds: 90 }]";
 
     assertThat(fromManifests(deployment(1, pod)))

@@ -34,19 +34,18 @@ final class ManifestFiles {
 
   private final Map<String, Manifest> objects = new LinkedHashMap<>();
   private final List<String> ignored;
-  private final List<String> warnings;
+
   private int remainingBytes = MAX_MEBIBYTES << 20;
 
-  private ManifestFiles(List<String> ignored, List<String> warnings) {
+  private ManifestFiles(List<String> ignored) {
     this.ignored = ignored;
-    this.warnings = warnings;
   }
 
   /** Reads the sources, and adds the documents that are not objects to {@code ignored}. */
   static List<Manifest> read(
       List<String> sources, InputStream in, List<String> ignored, List<String> warnings)
       throws IOException {
-    ManifestFiles files = new ManifestFiles(ignored, warnings);
+    ManifestFiles files = new ManifestFiles(ignored);
     for (String source : sources) {
       if (source.equals("-")) {
         files.parse("standard input", in);

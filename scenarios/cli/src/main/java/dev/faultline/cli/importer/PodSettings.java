@@ -74,10 +74,18 @@ final class PodSettings {
     spread(pod.get("topologySpreadConstraints"));
     antiAffinity(
         pod.get("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"));
-    for (Field toleration : pod.get("tolerations").items()) {
+    tolerations(pod.get("tolerations").items());
+  }
+
+  /** As in Kubernetes, the first toleration that matches the taint applies. */
+  private void tolerations(List<Field> tolerations) {
+    boolean hasMatched = false;
+    for (Field toleration : tolerations) {
       Optional<Integer> seconds = toleration.get("tolerationSeconds").integer();
-      if (toleration.get("key").text().equals("node.kubernetes.io/unreachable")
-          && seconds.isPresent()) {
+      boolean isFirstMatch =
+          !hasMatched && toleration.get("key").text().equals("node.kubernetes.io/unreachable");
+      hasMatched |= isFirstMatch;
+      if (isFirstMatch && seconds.isPresent()) {
         service.set("tolerationSeconds", seconds.get());
         toleration.use();
       } else {

@@ -58,7 +58,8 @@ record PlanValidator(ServicesConfig config, Declarations declared) {
   }
 
   private void requireDistinctFromPods(String name) {
-    Optional<String> owner = PodNames.serviceOf(name).filter(config.services()::containsKey);
+    Optional<String> owner =
+        PodNames.serviceOf(name).filter(service -> config.services().containsKey(service));
     if (owner.isPresent()) {
       throw new IllegalArgumentException(
           "services." + name + ": a pod of " + owner.get() + " has this name; choose another");
