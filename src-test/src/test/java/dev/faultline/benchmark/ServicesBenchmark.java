@@ -39,25 +39,28 @@ public final class ServicesBenchmark {
     Meter.printRatio("one service / 100 servers", nanos[1], nanos[0]);
     Meter.printRatio("50 services / 1 000 servers", nanos[3], nanos[2]);
     Meter.printRatio("50 services / 100 servers", nanos[3], nanos[0]);
-    double megabytes = liveMegabytes(graph);
-    Meter.print("live heap, 50 services", megabytes, "MB");
-
-    printGrowth("500 services", graph(500, 20), graph, megabytes);
-    printGrowth("200 replicas", graph(50, 200), graph, megabytes);
+    Cost base = cost(graph);
+    Meter.print("live heap, 50 services", base.megabytes(), "MB");
+    printGrowth("500 services", cost(graph(500, 20)), base);
+    printGrowth("200 replicas", cost(graph(50, 200)), base);
   }
 
-  private static void printGrowth(String what, Scenario large, Scenario base, double megabytes) {
-    double[][] nanos = Meter.interleaved(0, 1, calls(base), calls(large));
-    Meter.print("time, " + what, 10 * nanos[1][0] / nanos[0][0], "times");
-    Meter.print("live heap, " + what, liveMegabytes(large) / megabytes, "times");
+  private record Cost(long cpuNanos, double megabytes) {}
+
+  private static void printGrowth(String what, Cost large, Cost base) {
+    Meter.print("time, " + what, (double) large.cpuNanos() / (double) base.cpuNanos(), "times");
+    Meter.print("live heap, " + what, large.megabytes() / base.megabytes(), "times");
   }
 
-  private static double liveMegabytes(Scenario scenario) {
+  /** Measures the fault phase, and the heap that the run holds at its end. */
+  private static Cost cost(Scenario scenario) {
+    double megabytesBefore = Meter.liveMegabytes();
+    long start = Meter.cpuNanos();
     Simulation simulation = RaftBenchmark.simulation(scenario.prepare(PROTOCOLS));
     simulation.runUntil(scenario.duration());
-    double megabytes = Meter.liveMegabytes();
+    Cost cost = new Cost(Meter.cpuNanos() - start, Meter.liveMegabytes() - megabytesBefore);
     Reference.reachabilityFence(simulation);
-    return megabytes;
+    return cost;
   }
 
   private static LongSupplier requests(int servers) {
