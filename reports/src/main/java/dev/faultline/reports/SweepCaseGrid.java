@@ -28,7 +28,7 @@ record SweepCaseGrid(SweepView view, Along along, Cases cases) {
             : "Availability is the mean of " + Units.count(view.seeds(), "seed") + ".";
     return new SweepLayout(
         view,
-        "All checks hold " + cases.answer(),
+        "Where all checks hold " + cases.answer(),
         "Availability and p99 latency of all operations. Orange: not all checks hold. "
             + seeds
             + omitted,

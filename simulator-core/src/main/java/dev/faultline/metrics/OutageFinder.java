@@ -43,25 +43,16 @@ final class OutageFinder {
     private long lastEnd;
 
     private int lostOrSlow;
-    private boolean hasLoss;
 
     /** The scheduled time of the successful operation that ends the gap. */
     private long endedByDue;
 
-    void add(long due, long end, boolean isLostOrSlow, boolean isLost) {
+    void add(long due, long end, boolean isLostOrSlow) {
       if (due >= newestServed && due < to && end > from) {
         firstDue = Math.min(firstDue, due);
         lastEnd = Math.max(lastEnd, end);
         lostOrSlow += isLostOrSlow ? 1 : 0;
-        hasLoss |= isLost;
       }
-    }
-
-    /**
-     * Returns whether nothing was lost in the gap, and latency exceeded its length before it began.
-     */
-    boolean isWithinSteadyDelay(long length) {
-      return !hasLoss && to != Long.MAX_VALUE && from - newestServed >= length;
     }
 
     long outageEnd(long threshold) {
@@ -91,11 +82,11 @@ final class OutageFinder {
         if (due >= gap.to) {
           break;
         }
-        gap.add(due, end, isLostOrSlow, entry.isLost());
+        gap.add(due, end, isLostOrSlow);
       }
     }
     if (!entry.succeeded()) {
-      open.add(due, end, true, true);
+      open.add(due, end, true);
     } else {
       long newestServed = Math.max(open.newestServed, due);
       if (end - Math.max(open.from, from) >= shortest) {
@@ -113,7 +104,6 @@ final class OutageFinder {
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
       open.lostOrSlow = 0;
-      open.hasLoss = false;
     }
     return gaps.size() > before;
   }
@@ -155,7 +145,7 @@ final class OutageFinder {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);
       long end = Math.min(gap.outageEnd(threshold), until);
       boolean isTail =
-          (gap.lostOrSlow <= MAX_TAIL_OPERATIONS || gap.isWithinSteadyDelay(end - start))
+          gap.lostOrSlow <= MAX_TAIL_OPERATIONS
               && end - start < Disruptions.hang(threshold)
               && mayBeTail.test(gap.from, new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {

@@ -1,5 +1,6 @@
 package dev.faultline.simulation;
 
+import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
@@ -22,6 +23,7 @@ import dev.faultline.metrics.Traffic;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apiguardian.api.API;
 
 /**
@@ -235,6 +237,17 @@ public record RunResult(
   /** Computes the {@link #impacts}, and the drops in goodput that no fault explains. */
   public ImpactReport impactReport() {
     return ImpactReport.of(ending());
+  }
+
+  /** Returns the pods that were on the hosts which a fault stopped, paused, slowed or drained. */
+  public List<ClusterLog.Binding> podsHit(FaultSpan fault) {
+    boolean actsOnHosts =
+        fault.takesNodesDown() || Set.of("pause", "slow", "drain").contains(fault.kind());
+    return readings()
+        .callGraph()
+        .filter(figures -> actsOnHosts && fault.skipped().isEmpty())
+        .map(figures -> figures.cluster().podsOn(fault.nodes(), fault.from()))
+        .orElse(List.of());
   }
 
   /** Matches the pages with the faults; empty if the system has no monitoring. */

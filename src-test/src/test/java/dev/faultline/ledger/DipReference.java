@@ -79,12 +79,9 @@ final class DipReference {
               .filter(at -> at <= to && at < reference.duration)
               .max()
               .orElse(0);
-      boolean steadyDelay =
-          count(waiting, Op::lost) == 0 && last - newest >= to - from && ending.isPresent();
       boolean tail =
           reference.loops == 0
-              && (steadyDelay
-                  || count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2)
+              && count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2
               && to - from < Math.max(SECOND, threshold)
               && (from - change >= 5 * SECOND || last - change >= SECOND);
       if (to - threshold >= from && !tail) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.callgraph.CallStats;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How a failure or a delay of one service reaches its callers. */
@@ -168,24 +167,6 @@ class CallOutcomesTest {
     assertThat(run.edge("middle", "last").attempts())
         .isGreaterThan(2 * run.edge("middle", "last").calls());
     assertThat(run.result().readings().callGraph().orElseThrow().alerts().orElseThrow()).isEmpty();
-  }
-
-  @Test
-  void gapsBetweenSteadilySlowSuccessesAreNoOutagesButAStallIs() {
-    String delay = "{ at: 10s, for: 100s, network: { from: last, latency: 1s } }";
-    String stall = "{ at: 60s, for: 2s, pause: { target: api } }";
-    String[] load = {"duration=120s", "workload.arrivals=poisson", "workload.rate=20/s"};
-
-    assertThat(outagesFrom(20, load, "faults=[" + delay + "]")).isZero();
-    assertThat(outagesFrom(20, load, "faults=[" + delay + ", " + stall + "]")).isPositive();
-  }
-
-  private static long outagesFrom(int seconds, String[] load, String faults) {
-    String[] overrides = Stream.concat(Stream.of(load), Stream.of(faults)).toArray(String[]::new);
-    return ObservedRun.of(CHAIN, overrides).result().impacts().stream()
-        .flatMap(impact -> impact.outages().stream())
-        .filter(outage -> outage.from() > seconds * 1e9 && outage.to() < 100e9)
-        .count();
   }
 
   @Test

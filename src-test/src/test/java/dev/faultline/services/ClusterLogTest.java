@@ -77,9 +77,7 @@ class ClusterLogTest {
     assertThat(
             summary("--set=faults=[{ at: 5s, for: 50s, rollout: { target: api, errors: 30% } }]"))
         .containsSubsequence(
-            "api completes its rollout of revision 1",
-            "api begins to roll back to revision 0",
-            "api completes its rollout of revision 0")
+            "api completes its rollout", "api begins to roll back", "api completes its rollback")
         .doesNotContain("incomplete");
   }
 
@@ -126,7 +124,14 @@ class ClusterLogTest {
         .containsPattern(
             "a container of api restarts after a failed liveness probe, \\d+ times until");
     assertThat(output("explain", cascade))
-        .contains("Containers kept restarting")
+        .contains("A container that restarts serves nothing")
         .doesNotContain("backlog");
+  }
+
+  @Test
+  void aPartitionHitsNoPods() {
+    assertThat(summary("--set=faults=[{ at: 5s, for: 5s, partition: [[h1], [h2, h3, h4]] }]"))
+        .contains("partition")
+        .doesNotContain("pods hit");
   }
 }

@@ -28,12 +28,11 @@ record ClusterSentences(RunResult result) {
             builder.add(page.from(), 0, "The alert " + page.name() + " pages", Priority.CAUSE));
   }
 
-  /** Returns whether restarts were still recurring in the second half of the recovery phase. */
-  boolean keptRestarting() {
+  /** Returns whether a container restarted in the second half of the recovery phase. */
+  boolean restartedLate() {
     long late = (result.duration() + result.end()) / 2;
     return log().events().stream()
-        .anyMatch(event ->
-            event.kind() == ClusterEvent.Kind.RESTART && event.count() > 1 && event.last() > late);
+        .anyMatch(event -> event.kind() == ClusterEvent.Kind.RESTART && event.last() > late);
   }
 
   ClusterLog log() {

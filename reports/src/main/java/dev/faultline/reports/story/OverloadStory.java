@@ -26,7 +26,7 @@ final class OverloadStory {
   private static final String OVERLOAD_REASON =
       "The backlog, retries and work for requests that already timed out can keep a system overloaded long after a fault has ended.";
   private static final String RESTART_REASON =
-      "Containers kept restarting after the faults had ended. Each restart moves load to the other pods, which can then fail their liveness probes too.";
+      "A container that restarts serves nothing until its back-off and its startup are over, and its load moves to any other pods.";
   private static final String FAILURE_REASON =
       "Each operation that fails or times out is a user who was not served.";
 
@@ -78,7 +78,7 @@ final class OverloadStory {
       case StallStory.LIVENESS -> {
         describeFailures();
         describeRecovery();
-        yield story(cluster.keptRestarting() ? RESTART_REASON : OVERLOAD_REASON);
+        yield story(cluster.restartedLate() ? RESTART_REASON : OVERLOAD_REASON);
       }
       case String check when isAboutFailures(check) -> {
         describeFailures();

@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.importer.ScenarioImporter;
+import dev.faultline.cli.importer.traces.ClusterName;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ class ImportedValuesTest {
     String pod =
         "containers: ["
             + CONTAINER
-            + "], tolerations: ["
+            + "], tolerations: [{ key: node.kubernetes.io/unreachable, effect: NoSchedule }, "
             + "{ key: node.kubernetes.io/unreachable, tolerationSeconds: 20 }, "
             + "{ key: node.kubernetes.io/unreachable, tolerationSeconds: 90 }, "
             + "{ key: node.kubernetes.io/not-ready, tolerationSeconds: 90 }]";
@@ -94,6 +95,32 @@ class ImportedValuesTest {
                 span(5, 4, 110, 140, db)))
         .contains("times: 2")
         .doesNotContain("retries:");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "redis-1.prod, redis-1",
+    "db-0.db-headless, db-headless",
+    "db-0.peers.prod.svc, peers",
+    "db-1.prod.svc, db-1"
+  })
+  void onlyThePodOfAStatefulSetIsStrippedFromAHost(String host, String service) {
+    assertThat(ClusterName.of(host).map(ClusterName::service)).contains(service);
+  }
+
+  @Test
+  void aGatewayTimeoutThatComesSoonerThanSuccessesIsAnError() throws IOException {
+    String peer = ",'attributes':[{'key':'peer.service','value':{'stringValue':'pay'}}";
+    String failed =
+        ",{'key':'http.response.status_code','value':{'intValue':'504'}}],'status':{'code':2}";
+
+    assertThat(
+            fromTraces(
+                span(1, 0, 0, 30, SERVER),
+                span(2, 1, 5, 25, CLIENT + peer + "]"),
+                span(3, 0, 100, 110, SERVER + ",'status':{'code':2}"),
+                span(4, 3, 105, 107, CLIENT + peer + failed)))
+        .contains("errors: 50%");
   }
 
   private static String deployment(int replicas, String pod) {

@@ -51,7 +51,7 @@ class ReplicaSweepTest {
   void theAnswerCoversEveryZoneAndAllCellsAreShown() {
     String summary = sweep(API, REPLICAS + "1,2,3", ZONES);
     Path files = folder.resolve("api/sweep-replicas-target");
-    String answer = "for every target with at least 2 replicas";
+    String answer = "for every target: with at least 2 replicas";
 
     assertThat(summary)
         .contains("checks hold   " + answer, "at every value tried")
@@ -108,7 +108,7 @@ class ReplicaSweepTest {
 
     assertThat(summary)
         .contains(
-            "1 seed · a fault never acted", "never acted   " + idle, "for every target " + answer)
+            "1 seed · a fault never acted", "never acted   " + idle, "for every target: " + answer)
         .containsPattern("\n  api-3 +\\? 100 % +[\\d.]+ % +" + answer);
     assertThat(files.resolve("sweep.md")).content().contains(idle);
     assertThat(files.resolve("sweep.svg")).content().contains(answer);

@@ -29,13 +29,20 @@ record SuspectedTypo(List<String> path, String hint) {
       if (entry.isEmpty()) {
         String hint =
             Spelling.hint(steps.get(i), mapping.entries().stream().map(Tree.Entry::key).toList());
-        return hint.isEmpty()
+        return hint.isEmpty() || hasKey(before, steps.get(i))
             ? Optional.empty()
             : Optional.of(new SuspectedTypo(steps.subList(0, i + 1), hint));
       }
       tree = entry.get().value();
     }
     return Optional.empty();
+  }
+
+  /** A name that is declared elsewhere, as a callee is among the services, is no typo. */
+  private static boolean hasKey(Tree tree, String key) {
+    return tree instanceof Tree.Mapping mapping
+        && mapping.entries().stream()
+            .anyMatch(entry -> entry.key().equals(key) || hasKey(entry.value(), key));
   }
 
   /** Returns whether the key is a name in the protocol's configuration, rather than a setting. */

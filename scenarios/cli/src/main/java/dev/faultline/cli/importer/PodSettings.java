@@ -83,7 +83,9 @@ final class PodSettings {
     for (Field toleration : tolerations) {
       Optional<Integer> seconds = toleration.get("tolerationSeconds").integer();
       boolean isFirstMatch =
-          !hasMatched && toleration.get("key").text().equals("node.kubernetes.io/unreachable");
+          !hasMatched
+              && toleration.get("key").text().equals("node.kubernetes.io/unreachable")
+              && toleration.get("effect").text().matches("|NoExecute");
       hasMatched |= isFirstMatch;
       if (isFirstMatch && seconds.isPresent()) {
         service.set("tolerationSeconds", seconds.get());

@@ -36,7 +36,7 @@ final class CallGraphJson {
     JsonText.objects(json, "services", figures.services(), this::service);
     JsonText.objects(json, "edges", figures.edges(), this::edge);
     JsonText.objects(json, "clusterEvents", figures.cluster().events(), this::event);
-    JsonText.objects(json, "podsHit", podsHit(figures.cluster(), result), this::podHit);
+    JsonText.objects(json, "podsHit", podsHit(result), this::podHit);
     List<Alert> falsePages = result.paging().map(PagingReport::falsePages).orElse(List.of());
     figures
         .alerts()
@@ -55,11 +55,9 @@ final class CallGraphJson {
 
   private record PodHit(FaultSpan fault, ClusterLog.Binding binding) {}
 
-  private static List<PodHit> podsHit(ClusterLog log, RunResult result) {
+  private static List<PodHit> podsHit(RunResult result) {
     return result.faults().stream()
-        .filter(fault -> fault.skipped().isEmpty())
-        .flatMap(fault ->
-            log.podsOn(fault.nodes(), fault.from()).stream().map(pod -> new PodHit(fault, pod)))
+        .flatMap(fault -> result.podsHit(fault).stream().map(pod -> new PodHit(fault, pod)))
         .toList();
   }
 

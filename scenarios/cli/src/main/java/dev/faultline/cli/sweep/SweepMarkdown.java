@@ -29,7 +29,7 @@ final class SweepMarkdown {
     report.idleFaults().forEach(fault -> blocks.add("**Never acted:** " + text(fault) + "."));
     report
         .answerForAllCases()
-        .ifPresent(answer -> blocks.add("All checks hold " + text(answer) + "."));
+        .ifPresent(answer -> blocks.add("Where all checks hold " + text(answer) + "."));
     SweepSummaryTable.cases(result)
         .ifPresent(cases ->
             blocks.addAll(

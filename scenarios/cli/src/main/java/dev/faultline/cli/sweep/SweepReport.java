@@ -49,7 +49,7 @@ public record SweepReport(
   }
 
   /**
-   * Says where all checks hold if the lines are fault cases: {@code for every target with at least
+   * Says where all checks hold if the lines are fault cases: {@code for every target: with at least
    * 5 replicas}.
    */
   Optional<String> answerForAllCases() {
@@ -63,7 +63,7 @@ public record SweepReport(
                 .equals(List.of("target"))
             ? "target"
             : "fault";
-    return result.holdingInAllCases().map(holding -> "for every " + varied + " " + holding);
+    return result.holdingInAllCases().map(holding -> "for every " + varied + ": " + holding);
   }
 
   /** Describes each fault that never acted at some point, and says at how many. */

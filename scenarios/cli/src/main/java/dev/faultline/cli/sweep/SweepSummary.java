@@ -50,8 +50,7 @@ public final class SweepSummary {
     }
     if (result.rows().anyMatch(row -> row.run().succeeded() < row.run().due())) {
       rows.row(
-          "percentiles",
-          "count failed operations as the slowest; those of run cover successes only");
+          "percentiles", "count failed operations as the slowest, unlike those that `run` prints");
     }
     if (overview.rows().stream().anyMatch(row -> row.contains(SweepSummaryTable.FAILED))) {
       rows.row(SweepSummaryTable.FAILED, "too few operations succeeded to reach this percentile");

@@ -34,14 +34,16 @@ record ClusterRows(Rows rows, ClusterLog log) {
   }
 
   /** Adds the pods that were on the hosts of each fault when it began. */
-  void pods(List<FaultSpan> faults) {
-    List<Line> all = faults.stream().flatMap(fault -> pods(fault).stream()).toList();
+  void pods(RunResult result) {
+    List<Line> all =
+        result.faults().stream()
+            .flatMap(fault -> pods(fault, result.podsHit(fault)).stream())
+            .toList();
     write("pods hit", all.stream().limit(SHOWN_FAULTS), all.size());
   }
 
-  private Optional<Line> pods(FaultSpan fault) {
-    List<Binding> pods = log.podsOn(fault.nodes(), fault.from());
-    if (pods.isEmpty() || !fault.skipped().isEmpty()) {
+  private static Optional<Line> pods(FaultSpan fault, List<Binding> pods) {
+    if (pods.isEmpty()) {
       return Optional.empty();
     }
     String names =

@@ -83,7 +83,7 @@ public final class Summary {
     }
     rows.row("places", FailureDomainRows.of(run));
     new FaultRows(rows, result, run.names()).write();
-    cluster.pods(result.faults());
+    cluster.pods(result);
     cluster.events();
     ImpactTable.write(rows, result, run.names(), ink);
 

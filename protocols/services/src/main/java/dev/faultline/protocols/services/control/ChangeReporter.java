@@ -13,6 +13,7 @@ import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.values.NodeId;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -24,6 +25,10 @@ final class ChangeReporter {
   private final Context<?> context;
 
   private final Plan plan;
+
+  /** The services whose latest change of revision was a rollback. */
+  private final BitSet rollingBack = new BitSet();
+
   private final ClusterState state;
   private final int[] unready;
   private long totalUnready = -1;
@@ -123,12 +128,14 @@ final class ChangeReporter {
     }
     if (before.template().revision() != revision) {
       context.report(new ServicesFact.RolloutStarted(after.name(), revision));
-      if (revision < before.template().revision()) {
-        log(Kind.ROLLOUT, after.name() + " begins to roll back to revision " + revision);
+      rollingBack.set(after.service(), revision < before.template().revision());
+      if (rollingBack.get(after.service())) {
+        log(Kind.ROLLOUT, after.name() + " begins to roll back");
       }
     } else if (!before.isComplete() && after.isComplete()) {
       context.report(new ServicesFact.RolloutCompleted(after.name(), revision));
-      log(Kind.ROLLOUT, after.name() + " completes its rollout of revision " + revision);
+      String change = rollingBack.get(after.service()) ? "rollback" : "rollout";
+      log(Kind.ROLLOUT, after.name() + " completes its " + change);
     }
   }
 

@@ -87,6 +87,10 @@ final class CommandReporter {
         Stream.of(
                 Optional.of(
                     ready + " of " + deployment.replicas() + " replicas are updated and ready"),
+                Optional.of("they must stay ready for minReadySeconds")
+                    .filter(any ->
+                        ready > 0
+                            && plan.service(deployment.service()).spec().minReadySeconds() > 0),
                 listed("without a host: ", updated, pod -> pod.host().isEmpty()),
                 listed("not ready: ", updated, pod -> pod.host().isPresent() && !pod.isHealthy()))
             .flatMap(Optional::stream)

@@ -23,6 +23,10 @@ final class RequestAssembler {
   private final SpanForest forest;
   private final Set<String> recordedServices = new HashSet<>();
   private final EndpointNames names;
+
+  /** The mean duration of the successful spans of each service and name; never iterated. */
+  private final Map<List<String>, Double> usualNanos;
+
   private final List<Request> all = new ArrayList<>();
   private final List<Arrival> arrivals = new ArrayList<>();
   private final List<Long> roundTrips = new ArrayList<>();
@@ -39,6 +43,13 @@ final class RequestAssembler {
     this.forest = new SpanForest(spans, warnings);
     this.names = new EndpointNames(warnings);
     spans.forEach(span -> recordedServices.add(span.service()));
+    this.usualNanos =
+        spans.stream()
+            .filter(span -> !span.failed())
+            .collect(
+                Collectors.groupingBy(
+                    span -> List.of(span.service(), span.name()),
+                    Collectors.averagingLong(RecordedSpan::nanos)));
     List<RecordedSpan> roots = forest.roots();
     List<List<Attempt>> entries = roots.stream().map(this::enter).toList();
     Retries retries = new Retries(entries);
@@ -99,11 +110,13 @@ final class RequestAssembler {
   private Attempt attempt(
       Address address, RecordedSpan span, RecordedSpan timed, List<Attempt> attempts) {
     boolean failed = span.failed() || timed.failed();
-    // A callee with a failed call of its own only passes the status on.
+    // A callee that fails sooner than usual, or after a call of its own, only passes the status on.
     boolean isCutOff =
         timed.kind() == Kind.CLIENT
             && timed.failed()
             && (timed.exceededDeadline() || span.exceededDeadline())
+            && (double) timed.nanos()
+                >= usualNanos.getOrDefault(List.of(span.service(), span.name()), 0.0)
             && attempts.stream().noneMatch(Attempt::failed);
     // The response of a span that is nearly as long as the caller's is still on its way.
     boolean timedOut =
