@@ -11,8 +11,8 @@ system:
       web:
         replicas: 6
         resources: { requests: { cpu: 250m } }
-        threads: 2
-        queue: 4
+        threads: 20
+        queue: 40
         preStop: 3s
         autoscaler:
           minReplicas: 2
@@ -21,9 +21,9 @@ system:
           cpuUtilization: 50
           # The default of 300 s only delays the first step down.
           behavior: { scaleDown: { stabilizationWindowSeconds: 60 } }
-        endpoints: { page: { cpu: 36ms, calls: [db] } }
+        endpoints: { page: { cpu: 3.6ms, calls: [db] } }
       db: {}
-workload: { clients: 2, rate: 20/s, timeout: 5s }
+workload: { clients: 2, rate: 200/s, timeout: 5s }
 faults:
   - { at: 30s, for: 4m, network: { from: db, to: web, latency: 1s } }
 checks: [services, { availability: { atLeast: 90% } }]
