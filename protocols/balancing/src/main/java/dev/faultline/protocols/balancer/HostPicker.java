@@ -48,7 +48,8 @@ final class HostPicker implements Pick {
     for (int repicks = 0; ; repicks++) {
       attempt = number + repicks;
       Upstream picked = (Upstream) hostSet.pick(key, policyPick);
-      if (picked == null || earlier == null || !earlier.hasTried(picked) || known.size() == 1) {
+      boolean isOnlyHost = known.size() == 1 && offered.size() <= 1;
+      if (picked == null || earlier == null || !earlier.hasTried(picked) || isOnlyHost) {
         return picked;
       }
       if (repicks == MAX_REPICKS) {

@@ -3,6 +3,7 @@ package dev.faultline.protocols.balancer;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,24 @@ public final class Upstreams {
   public Host host(NodeId id) {
     Upstream known = byId.get(id);
     return known != null ? known : add(id, 1, null);
+  }
+
+  /**
+   * Returns a view of the hosts of these names. A host gets its state when it is first read, so a
+   * policy that reads few of them needs no memory for each pair of caller and host.
+   */
+  public List<Host> hosts(List<NodeId> ids) {
+    return new AbstractList<>() {
+      @Override
+      public Host get(int index) {
+        return host(ids.get(index));
+      }
+
+      @Override
+      public int size() {
+        return ids.size();
+      }
+    };
   }
 
   Upstream add(NodeId id, int weight, @Nullable RequestStats stats) {

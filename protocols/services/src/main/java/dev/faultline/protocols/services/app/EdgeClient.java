@@ -227,7 +227,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
     List<NodeId> current = table.endpoints(edge.callee());
     if (current != endpoints) { // The table keeps a list until its content changes.
       endpoints = current;
-      hosts = current.stream().map(upstreams::host).toList();
+      hosts = upstreams.hosts(current);
     }
     List<Host> offered = hosts.isEmpty() && idle != null ? idle.next() : hosts;
     return offered.isEmpty() ? null : policy.apply(offered);
