@@ -225,4 +225,30 @@ class AlertRulesTest {
 
     assertThat(run.timeOf(AlertFired.class)).isBetween(10.0 + 15, 10.0 + 5 + 1 + 15 + 1);
   }
+
+  @Test
+  void aProcessIsDownUntilItHasStarted() {
+    ObservedRun run =
+        ObservedRun.of(
+            MONITORED,
+            "duration=80s",
+            ".api.startupTime=50s",
+            alert("metric: targets-down, service: api, for: 15s"),
+            "faults=[{ at: 10s, for: 0s, kill: { target: api-1 } }]");
+
+    assertThat(run.timeOf(AlertResolved.class)).isBetween(60.0, 60.0 + 5 + 1.5);
+  }
+
+  @Test
+  void aCounterResetIsNoError() {
+    ObservedRun run =
+        ObservedRun.of(
+            MONITORED,
+            "duration=80s",
+            ".api.replicas=1",
+            alert("service: api, window: 20s"),
+            "faults=[{ at: 10s, for: 10s, errors: { target: api } }, { at: 60s, for: 0s, kill: { target: api } }]");
+
+    assertThat(run.timeOf(AlertFired.class)).isLessThan(20);
+  }
 }

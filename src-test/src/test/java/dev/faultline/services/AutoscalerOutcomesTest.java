@@ -90,4 +90,26 @@ class AutoscalerOutcomesTest {
         .getLast()
         .desired();
   }
+
+  @Test
+  void itDoesNotScaleDownWhileOneOfTwoMetricsIsMissing() {
+    String idle = ".api.autoscaler={ maxReplicas: 4, busyThreads: 1.5, cpuUtilization: 400 }";
+    String cut = "faults=[{ at: 60s, partition: [[api], [kube-controller-manager]] }]";
+
+    assertThat(desiredAt(ObservedRun.of(SLOW_DEPENDENCY, idle, "faults=[]"), 420)).isOne();
+    assertThat(desiredAt(ObservedRun.of(SLOW_DEPENDENCY, idle, cut), 420)).isEqualTo(4);
+  }
+
+  @Test
+  void itIgnoresTheCpuOfAPeriodInWhichAContainerWasDown() {
+    ObservedRun run =
+        ObservedRun.of(
+            SLOW_DEPENDENCY,
+            "duration=120s",
+            ".api.autoscaler={ maxReplicas: 4, cpuUtilization: 50, behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } }",
+            "faults=[{ at: 60s, for: 8s, kill: { target: api } }]");
+
+    assertThat(run.service("api").restarts()).isPositive();
+    assertThat(run.facts(Scaled.class)).isEmpty();
+  }
 }

@@ -98,4 +98,13 @@ class BadSettingsTest {
                 "system: { protocol: services, config: { services: { db: {}, db-2: {} } } }"))
         .hasMessageEndingWith("services.db-2: a pod of db has this name; choose another");
   }
+
+  @Test
+  void repeatedCallsMultiplyTowardsTheLimitOfOneRequest() {
+    assertRefused(
+        "endpoints: { outer: { calls: [{ call: api/inner, times: 400 }] }, inner: { calls: [{ call: db, times: 400 }] } }",
+        "",
+        "test:6:",
+        "one request can cause more than 100000 calls");
+  }
 }

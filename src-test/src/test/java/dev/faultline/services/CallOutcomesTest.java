@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.callgraph.CallStats;
+import dev.faultline.callgraph.SampledTrace;
+import dev.faultline.callgraph.Span;
+import dev.faultline.protocols.services.ServicesFact.RolloutCompleted;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a failure or a delay of one service reaches its callers. */
 class CallOutcomesTest {
@@ -300,5 +305,89 @@ class CallOutcomesTest {
 
     assertThat(run.edge("api", "middle").failedPerWindow()).anyMatch(failed -> failed > 0);
     assertThat(run.edge("api", "middle").failed()).isZero();
+  }
+
+  @Test
+  void aPodMovesItsKeptConnectionsAwayFromADrainingProcess() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".middle.edges={ last: { keepAlive: true } }",
+            ".last={ preStop: 5s, endpoints: { get: { wait: 1s } } }",
+            "faults=[{ at: 5s, rollout: { target: last } }]");
+
+    assertThat(run.facts(RolloutCompleted.class)).hasSize(1);
+    assertThat(run.failures()).isEmpty();
+  }
+
+  @Test
+  void aCallThatTimesOutWhileItWaitsForAConnectionEndsOnce() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            ".last.endpoints={ get: { wait: 80ms } }",
+            ".api.edges={ last: { connections: 1 } }",
+            ".api.endpoints.get.calls=[{ parallel: [last, { call: last, timeout: 50ms, optional: true }] }]");
+
+    assertThat(run.edge("api", "last").failed()).isCloseTo(200, within(1L));
+    assertThat(run.edge("api", "last").succeeded()).isCloseTo(200, within(1L));
+  }
+
+  @Test
+  void theSpanOfAHedgeThatLostSaysThatItWasCancelled() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "system.config.traceSampling=100%",
+            ".last={ replicas: 2, endpoints: { get: { wait: 40ms } } }",
+            ".middle.edges.last.hedging={ after: 10ms, attempts: 2 }");
+
+    assertThat(run.result().readings().callGraph().orElseThrow().traces())
+        .flatMap(SampledTrace::spans)
+        .map(Span::error)
+        .containsOnly("", "cancelled");
+  }
+
+  @Test
+  void aParallelStepFailsEvenIfItsLastCallSucceeds() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            BROKEN,
+            ".last.endpoints={ get: { wait: 50ms } }",
+            ".api.endpoints.get.calls=[{ parallel: [middle, last] }]");
+
+    assertThat(run.edge("api", "last").failed()).isZero();
+    assertThat(run.failures()).hasSizeBetween(199, 200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void aPodAdmitsAsManyRequestsAsItHasThreadsAndPlacesInItsQueue(int queue) {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "workload.rate=1/s",
+            ".api.endpoints.get.calls=[{ parallel: [{ call: last, times: 10 }] }]",
+            ".last={ threads: 2, queue: " + queue + ", endpoints: { get: { wait: 100ms } } }");
+    CallStats calls = run.edge("api", "last");
+
+    assertThat(calls.calls()).isPositive();
+    assertThat(calls.succeeded()).isEqualTo(calls.calls() / 10 * (2 + queue));
+  }
+
+  @Test
+  void theIngressEndsTheOpenRequestsOfAKilledProcessAtOnce() {
+    ObservedRun run =
+        ObservedRun.of(
+            CHAIN,
+            "system.config.traceSampling=100%",
+            ".api.endpoints.get.wait=1s",
+            "faults=[{ at: 5s, for: 0s, kill: { target: api } }]");
+
+    assertThat(run.result().readings().callGraph().orElseThrow().traces())
+        .map(trace -> trace.root().error())
+        .contains("connection reset")
+        .doesNotContain("timed out");
   }
 }

@@ -134,4 +134,23 @@ class ClusterLogTest {
         .contains("partition")
         .doesNotContain("pods hit");
   }
+
+  @Test
+  void aLaterRestartIsNotBlamedOnAnEarlierProbe() {
+    String summary =
+        summary(
+            "--set=faults=[{ at: 5s, for: 20s, pause: { target: api-1 } }, { at: 50s, for: 0s, kill: { target: api-1 } }]",
+            API + "livenessProbe={ periodSeconds: 1 }",
+            API + "terminationGracePeriodSeconds=2");
+
+    assertThat(summary)
+        .containsPattern("api restarts after a failed liveness probe [^,]*api restarts (?!after)");
+  }
+
+  @Test
+  void theSummaryPointsToTheJsonOnlyIfItOmitsAnEvent() {
+    assertThat(summary(DRAIN, API + "disruptionBudget={ minAvailable: 100% }"))
+        .contains("incomplete")
+        .doesNotContain("--json has more");
+  }
 }

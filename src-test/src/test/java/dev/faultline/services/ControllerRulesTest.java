@@ -172,4 +172,20 @@ class ControllerRulesTest {
 
     assertThat(run.timeOf(Scaled.class)).isBetween(60.0, 76.0);
   }
+
+  @Test
+  void scalingDownRemovesTheStandbysBeforeThePrimary() {
+    // The youngest pod, which is otherwise the first to go, becomes the primary.
+    ObservedRun run =
+        ObservedRun.of(
+            DATABASE,
+            "duration=400s",
+            ".db.autoscaler={ maxReplicas: 3, busyThreads: 10 }",
+            "faults=[{ at: 5s, for: 30s, pause: { target: [db-1, db-2] } }]");
+
+    assertThat(run.facts(PodTerminating.class)).hasSize(2);
+    assertThat(run.facts(PrimaryPromoted.class))
+        .map(each -> each.pod().name())
+        .containsExactly("db-3");
+  }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.protocols.services.ServicesFact.PodScheduled;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -193,5 +194,38 @@ class FaultsOnContainersTest {
             "faults=[{ at: 5s, for: 0s, kill: { target: api-1 } }, { at: 15s, for: 0s, kill: { target: api-2 } }]");
 
     assertThat(run.service("api").restarts()).isOne();
+  }
+
+  @Test
+  void theEndOfAnErrorFaultLeavesAnOverlappingOneInEffect() {
+    ObservedRun run =
+        ObservedRun.of(
+            SYSTEM,
+            "faults=[{ at: 5s, for: 5s, errors: { target: db } }, { at: 8s, for: 12s, errors: { target: db } }]");
+
+    assertThat(run.failures().getLast()).isBetween(19.0, 20.0);
+  }
+
+  @Test
+  void aHostStaysCordonedUntilItsLastDrainHasEnded() {
+    ObservedRun run =
+        ObservedRun.of(
+            SYSTEM,
+            "faults=[{ at: 5s, for: 10s, drain: { target: hosts } }, { at: 10s, for: 30s, drain: { target: hosts } }]");
+
+    assertThat(run.times(PodScheduled.class).getFirst()).isBetween(40.0, 41.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8s, 1", "40s, 2"})
+  void theRangeOfReadyPodsStartsWithTheCountAtTheEndOfTheWarmUp(String from, int lowest) {
+    ObservedRun run =
+        ObservedRun.of(
+            SYSTEM,
+            "measure.from=" + from,
+            "faults=[{ at: 5s, for: 5s, kill: { target: api-1 } }]");
+
+    assertThat(run.service("api").minReady()).isEqualTo(lowest);
+    assertThat(run.service("api").maxReady()).isEqualTo(2);
   }
 }

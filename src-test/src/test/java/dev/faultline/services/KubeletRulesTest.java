@@ -11,6 +11,7 @@ import dev.faultline.protocols.services.ServicesFact.ImagePullFailed;
 import dev.faultline.protocols.services.ServicesFact.PodScheduled;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;
 import dev.faultline.protocols.services.ServicesFact.ProbeFailed;
+import dev.faultline.protocols.services.ServicesFact.RolloutCompleted;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -283,5 +284,30 @@ class KubeletRulesTest {
             "faults=[{ at: 10s, for: 0s, kill: { target: api-1 } }]");
 
     assertThat(run.timeOf(ContainerRestarted.class)).isCloseTo(10, within(DELAYS));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0"})
+  void aRolloutThatOnlyRestartsNeedsNoRegistry(boolean restart, int completed) {
+    ObservedRun run =
+        ObservedRun.of(
+            POD,
+            "faults=[{ at: 5s, crash: { target: image-registry } }, { at: 10s, rollout: { target: api, restart: "
+                + restart
+                + " } }]");
+
+    assertThat(run.facts(RolloutCompleted.class)).hasSize(completed);
+  }
+
+  @Test
+  void aVersionThatIsNeverReadyPassesItsOtherProbes() {
+    ObservedRun run =
+        ObservedRun.of(
+            POD,
+            ".api={ startupProbe: {}, readinessProbe: {}, livenessProbe: {} }",
+            "faults=[{ at: 10s, rollout: { target: api, neverReady: true } }]");
+
+    assertThat(run.facts(RolloutCompleted.class)).isEmpty();
+    assertThat(run.facts(ContainerRestarted.class)).isEmpty();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.protocols.services.ServicesFact.PrimaryPromoted;
 import dev.faultline.protocols.services.ServicesFact.ProbeFailed;
+import dev.faultline.protocols.services.ServicesFact.RolloutCompleted;
 import org.junit.jupiter.api.Test;
 
 /** Databases and caches. */
@@ -189,5 +190,48 @@ class StorageOutcomesTest {
     assertThat(run.service("cache").calls().succeeded())
         .as("the hits until the initial entry expires")
         .isLessThanOrEqualTo(100);
+  }
+
+  @Test
+  void theConnectionsOfADeletedPodAreFreeForItsSuccessor() {
+    ObservedRun run =
+        ObservedRun.of(
+            DATABASE,
+            "duration=20s",
+            ".api.replicas=1",
+            ".api.strategy={ type: Recreate }",
+            ".api.edges.db.connections=1",
+            ".db.database.maxConnections=1",
+            "faults=[{ at: 10s, rollout: { target: api } }]");
+
+    assertThat(run.facts(RolloutCompleted.class)).hasSize(1);
+    assertThat(run.edge("api", "db").failed()).isZero();
+  }
+
+  @Test
+  void aQueryThatFailsReturnsItsConnection() {
+    ObservedRun run =
+        ObservedRun.of(
+            DATABASE,
+            "duration=20s",
+            ".api.edges.db.connections=1",
+            ".db.database.maxConnections=2",
+            "faults=[{ at: 5s, for: 5s, errors: { target: db } }]");
+
+    assertThat(run.failures()).isNotEmpty().allMatch(time -> time < 10);
+  }
+
+  @Test
+  void theEntriesOfAWarmCacheExpireEvenlyOverTheTtl() {
+    ObservedRun run =
+        ObservedRun.of(
+            CACHE,
+            "duration=10s",
+            "workload.keys.count=100",
+            ".cache.cache={ hitRate: 100%, ttl: 20s, coalescing: true }");
+
+    // Half of the keys expire, and each is requested about a second later.
+    assertThat((double) run.edge("cache", "db").calls())
+        .isCloseTo(45, within(ObservedRun.binomialMargin(100, 0.45)));
   }
 }

@@ -162,4 +162,21 @@ class ImportedValuesTest {
     return ScenarioImporter.scenario(List.of(), Optional.of(file), InputStream.nullInputStream())
         .text();
   }
+
+  @Test
+  void aCallWhoseFailureMostlyFailsItsRequestIsNotOptional() throws IOException {
+    String db = CLIENT + ",'attributes':[{'key':'peer.service','value':{'stringValue':'db'}}]";
+    String failed = ",'status':{'code':2}";
+
+    assertThat(
+            fromTraces(
+                span(1, 0, 0, 50, SERVER + failed),
+                span(2, 1, 10, 20, db + failed),
+                span(3, 0, 100, 150, SERVER + failed),
+                span(4, 3, 110, 120, db + failed),
+                span(5, 0, 200, 250, SERVER),
+                span(6, 5, 210, 220, db + failed)))
+        .contains("db/get")
+        .doesNotContain("optional: true");
+  }
 }

@@ -159,4 +159,13 @@ class OtlpExportTest {
   private static Endpoint endpoint(ObservedCallGraph graph, String service, String name) {
     return Objects.requireNonNull(Objects.requireNonNull(graph.services().get(service)).get(name));
   }
+
+  @Test
+  void aTraceIdStartsWithTheSeedOfItsRun() {
+    JsonNode file = new JsonMapper().readTree(Shell.read(export(SHOP)));
+
+    assertThat(file.findValuesAsString("traceId"))
+        .isNotEmpty()
+        .allMatch(id -> id.startsWith("0000000000000001"));
+  }
 }

@@ -195,4 +195,35 @@ class ServicesSummaryTest {
 
     assertThat(summary).contains("    " + prefix + "blue ", "    " + prefix + "green ");
   }
+
+  @Test
+  void theJsonHasBothPercentilesOfLatency() {
+    JsonNode db =
+        json(withFaults("{ at: 10s, for: 5s, slow: { target: db, factor: 20x } }"))
+            .at("/services/1");
+
+    assertThat(db.get("p50Millis").asDouble()).isBetween(1.0, 10.0);
+    assertThat(db.get("p99Millis").asDouble()).isGreaterThan(20);
+  }
+
+  @Test
+  void theSummaryShowsTheThrottledShareAsAPercentage() {
+    String limited =
+        withFaults("")
+            .replace("db: { replicas: 1 }", "db: { resources: { limits: { cpu: 30m } } }");
+    double share = json(limited).at("/services/1/throttledShare").asDouble();
+
+    assertThat(share).isGreaterThan(0.5);
+    assertThat(run(limited))
+        .containsPattern("\n    db .* " + (int) (100 * share) + "\\.\\d\\d %\n");
+  }
+
+  @Test
+  void theJsonHasTheRangeOfReadyPods() {
+    JsonNode api =
+        json(withFaults("{ at: 10s, for: 5s, kill: { target: api-1 } }")).at("/services/0");
+
+    assertThat(api.get("minReadyPods").asInt()).isOne();
+    assertThat(api.get("maxReadyPods").asInt()).isEqualTo(2);
+  }
 }
