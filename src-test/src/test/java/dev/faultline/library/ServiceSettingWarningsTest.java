@@ -162,4 +162,33 @@ class ServiceSettingWarningsTest {
                         + meant
                         + "'?"));
   }
+
+  @Test
+  void onlyANameThatIsDeclaredAtAnOuterLevelIsNoTypo() {
+    String yaml =
+"""
+system:
+  protocol: services
+  config:
+    services:
+      orders: { endpoints: { order: { calls: [db1, db2] } }, edges: { db1: { timeout: 1s } } }
+      db1: {}
+      db2: {}
+""";
+    List<String> remarks = new ArrayList<>();
+
+    new ScenarioLoader(PROTOCOLS, remarks::add)
+        .parse(
+            yaml,
+            "test",
+            List.of(
+                "system.config.services.orders.edges.db2.timeout=1s",
+                "system.config.services.order.replicas=3"));
+
+    assertThat(remarks)
+        .filteredOn(remark -> remark.contains("did you mean"))
+        .singleElement()
+        .asString()
+        .contains("'orders'");
+  }
 }

@@ -123,6 +123,43 @@ class ImportedValuesTest {
         .contains("errors: 50%");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"web-0.peers", "web-0.peers.default"})
+  void thePodOfAStatefulSetIsReachedThroughItsService(String host) throws IOException {
+    String manifests =
+"""
+kind: Deployment
+metadata: { name: api }
+spec: { template: { spec: { containers: [{ name: api, env: [{ name: WEB_HOST, value: HOST_NAME }] }] } } }
+---
+kind: StatefulSet
+metadata: { name: web }
+spec: { template: { metadata: { labels: { app: web } }, spec: { containers: [{ name: web }] } } }
+---
+{ kind: Service, metadata: { name: peers }, spec: { selector: { app: web } } }
+""";
+
+    assertThat(fromManifests(manifests.replace("HOST_NAME", host)))
+        .containsPattern("calls: \\[web\\b|- web\\b")
+        .doesNotContain("not a workload");
+  }
+
+  @Test
+  void aSlowerPeerDoesNotTurnTheTimeoutsOfAnotherIntoErrors() throws IOException {
+    String pay = CLIENT + ",'attributes':[{'key':'peer.service','value':{'stringValue':'pay'}}";
+    String failed =
+        ",{'key':'http.response.status_code','value':{'intValue':'504'}}],'status':{'code':2}";
+
+    assertThat(
+            fromTraces(
+                span(1, 0, 0, 200, SERVER),
+                span(2, 1, 5, 10, pay + "]"),
+                span(3, 1, 10, 190, pay.replace("pay", "report") + "]"),
+                span(4, 0, 300, 330, SERVER + ",'status':{'code':2}"),
+                span(5, 4, 305, 325, pay + failed)))
+        .contains("timeout: 20ms");
+  }
+
   private static String deployment(int replicas, String pod) {
     return "{ kind: Deployment, metadata: { name: web }, spec: { replicas: "
         + replicas

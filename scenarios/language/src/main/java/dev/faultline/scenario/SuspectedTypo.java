@@ -29,7 +29,7 @@ record SuspectedTypo(List<String> path, String hint) {
       if (entry.isEmpty()) {
         String hint =
             Spelling.hint(steps.get(i), mapping.entries().stream().map(Tree.Entry::key).toList());
-        return hint.isEmpty() || hasKey(before, steps.get(i))
+        return hint.isEmpty() || hasKey(before, steps.get(i), i)
             ? Optional.empty()
             : Optional.of(new SuspectedTypo(steps.subList(0, i + 1), hint));
       }
@@ -38,11 +38,12 @@ record SuspectedTypo(List<String> path, String hint) {
     return Optional.empty();
   }
 
-  /** A name that is declared elsewhere, as a callee is among the services, is no typo. */
-  private static boolean hasKey(Tree tree, String key) {
-    return tree instanceof Tree.Mapping mapping
+  /** A name that is declared at an outer level, as the callee of an edge is, is no typo. */
+  private static boolean hasKey(Tree tree, String key, int levels) {
+    return levels > 0
+        && tree instanceof Tree.Mapping mapping
         && mapping.entries().stream()
-            .anyMatch(entry -> entry.key().equals(key) || hasKey(entry.value(), key));
+            .anyMatch(entry -> entry.key().equals(key) || hasKey(entry.value(), key, levels - 1));
   }
 
   /** Returns whether the key is a name in the protocol's configuration, rather than a setting. */

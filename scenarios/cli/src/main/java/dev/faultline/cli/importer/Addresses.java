@@ -1,5 +1,6 @@
 package dev.faultline.cli.importer;
 
+import dev.faultline.cli.importer.traces.ClusterName;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -129,12 +130,20 @@ final class Addresses {
       return found;
     }
 
+    private List<ServiceDraft> workloads(ClusterName name) {
+      return services.getOrDefault(name.service(), List.of()).stream()
+          .filter(service -> service.isIn(name.namespace().orElse(namespace)))
+          .flatMap(service -> backends.getOrDefault(service, List.of()).stream())
+          .toList();
+    }
+
     private void follow(HostMention mention) {
       List<ServiceDraft> found =
-          services.getOrDefault(mention.service(), List.of()).stream()
-              .filter(service -> service.isIn(mention.namespace().orElse(namespace)))
-              .flatMap(service -> backends.getOrDefault(service, List.of()).stream())
-              .toList();
+          mention.readings().stream()
+              .map(this::workloads)
+              .filter(each -> !each.isEmpty())
+              .findFirst()
+              .orElse(List.of());
       if (found.isEmpty()) {
         if (mention.isCertain()) {
           notes.add(mention.key() + " names a host that is not a workload of these manifests");

@@ -2,19 +2,20 @@ package dev.faultline.cli.importer;
 
 import dev.faultline.cli.importer.traces.ClusterName;
 import java.util.LinkedHashSet;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A host in the value of a variable, an argument or an entry of a ConfigMap.
  *
  * @param key the name of that variable or entry
- * @param service the Service that it would be; empty if it is outside any cluster
+ * @param readings the Services that it could be, the likeliest first; none outside any cluster
  * @param isCertain whether it is a host even if no Service has its name
  */
-record HostMention(String key, String service, Optional<String> namespace, boolean isCertain) {
+record HostMention(String key, List<ClusterName> readings, boolean isCertain) {
 
   private static final Pattern ADDRESS_KEY =
       Pattern.compile(
@@ -45,14 +46,19 @@ record HostMention(String key, String service, Optional<String> namespace, boole
         boolean isCertain =
             isAddressKey || scheme >= 0 || host.group(2) != null || host.group(1).contains(".svc");
         if (isCertain || ADDRESS_KEY.matcher(previous).find()) {
-          ClusterName name =
-              ClusterName.of(host.group(1)).orElse(new ClusterName("", Optional.empty()));
-          mentions.add(new HostMention(key, name.service(), name.namespace(), isCertain));
+          mentions.add(new HostMention(key, readings(host.group(1)), isCertain));
         }
       }
       previous = word;
     }
     return mentions;
+  }
+
+  /** Only the manifests tell whether {@code web-0.nginx} is a pod's name or has a namespace. */
+  private static List<ClusterName> readings(String host) {
+    return Stream.of(host, host.replaceFirst("^[a-z0-9-]+-[0-9]+\\.", ""))
+        .flatMap(name -> ClusterName.of(name).stream())
+        .toList();
   }
 
   /**

@@ -24,7 +24,7 @@ final class RequestAssembler {
   private final Set<String> recordedServices = new HashSet<>();
   private final EndpointNames names;
 
-  /** The mean duration of the successful spans of each service and name; never iterated. */
+  /** The mean duration of the successful spans of each {@link #target}; never iterated. */
   private final Map<List<String>, Double> usualNanos;
 
   private final List<Request> all = new ArrayList<>();
@@ -48,8 +48,7 @@ final class RequestAssembler {
             .filter(span -> !span.failed())
             .collect(
                 Collectors.groupingBy(
-                    span -> List.of(span.service(), span.name()),
-                    Collectors.averagingLong(RecordedSpan::nanos)));
+                    RequestAssembler::target, Collectors.averagingLong(RecordedSpan::nanos)));
     List<RecordedSpan> roots = forest.roots();
     List<List<Attempt>> entries = roots.stream().map(this::enter).toList();
     Retries retries = new Retries(entries);
@@ -65,6 +64,14 @@ final class RequestAssembler {
       }
     }
     retries.doubts("the ingress").forEach(doubt -> warnings.add(roots.getFirst().place(), doubt));
+  }
+
+  /** Identifies what a span is a request to; client spans to different peers often share a name. */
+  private static List<String> target(RecordedSpan span) {
+    return List.of(
+        span.service(),
+        SpanNames.operation(span),
+        span.kind() == Kind.CLIENT ? SpanNames.peer(span).orElse("") : "");
   }
 
   List<Request> all() {
@@ -115,8 +122,7 @@ final class RequestAssembler {
         timed.kind() == Kind.CLIENT
             && timed.failed()
             && (timed.exceededDeadline() || span.exceededDeadline())
-            && (double) timed.nanos()
-                >= usualNanos.getOrDefault(List.of(span.service(), span.name()), 0.0)
+            && (double) timed.nanos() >= usualNanos.getOrDefault(target(span), 0.0)
             && attempts.stream().noneMatch(Attempt::failed);
     // The response of a span that is nearly as long as the caller's is still on its way.
     boolean timedOut =
