@@ -26,6 +26,12 @@ public record ServicesConfig(
   public static final int MAX_SERVICES = 1000;
   public static final int MAX_PODS = 20_000;
 
+  /** The deepest nesting of calls. */
+  public static final int MAX_DEPTH = 100;
+
+  /** The most calls that one request can cause before retries, whatever their probability. */
+  public static final long MAX_CALLS = 100_000;
+
   public static final ServicesConfig DEFAULT =
       new ServicesConfig(
           new TreeMap<>(Map.of("api", ServiceSpec.DEFAULT)),

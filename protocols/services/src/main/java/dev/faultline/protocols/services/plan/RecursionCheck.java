@@ -1,5 +1,8 @@
 package dev.faultline.protocols.services.plan;
 
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_CALLS;
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_DEPTH;
+
 import dev.faultline.protocols.services.plan.Declarations.Endpoint;
 import dev.faultline.protocols.services.plan.Declarations.Reference;
 import java.util.ArrayList;
@@ -10,9 +13,6 @@ import java.util.stream.Collectors;
 
 /** Rejects endpoints that call themselves, and requests that can cause too many calls. */
 final class RecursionCheck {
-
-  static final int MAX_DEPTH = 100;
-  static final long MAX_CALLS = 100_000;
 
   private final Declarations declared;
   private final List<Endpoint> path = new ArrayList<>();

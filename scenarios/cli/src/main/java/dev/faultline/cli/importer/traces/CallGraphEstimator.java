@@ -1,5 +1,8 @@
 package dev.faultline.cli.importer.traces;
 
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_CALLS;
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_DEPTH;
+
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
 import dev.faultline.cli.importer.traces.Request.Address;
@@ -20,11 +23,6 @@ import java.util.function.Predicate;
 
 /** Summarizes requests by endpoint, and cuts the calls that a scenario cannot express. */
 final class CallGraphEstimator {
-  /** The deepest nesting of calls that the protocol accepts. */
-  private static final int MAX_DEPTH = 100;
-
-  /** The most calls that the protocol lets one request cause, whatever their probability. */
-  private static final long MAX_CALLS = 100_000;
 
   /** The factor by which failed requests may be slower than the others without a warning. */
   private static final int SLOW_FAILURE = 2;
