@@ -113,7 +113,7 @@ record InactiveSettingsFinder(ServicesConfig config, RunSettings run) {
                         "resources.limits.cpu",
                         "a value below the cluster.hostCpu of "
                             + cores
-                            + MisfitFinder.millicoresHint(limit))),
+                            + SuspiciousValues.millicoresHint(limit))),
             unless(
                 spec.strategy().type() == Strategy.Type.ROLLING_UPDATE,
                 "type: RollingUpdate",
