@@ -18,7 +18,7 @@ import java.util.SortedMap;
 /** Validates the settings as a whole, where no single record of them can. */
 record PlanValidator(ServicesConfig config, Declarations declared) {
 
-  /** Limits memory: each pod keeps state for each pod that it may call. */
+  /** Limits memory: a pod keeps state for each pod that it has called. */
   private static final long MAX_POD_PAIRS = 10_000_000;
 
   /** The policies that need no reports from servers. */
