@@ -124,6 +124,11 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>protocols-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

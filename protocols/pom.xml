@@ -23,6 +23,7 @@
     <module>storage</module>
     <module>balancing</module>
     <module>services</module>
+    <module>kafka</module>
     <module>all</module>
   </modules>
 

@@ -42,5 +42,9 @@
       <groupId>dev.faultline</groupId>
       <artifactId>protocols-services</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>protocols-kafka</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -44,7 +44,7 @@ record ImportOrder(String root, List<Rank> ranks) {
         List.of(
             core("values", "random"),
             core("trace"),
-            core("recording", "callgraph"),
+            core("recording", "callgraph", "partitioned"),
             core("engine"),
             core("clock", "disk", "network", "work"),
             core("node"),
