@@ -1,0 +1,59 @@
+package dev.faultline.protocols.kafka.config;
+
+import dev.faultline.values.About;
+import dev.faultline.values.Require;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The settings of a Kafka cluster and of the applications that use it. */
+public record KafkaConfig(
+    @About("The settings of brokers and controllers, or the name of their properties file.")
+        BrokerConfig broker,
+    @About("The settings of producers, or the name of their properties file.")
+        ProducerConfig producer,
+    @About("The settings of consumers, or the name of their properties file.")
+        ConsumerConfig consumer,
+    @About("The topics by name; if there are none, the topic events with the broker's defaults.")
+        SortedMap<String, TopicConfig> topics,
+    @About("The consumer groups by name; if there are none, all consumers form one group.")
+        SortedMap<String, GroupConfig> groups,
+    @About("The size of each record.") int recordBytes,
+    @About("How often the operating system syncs dirty pages.") Duration writeback,
+    @About("How long a transactional producer keeps a transaction open.") Duration commitInterval,
+    @About("The share of transactions that producers abort on purpose; at most 50%.")
+        Share aborts) {
+
+  public static final KafkaConfig DEFAULT =
+      new KafkaConfig(
+          /* broker= */ BrokerConfig.DEFAULT,
+          /* producer= */ ProducerConfig.DEFAULT,
+          /* consumer= */ ConsumerConfig.DEFAULT,
+          /* topics= */ new TreeMap<>(),
+          /* groups= */ new TreeMap<>(),
+          /* recordBytes= */ 100,
+          /* writeback= */ Duration.ofSeconds(30),
+          /* commitInterval= */ Duration.ofMillis(100),
+          /* aborts= */ Share.NONE);
+
+  public KafkaConfig {
+    Require.between("recordBytes", recordBytes, 1, Limits.RECORD_BYTES);
+    Limits.interval("writeback", writeback);
+    Limits.interval("commitInterval", commitInterval);
+    if (aborts.value() > 0.5) {
+      throw new IllegalArgumentException("aborts: expected at most 50%, got " + aborts);
+    }
+    Limits.names("topics", topics.keySet(), Limits.TOPICS);
+    Limits.names("groups", groups.keySet(), Limits.GROUPS);
+    topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));
+    groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
+  }
+
+  /** Returns whether the clients or any group write in transactions. */
+  public boolean usesTransactions() {
+    return producer.transactionalId().isPresent()
+        || groups.values().stream().anyMatch(GroupConfig::exactlyOnce);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.faultline.protocols.kafka.config;
+
+import dev.faultline.values.About;
+import dev.faultline.values.Defaults;
+import dev.faultline.values.Require;
+import dev.faultline.values.Spelled;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The settings of one topic; omitted ones are the broker's. */
+public record TopicConfig(
+    @About("Overrides num.partitions.") Optional<Integer> partitions,
+    @Spelled("replication.factor") @About("Overrides default.replication.factor.")
+        Optional<Integer> replicationFactor,
+    @Spelled("min.insync.replicas") @About("Overrides the broker's min.insync.replicas.")
+        Optional<Integer> minInsyncReplicas,
+    @Spelled("unclean.leader.election.enable")
+        @About("Overrides the broker's unclean.leader.election.enable.")
+        Optional<Boolean> uncleanLeaderElectionEnable,
+    @Spelled("flush.messages") @About("Overrides log.flush.interval.messages.")
+        Optional<Long> flushMessages,
+    @Spelled("retention.ms") @About("Overrides log.retention.ms; -1 for no limit.")
+        Optional<Duration> retention,
+    @Spelled("retention.bytes") @About("Overrides log.retention.bytes; -1 for no limit.")
+        Optional<Long> retentionBytes,
+    @Spelled("segment.bytes") @About("Overrides log.segment.bytes.") Optional<Integer> segmentBytes,
+    @Spelled("segment.ms") @About("Overrides log.roll.ms.") Optional<Duration> segmentTime) {
+
+  @Defaults
+  public static final TopicConfig DEFAULT =
+      new TopicConfig(
+          /* partitions= */ Optional.empty(),
+          /* replicationFactor= */ Optional.empty(),
+          /* minInsyncReplicas= */ Optional.empty(),
+          /* uncleanLeaderElectionEnable= */ Optional.empty(),
+          /* flushMessages= */ Optional.empty(),
+          /* retention= */ Optional.empty(),
+          /* retentionBytes= */ Optional.empty(),
+          /* segmentBytes= */ Optional.empty(),
+          /* segmentTime= */ Optional.empty());
+
+  public TopicConfig {
+    partitions.ifPresent(value -> Require.between("partitions", value, 1, Limits.PARTITIONS));
+    replicationFactor.ifPresent(value -> Require.atLeast(1, "replication.factor", value));
+    minInsyncReplicas.ifPresent(value -> Require.atLeast(1, "min.insync.replicas", value));
+    flushMessages.ifPresent(value -> Require.atLeast(1, "flush.messages", value));
+    segmentBytes.ifPresent(
+        value -> Require.atLeast(Limits.MIN_SEGMENT_BYTES, "segment.bytes", value));
+    segmentTime.ifPresent(value -> Limits.interval("segment.ms", value));
+  }
+}
