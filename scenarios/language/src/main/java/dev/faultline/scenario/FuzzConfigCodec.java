@@ -7,8 +7,10 @@ import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.simulation.GeneratedConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,19 +34,53 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
     Keys keys = known.keys(value);
     SortedMap<String, Possible<?>> possible = new TreeMap<>();
     for (String name : known.names()) {
-      keys.read(name, form(name))
+      Optional<RecordForm<?>> section = properties(name);
+      Optional<Value> stated = keys.get(name).filter(each -> each.get("oneOf").isEmpty());
+      if (section.isPresent() && stated.isPresent()) {
+        readProperties(name, section.get(), stated.get(), possible);
+        continue;
+      }
+      keys.read(name, form(known, name))
           .ifPresent(values -> possible.put(known.renamed().former(name), values));
     }
     return possible;
   }
 
+  /** Stores each key of a section under its path, so that the other keys are still drawn. */
+  private static void readProperties(
+      String name, RecordForm<?> section, Value value, Map<String, Possible<?>> possible) {
+    Keys keys = section.keys(value);
+    for (String key : section.names()) {
+      keys.read(key, form(section, key))
+          .ifPresent(values -> possible.put(name + "." + key, values));
+    }
+  }
+
+  /** Returns the codec of a property section whose keys campaigns draw. */
+  private Optional<RecordForm<?>> properties(String name) {
+    RecordForm<?> known = settings.orElseThrow();
+    return GeneratedConfig.class.isAssignableFrom(known.type()) && known.names().contains(name)
+        ? known.section(name).filter(RecordForm::isPropertySection)
+        : Optional.empty();
+  }
+
   @Override
   public Tree write(SortedMap<String, Possible<?>> value) {
     List<Entry> entries = new ArrayList<>();
-    value.forEach((component, values) -> {
-      String name = settings.orElseThrow().renamed().current(component);
-      entries.add(Tree.entry(name, write(form(name), values)));
+    Map<String, List<Entry>> sections = new TreeMap<>();
+    value.forEach((path, values) -> {
+      String[] steps = path.split("\\.", 2);
+      Optional<RecordForm<?>> section = steps.length == 2 ? properties(steps[0]) : Optional.empty();
+      if (section.isPresent()) {
+        sections
+            .computeIfAbsent(steps[0], name -> new ArrayList<>())
+            .add(Tree.entry(steps[1], write(form(section.get(), steps[1]), values)));
+      } else {
+        String name = settings.orElseThrow().renamed().current(path);
+        entries.add(Tree.entry(name, write(form(settings.orElseThrow(), name), values)));
+      }
     });
+    sections.forEach((name, keys) -> entries.add(Tree.entry(name, Tree.mapping(keys))));
     return Tree.mapping(entries);
   }
 
@@ -54,8 +90,7 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
     return form.write((Possible<T>) values);
   }
 
-  private Form<Possible<Object>> form(String name) {
-    RecordForm<?> known = settings.orElseThrow();
+  private static Form<Possible<Object>> form(RecordForm<?> known, String name) {
     return ValueRangeCodec.of(known.valueClass(name), known.form(name));
   }
 

@@ -87,7 +87,7 @@ final class MisplacedKeys {
 
   private boolean hasHint(String section, String key) {
     RecordForm<?> form = records.get(section);
-    return form != null && form.hint(key).isPresent();
+    return form != null && (form.isPropertySection() || form.hint(key).isPresent());
   }
 
   private String current(String section, String key) {

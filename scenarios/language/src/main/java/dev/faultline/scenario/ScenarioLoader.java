@@ -87,7 +87,8 @@ public final class ScenarioLoader {
           .forEach(remarks);
       return scenario;
     } catch (InputException e) {
-      throw new ScenarioException(e.line() + LookAlikes.hint(text, e.place()));
+      boolean inScenario = e.place().origin().equals(source);
+      throw new ScenarioException(e.line() + (inScenario ? LookAlikes.hint(text, e.place()) : ""));
     }
   }
 
@@ -103,7 +104,15 @@ public final class ScenarioLoader {
   static Tree override(String override, Tree tree, Protocols protocols) {
     Optional<Protocol<?>> protocol =
         ProtocolOverrideAdapter.protocol(tree, protocols).map(protocols::guarded);
-    return Overrides.apply(override, tree, path -> alias(path, protocol));
+    return Overrides.apply(
+        override,
+        tree,
+        path -> alias(path, protocol),
+        steps ->
+            protocol
+                .flatMap(ScenarioLoader::configClass)
+                .map(config -> PropertySections.target(steps, tree, config))
+                .orElseGet(() -> Overrides.Target.plain(steps)));
   }
 
   /** Returns the other name of the last key of a path, if that key was renamed. */

@@ -84,14 +84,20 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
             keys.read("flaw", flaws(protocol)).filter(flaw -> !flaw.equals(NO_FLAW)),
             keys.read("serviceTime", forms.distribution()),
             Optional.of(stated));
-    check(protocol, system, keys);
+    check(protocol, system, keys, form);
     return system;
   }
 
   /** Checks that the system can be deployed, before and after an upgrade. */
-  private static void check(Protocol<?> protocol, SystemSection system, Keys keys) {
+  private static void check(
+      Protocol<?> protocol, SystemSection system, Keys keys, RecordForm<?> form) {
     RenamedKeys renamed = RenamedKeys.of(system.config().getClass());
-    Value config = keys.get("config").map(renamed::normalize).orElse(keys.mapping());
+    boolean hasFiles = PropertySections.areIn(system.config().getClass());
+    Value config =
+        keys.get("config")
+            .map(renamed::normalize)
+            .map(written -> hasFiles ? PropertySections.withFiles(written, form) : written)
+            .orElse(keys.mapping());
     Deployment<?> deployment =
         config.checked(
             () -> PreparedRunBuilder.checkedVersion(protocol, system), renamed::inMessage);

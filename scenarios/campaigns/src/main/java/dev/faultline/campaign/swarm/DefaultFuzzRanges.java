@@ -4,6 +4,7 @@ import dev.faultline.random.Luck;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Possible.OneOf;
+import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
@@ -29,6 +30,9 @@ record DefaultFuzzRanges(double timeScaleNanos) {
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration LONGEST = Duration.ofSeconds(2);
 
+  /** The bound of a time scale that a configuration states itself. */
+  private static final Duration LONGEST_STATED = Duration.ofMinutes(1);
+
   /** The number of messages that a server may have to handle for one request. */
   private static final int MESSAGES_PER_REQUEST = 15;
 
@@ -53,6 +57,12 @@ record DefaultFuzzRanges(double timeScaleNanos) {
 
   /** Returns the default ranges, scaled to the longest timeout in a protocol configuration. */
   static DefaultFuzzRanges of(Record config) {
+    if (config instanceof GeneratedConfig generated) {
+      return new DefaultFuzzRanges(
+          (double)
+              Math.clamp(
+                  generated.timeScale().toNanos(), SHORTEST.toNanos(), LONGEST_STATED.toNanos()));
+    }
     Duration longest = Duration.ZERO;
     RecordShape shape = RecordShape.of(config.getClass());
     for (int i = 0; i < shape.size(); i++) {

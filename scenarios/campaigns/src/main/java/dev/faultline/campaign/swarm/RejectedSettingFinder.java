@@ -8,6 +8,7 @@ import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.values.RecordShape;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -28,13 +29,22 @@ record RejectedSettingFinder(Scenario base, Protocols protocols, LongFunction<Sc
     Class<?> type = base.system().config().getClass();
     RecordShape shape = RecordShape.of(type);
     return IntStream.range(0, shape.size())
-        .filter(setting -> values(shape.key(setting)).anyMatch(value -> neverFits(setting, value)))
-        .mapToObj(setting ->
+        .mapToObj(shape::key)
+        .flatMap(this::statedPaths)
+        .filter(setting -> values(setting).anyMatch(value -> neverFits(setting, value)))
+        .map(setting ->
             "fuzz.config."
-                + RenamedKeys.of(type).current(shape.key(setting))
+                + RenamedKeys.of(type).current(setting)
                 + " has a value that "
                 + base.system().protocol()
                 + " rejects, so no seed uses that value; 'run --set' says why");
+  }
+
+  /** Returns the keys of {@code fuzz.config} for a setting, or for those inside it. */
+  private Stream<String> statedPaths(String key) {
+    return base.fuzz().flatMap(FuzzSection::config).stream()
+        .flatMap(all -> all.keySet().stream())
+        .filter(path -> path.equals(key) || path.startsWith(key + "."));
   }
 
   /** Returns the listed values of a setting, or both ends of its range. */
@@ -48,19 +58,16 @@ record RejectedSettingFinder(Scenario base, Protocols protocols, LongFunction<Sc
         .flatMap(List::stream);
   }
 
-  private boolean neverFits(int setting, Object value) {
+  private boolean neverFits(String setting, Object value) {
     return !fits(base.system(), setting, value)
         && LongStream.rangeClosed(1, SEEDS)
             .noneMatch(seed -> fits(drawn.apply(seed).system(), setting, value));
   }
 
-  private boolean fits(SystemSection system, int setting, Object value) {
-    RecordShape shape = RecordShape.of(system.config().getClass());
-    boolean isBare = shape.type(setting) == Optional.class && !(value instanceof Optional);
-    Optional<Object> changed =
-        shape.with(system.config(), setting, isBare ? Optional.of(value) : value);
+  private boolean fits(SystemSection system, String setting, Object value) {
+    Optional<Record> changed = ConfigEditor.with(system.config(), Map.of(setting, value));
     try {
-      changed.ifPresent(config -> protocols.check(system.withConfig((Record) config)));
+      changed.ifPresent(config -> protocols.check(system.withConfig(config)));
       return changed.isPresent();
     } catch (IllegalArgumentException rejected) {
       return false;

@@ -3,6 +3,7 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.ScenarioDraft;
+import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.values.RecordShape;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -52,7 +53,8 @@ final class RunLengthLimiter {
         fuzz.timeout().isPresent()
             ? longestNanos(draft.workload.map(WorkloadSettings::timeout))
             : 0;
-    double longest = Math.max(timeout, Math.max(longestNanos(config), clients));
+    double settings = config instanceof GeneratedConfig ? timeout : longestNanos(config);
+    double longest = Math.max(timeout, Math.max(settings, clients));
     double length = Math.max(affordable, MIN_TIMEOUTS * longest);
     return length < draft.duration.toNanos()
         ? Collections.min(List.of(draft.duration, ValueRangeSampler.duration(length)))

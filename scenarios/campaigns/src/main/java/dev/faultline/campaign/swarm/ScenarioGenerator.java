@@ -26,6 +26,7 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.Drift;
@@ -47,7 +48,6 @@ final class ScenarioGenerator {
   private final Scenario base;
   private final PinnedScenarioSections pinned;
   private final FuzzSection fuzz;
-  private final DefaultFuzzRanges usual;
   private final Luck luck;
 
   /** With {@code beyondBudget}, more servers may stop permanently than the protocol tolerates. */
@@ -58,7 +58,6 @@ final class ScenarioGenerator {
     this.base = pinned.base();
     this.pinned = pinned;
     this.fuzz = base.fuzz().orElse(FuzzSection.USUAL);
-    this.usual = DefaultFuzzRanges.of(base.system().config());
     this.luck = luck;
   }
 
@@ -74,12 +73,13 @@ final class ScenarioGenerator {
 
   private void fill(ScenarioDraft draft) {
     Optional<Service> service = service();
+    draft.system = system();
     if (!pinned.duration()) {
       draft.duration =
-          ValueRangeSampler.draw(fuzz.duration().orElseGet(usual::duration), luck.at("duration"));
+          ValueRangeSampler.draw(
+              fuzz.duration().orElseGet(loadRanges(draft)::duration), luck.at("duration"));
       draft.measure = Optional.empty();
     }
-    draft.system = system();
     // The environment is scaled to the timeouts of the drawn configuration.
     DefaultFuzzRanges pace = DefaultFuzzRanges.of(draft.system.config());
     EnvironmentGenerator world = new EnvironmentGenerator(fuzz, pace);
@@ -123,6 +123,15 @@ final class ScenarioGenerator {
         : Healing.ALL;
   }
 
+  /**
+   * Returns the ranges of load and duration. A configuration that is drawn whole can have a time
+   * scale far from that of the scenario's own.
+   */
+  private DefaultFuzzRanges loadRanges(ScenarioDraft draft) {
+    Record drawn = draft.system.config();
+    return DefaultFuzzRanges.of(drawn instanceof GeneratedConfig ? drawn : base.system().config());
+  }
+
   private Optional<Service> service() {
     List<String> offered = protocols.guarded(base.system().protocol()).services();
     return base.workload()
@@ -140,7 +149,7 @@ final class ScenarioGenerator {
 
   private WorkloadSettings workload(Service service, ScenarioDraft draft) {
     Luck own = luck.at("workload");
-    WorkloadGenerator draw = new WorkloadGenerator(fuzz, usual);
+    WorkloadGenerator draw = new WorkloadGenerator(fuzz, loadRanges(draft));
     WorkloadSettings drawn = draw.draw(service, base, draft.duration, own);
     boolean multiplexes = protocols.guarded(draft.system.protocol()).multiplexes();
     if (multiplexes) {

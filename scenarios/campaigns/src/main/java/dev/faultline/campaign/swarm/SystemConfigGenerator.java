@@ -7,6 +7,7 @@ import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -28,6 +29,9 @@ import java.util.TreeMap;
 record SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
   private static final int ATTEMPTS = 8;
 
+  /** A stated value may fit only a small share of the configurations that are drawn whole. */
+  private static final int WHOLE_ATTEMPTS = 64;
+
   /** A drawn timeout must exceed this many round trips, so that there is time to respond. */
   private static final int MIN_ROUND_TRIPS = 2;
 
@@ -38,11 +42,44 @@ record SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
   private static final double FILL_PROBABILITY = 0.7;
 
   SystemSection draw(SystemSection base, boolean keepsNodes, Luck luck) {
+    if (base.config() instanceof GeneratedConfig generator) {
+      return withServiceTime(drawWhole(base, generator, keepsNodes, luck), luck.at("serviceTime"));
+    }
     SystemSection sized = keepsNodes ? base : withNodes(base, luck.at("nodes"));
     SystemSection configured = withConfig(sized, luck.at("config"));
     SystemSection filled =
         withOmitted(configured, DefaultFuzzRanges.of(base.config()), luck.at("omitted"));
     return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
+  }
+
+  /**
+   * Draws whole configurations until one fits the values of {@code fuzz.config}. If none does, the
+   * values are tried on the scenario's own configuration.
+   */
+  private SystemSection drawWhole(
+      SystemSection base, GeneratedConfig generator, boolean keepsNodes, Luck luck) {
+    SortedMap<String, Object> stated = new TreeMap<>();
+    fuzz.config()
+        .orElseGet(TreeMap::new)
+        .forEach((key, values) ->
+            stated.put(key, ValueRangeSampler.draw(values, luck.at("stated").at(key))));
+    for (int attempt = 0; attempt < WHOLE_ATTEMPTS; attempt++) {
+      Luck own = luck.at("attempt", attempt);
+      int count =
+          ValueRangeSampler.draw(fuzz.nodes().orElse(DefaultFuzzRanges.NODES), own.at("nodes"));
+      SystemSection sized = keepsNodes ? base : base.resized(count, base.spares().size());
+      Optional<SystemSection> drawn =
+          ConfigEditor.with(generator.draw(sized.nodes(), own.at("config")), stated)
+              .map(sized::withConfig)
+              .filter(this::isValid);
+      if (drawn.isPresent()) {
+        return drawn.get();
+      }
+    }
+    return ConfigEditor.with(base.config(), stated)
+        .map(base::withConfig)
+        .filter(this::isValid)
+        .orElse(base);
   }
 
   /** Draws only what the {@code fuzz} section states, and keeps the rest as written. */

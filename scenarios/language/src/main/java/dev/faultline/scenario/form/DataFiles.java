@@ -1,9 +1,14 @@
 package dev.faultline.scenario.form;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Caches large data files, and collects the notes and warnings about all data files of a scenario.
@@ -12,6 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class DataFiles {
   private final Map<List<?>, TimeColumnReader.Result> parsed;
   private final List<String> remarks = new ArrayList<>();
+
+  /** The keys without effect, by the path of their section. */
+  private final Map<String, Set<String>> ignored = new LinkedHashMap<>();
 
   public DataFiles() {
     this(new ConcurrentHashMap<>());
@@ -28,7 +36,22 @@ public final class DataFiles {
 
   /** Returns lines that begin with {@code note: } or {@code warning: }; they may repeat. */
   public List<String> remarks() {
-    return List.copyOf(remarks);
+    if (ignored.isEmpty()) {
+      return List.copyOf(remarks);
+    }
+    String keys =
+        ignored.entrySet().stream()
+            .map(section -> section.getKey() + ": " + String.join(", ", section.getValue()))
+            .collect(Collectors.joining("; "))
+            .replaceAll("\\R|\\p{Cc}", " ");
+    return Stream.concat(
+            remarks.stream(),
+            Stream.of("warning: these keys are not simulated and have no effect: " + keys))
+        .toList();
+  }
+
+  void ignore(String section, String key) {
+    ignored.computeIfAbsent(section, path -> new TreeSet<>()).add(key);
   }
 
   void report(String path, String note, List<String> warnings) {

@@ -179,6 +179,10 @@ public final class Forms {
         : EnumForm.of(names);
   }
 
+  Path folder() {
+    return folder;
+  }
+
   public Roster roster() {
     return roster;
   }

@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.values.KeyHint;
+import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -89,7 +90,20 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   /** Checks a mapping for unknown keys, and gives renamed keys their current names. */
   public Keys keys(Value value) {
-    return Keys.of(renamed.normalize(value), names(), this, this::hint);
+    Value resolved = propertyKeys().map(keys -> keys.resolve(value)).orElse(value);
+    return Keys.of(renamed.normalize(resolved), names(), this, this::hint);
+  }
+
+  public boolean isPropertySection() {
+    return PropertySection.class.isAssignableFrom(type);
+  }
+
+  Optional<PropertyKeys> propertyKeys() {
+    return isPropertySection()
+        ? RecordShape.defaults(type)
+            .map(usual ->
+                new PropertyKeys(names(), ((PropertySection) usual).catalog(), forms.folder()))
+        : Optional.empty();
   }
 
   /** Returns the {@link KeyHint} of this record, or of an inlined one, for an unknown key. */
@@ -145,7 +159,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return schemas.record(this);
   }
 
-  Class<R> type() {
+  public Class<R> type() {
     return type;
   }
 
@@ -182,7 +196,11 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   /** Returns the class of a key's values; for an {@link Optional}, the wrapped class. */
   public Class<?> valueClass(String key) {
-    Type type = valueType(component(key));
+    return valueClass(component(key));
+  }
+
+  private static Class<?> valueClass(RecordComponent component) {
+    Type type = valueType(component);
     Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
     return MethodType.methodType((Class<?>) raw).wrap().returnType();
   }
@@ -214,7 +232,9 @@ public final class RecordForm<R extends Record> implements Form<R> {
   private Form<?> defaultForm(RecordComponent component) {
     Form<?> form = forms.of(valueType(component));
     if (!isSection(component)) {
-      return form;
+      return isPropertySection()
+          ? PropertyValueCodec.of(key(component), valueClass(component), form)
+          : form;
     }
     RecordForm<?> keys =
         unwrap(defaults.get(key(component))) instanceof Record inherited

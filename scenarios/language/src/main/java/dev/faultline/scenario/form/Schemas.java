@@ -34,7 +34,7 @@ public final class Schemas {
           ObjectNode schema =
               closedObject(properties, form.names().stream().filter(form::isRequired).toList());
           form.renamed().addTo(schema);
-          return schema;
+          return form.propertyKeys().map(keys -> keys.addTo(schema, this)).orElse(schema);
         });
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A YAML value of a scenario, with its path for error messages.
@@ -76,23 +77,30 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     String word = message.substring(0, Math.max(message.indexOf(' '), 0));
     boolean isPath = word.endsWith(":");
     String named = isPath ? word.substring(0, word.length() - 1) : word;
-    Value invalid = nearest(TreePath.steps(named));
+    Value invalid = nearest(TreePath.steps(named), message);
     return isPath && !invalid.equals(this)
         ? new InputException(invalid.tree.place(), child(named) + message.substring(named.length()))
         : invalid.error(message);
   }
 
   /** Returns the value at a path, or its deepest ancestor that exists. */
-  private Value nearest(List<String> steps) {
-    Value nearest = this;
-    for (String step : steps) {
-      Optional<Value> next = nearest.inner(step);
-      if (next.isEmpty()) {
-        return nearest;
-      }
-      nearest = next.get();
+  private Value nearest(List<String> steps, String message) {
+    if (steps.isEmpty()) {
+      return this;
     }
-    return nearest;
+    int length = TreePath.keyLength(steps, tree);
+    return inner(String.join(".", steps.subList(0, length)))
+        .map(next -> next.nearest(steps.subList(length, steps.size()), message))
+        .or(() -> mentionedProperty(message))
+        .orElse(this);
+  }
+
+  /** Finds the stated property that made the default of another one invalid. */
+  private Optional<Value> mentionedProperty(String message) {
+    return Stream.of(message.split(" "))
+        .filter(word -> word.contains("."))
+        .flatMap(word -> get(word).stream())
+        .findFirst();
   }
 
   private Optional<Value> inner(String step) {

@@ -5,6 +5,7 @@ import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.scenario.tree.Tree.Sequence;
+import dev.faultline.values.PropertySection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,16 +22,31 @@ public final class Overrides {
 
   private final Place place;
   private final List<String> steps;
+  private final boolean isProperty;
   private final Tree value;
   private final Function<List<String>, Optional<String>> aliases;
 
+  /**
+   * What an override sets.
+   *
+   * @param steps the keys and indices of its path
+   * @param isProperty whether the last step is a key of a {@link PropertySection}
+   */
+  public record Target(List<String> steps, boolean isProperty) {
+    public Target {
+      steps = List.copyOf(steps);
+    }
+
+    public static Target plain(List<String> steps) {
+      return new Target(steps, false);
+    }
+  }
+
   private Overrides(
-      Place place,
-      List<String> steps,
-      Tree value,
-      Function<List<String>, Optional<String>> aliases) {
+      Place place, Target target, Tree value, Function<List<String>, Optional<String>> aliases) {
     this.place = place;
-    this.steps = steps;
+    this.steps = target.steps();
+    this.isProperty = target.isProperty();
     this.value = value;
     this.aliases = aliases;
   }
@@ -51,6 +67,19 @@ public final class Overrides {
    */
   public static Tree apply(
       String override, Tree tree, Function<List<String>, Optional<String>> aliases) {
+    return apply(override, tree, aliases, Target::plain);
+  }
+
+  /**
+   * Applies an override whose path may have keys with dots.
+   *
+   * @param targets regroups a path that was split at every dot
+   */
+  public static Tree apply(
+      String override,
+      Tree tree,
+      Function<List<String>, Optional<String>> aliases,
+      Function<List<String>, Target> targets) {
     Place place = Place.whole(OPTION + override);
     int equals = override.indexOf('=');
     List<String> steps = TreePath.steps(override.substring(0, Math.max(equals, 0)));
@@ -61,7 +90,7 @@ public final class Overrides {
         TreeReader.option(place.origin(), override.substring(equals + 1))
             .orElseThrow(
                 () -> new InputException(place, "expected a value after '=', or null for none"));
-    return new Overrides(place, steps, value, aliases).descend(tree, 0);
+    return new Overrides(place, targets.apply(steps), value, aliases).descend(tree, 0);
   }
 
   private Tree descend(Tree tree, int step) {
@@ -74,6 +103,11 @@ public final class Overrides {
       case Mapping mapping when !name.startsWith("[") -> inKey(respelled(mapping, step), step);
       case Scalar scalar when !name.startsWith("[") && canBeEnabled(scalar) ->
           isRemoval() ? scalar : inKey(new Mapping(List.of(), place), step);
+      case Scalar file when isProperty && step == steps.size() - 1 && file.kind() == Kind.TEXT ->
+          inKey(
+              new Mapping(
+                  List.of(new Entry(PropertySection.FILE, file, file.place())), file.place()),
+              step);
       case Scalar scalar -> throw invalidPath(step, "is " + scalar.description());
       case Sequence sequence ->
           throw invalidPath(step, "is a list; name an entry by its number, [0]");
@@ -130,7 +164,13 @@ public final class Overrides {
     String key = steps.get(step);
     Stream<Entry> others = mapping.entries().stream().filter(entry -> !entry.key().equals(key));
     if (removes(step)) {
-      return new Mapping(others.toList(), mapping.place());
+      // The null stays in the tree to unset a key that the section's file has.
+      boolean masks =
+          isProperty
+              && !key.equals(PropertySection.FILE)
+              && mapping.find(PropertySection.FILE).isPresent();
+      Stream<Entry> mask = masks ? Stream.of(new Entry(key, value, place)) : Stream.empty();
+      return new Mapping(Stream.concat(others, mask).toList(), mapping.place());
     }
     Optional<Entry> old = mapping.find(key);
     if (old.isEmpty() && step > 0 && isRemoval()) {

@@ -1,6 +1,7 @@
 package dev.faultline.scenario.tree;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -25,6 +26,16 @@ public final class Spelling {
       }
     }
     return Optional.ofNullable(best);
+  }
+
+  /** Returns whether a known word is close, and at most this many edits away. */
+  public static boolean isWithin(int edits, String word, Collection<String> known) {
+    List<String> similar =
+        known.stream().filter(other -> Math.abs(other.length() - word.length()) <= edits).toList();
+    return nearest(word, similar)
+        .filter(
+            near -> distance(word.toLowerCase(Locale.ROOT), near.toLowerCase(Locale.ROOT)) <= edits)
+        .isPresent();
   }
 
   private static int tolerance(String word, String candidate) {

@@ -32,4 +32,15 @@ public final class TreePath {
   public static int index(String step) {
     return Integer.parseInt(step.substring(1, step.length() - 1));
   }
+
+  /** Returns how many leading steps spell the longest dotted key of a tree; 1 if none do. */
+  public static int keyLength(List<String> steps, Tree tree) {
+    int length = steps.size();
+    while (length > 1
+        && !(tree instanceof Tree.Mapping mapping
+            && mapping.find(String.join(".", steps.subList(0, length))).isPresent())) {
+      length--;
+    }
+    return length;
+  }
 }

@@ -2,6 +2,8 @@ package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.PropertyCatalog;
+import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -134,7 +136,8 @@ public record BrokerConfig(
     @Spelled("transaction.version")
         @About(
             "The feature level: 2 bumps the producer's epoch with each transaction (KIP-890), 0 and 1 do not.")
-        int transactionVersion) {
+        int transactionVersion)
+    implements PropertySection {
 
   @Defaults
   public static final BrokerConfig DEFAULT =
@@ -274,5 +277,10 @@ public record BrokerConfig(
 
   public boolean bumpsEpochPerTransaction() {
     return transactionVersion >= 2;
+  }
+
+  @Override
+  public PropertyCatalog catalog() {
+    return SectionCatalog.BROKER;
   }
 }

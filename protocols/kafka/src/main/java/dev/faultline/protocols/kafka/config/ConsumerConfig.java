@@ -3,6 +3,8 @@ package dev.faultline.protocols.kafka.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
+import dev.faultline.values.PropertyCatalog;
+import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -63,7 +65,7 @@ public record ConsumerConfig(
         @About("How long a blocking call, such as a commit, may take.")
         Duration defaultApiTimeout,
     @Inline ConnectionConfig connection)
-    implements ClientConfig {
+    implements ClientConfig, PropertySection {
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(45);
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(3);
 
@@ -188,5 +190,10 @@ public record ConsumerConfig(
 
   public boolean isStatic() {
     return groupInstanceId.isPresent();
+  }
+
+  @Override
+  public PropertyCatalog catalog() {
+    return SectionCatalog.CONSUMER;
   }
 }

@@ -2,6 +2,8 @@ package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.PropertyCatalog;
+import dev.faultline.values.PropertySection;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +35,8 @@ public record ConsumerOverrides(
     @Spelled("reconnect.backoff.max.ms") @About(ABOUT) Optional<Duration> reconnectBackoffMax,
     @Spelled("socket.connection.setup.timeout.ms") @About(ABOUT)
         Optional<Duration> socketConnectionSetupTimeout,
-    @Spelled("metadata.max.age.ms") @About(ABOUT) Optional<Duration> metadataMaxAge) {
+    @Spelled("metadata.max.age.ms") @About(ABOUT) Optional<Duration> metadataMaxAge)
+    implements PropertySection {
   private static final String ABOUT = "Overrides the consumer setting for this group.";
 
   @Defaults
@@ -50,5 +53,10 @@ public record ConsumerOverrides(
           .clear("group.remote.assignor");
     }
     return merged.setPresent(this).build();
+  }
+
+  @Override
+  public PropertyCatalog catalog() {
+    return SectionCatalog.GROUP;
   }
 }

@@ -1,10 +1,14 @@
 package dev.faultline.protocols.kafka.config;
 
+import dev.faultline.random.Luck;
+import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,8 +27,8 @@ public record KafkaConfig(
     @About("The size of each record.") int recordBytes,
     @About("How often the operating system syncs dirty pages.") Duration writeback,
     @About("How long a transactional producer keeps a transaction open.") Duration commitInterval,
-    @About("The share of transactions that producers abort on purpose; at most 50%.")
-        Share aborts) {
+    @About("The share of transactions that producers abort on purpose; at most 50%.") Share aborts)
+    implements GeneratedConfig {
 
   public static final KafkaConfig DEFAULT =
       new KafkaConfig(
@@ -55,5 +59,15 @@ public record KafkaConfig(
   public boolean usesTransactions() {
     return producer.transactionalId().isPresent()
         || groups.values().stream().anyMatch(GroupConfig::exactlyOnce);
+  }
+
+  @Override
+  public Duration timeScale() {
+    return broker.brokerSessionTimeout();
+  }
+
+  @Override
+  public KafkaConfig draw(List<NodeId> servers, Luck luck) {
+    return new KafkaConfigGenerator(this, servers, luck).draw();
   }
 }

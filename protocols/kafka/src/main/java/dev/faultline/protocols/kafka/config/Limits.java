@@ -62,7 +62,7 @@ final class Limits {
           section + ": expected at most " + most + ", got " + names.size());
     }
     for (String name : names) {
-      if (!name.matches(NAME)) {
+      if (!isName(name)) {
         throw new IllegalArgumentException(
             section
                 + ": expected a name of up to 249 letters, digits, '.', '_' and '-', got '"
@@ -70,6 +70,10 @@ final class Limits {
                 + "'");
       }
     }
+  }
+
+  static boolean isName(String name) {
+    return name.matches(NAME);
   }
 
   private static String named(String key, Duration value) {

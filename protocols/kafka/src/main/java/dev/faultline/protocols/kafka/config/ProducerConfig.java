@@ -3,6 +3,8 @@ package dev.faultline.protocols.kafka.config;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
+import dev.faultline.values.PropertyCatalog;
+import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -37,7 +39,7 @@ public record ProducerConfig(
         @About("Enables transactions; each producer appends its name to this prefix.")
         Optional<String> transactionalId,
     @Inline ConnectionConfig connection)
-    implements ClientConfig {
+    implements ClientConfig, PropertySection {
   private static final int MAX_IDEMPOTENT_IN_FLIGHT = 5;
   private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(2);
 
@@ -111,5 +113,10 @@ public record ProducerConfig(
       return Optional.of("acks=" + acks);
     }
     return retries == 0 ? Optional.of("retries=0") : Optional.empty();
+  }
+
+  @Override
+  public PropertyCatalog catalog() {
+    return SectionCatalog.PRODUCER;
   }
 }

@@ -41,12 +41,14 @@ public final class SettingsBuilder<R extends Record> {
     return this;
   }
 
-  /** Copies the optional settings that another record states. */
+  /** Copies the settings of another record, except the optional ones that are empty. */
   SettingsBuilder<R> setPresent(Record overrides) {
     RecordShape other = RecordShape.of(overrides.getClass());
     for (int i = 0; i < other.size(); i++) {
-      if (other.read(overrides, i) instanceof Optional<?> value && value.isPresent()) {
-        set(other.key(i), value.get());
+      Object stored = other.read(overrides, i);
+      Object value = stored instanceof Optional<?> optional ? optional.orElse(null) : stored;
+      if (value != null) {
+        set(other.key(i), value);
       }
     }
     return this;

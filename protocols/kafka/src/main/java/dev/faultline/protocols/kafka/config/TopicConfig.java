@@ -2,6 +2,8 @@ package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.PropertyCatalog;
+import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
@@ -24,7 +26,8 @@ public record TopicConfig(
     @Spelled("retention.bytes") @About("Overrides log.retention.bytes; -1 for no limit.")
         Optional<Long> retentionBytes,
     @Spelled("segment.bytes") @About("Overrides log.segment.bytes.") Optional<Integer> segmentBytes,
-    @Spelled("segment.ms") @About("Overrides log.roll.ms.") Optional<Duration> segmentTime) {
+    @Spelled("segment.ms") @About("Overrides log.roll.ms.") Optional<Duration> segmentTime)
+    implements PropertySection {
 
   @Defaults
   public static final TopicConfig DEFAULT =
@@ -47,5 +50,10 @@ public record TopicConfig(
     segmentBytes.ifPresent(
         value -> Require.atLeast(Limits.MIN_SEGMENT_BYTES, "segment.bytes", value));
     segmentTime.ifPresent(value -> Limits.interval("segment.ms", value));
+  }
+
+  @Override
+  public PropertyCatalog catalog() {
+    return SectionCatalog.TOPIC;
   }
 }

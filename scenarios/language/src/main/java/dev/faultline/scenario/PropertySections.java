@@ -1,0 +1,113 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Overrides;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.scenario.tree.TreePath;
+import dev.faultline.values.PropertySection;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Finds the {@link PropertySection}s of a configuration, whose keys may contain dots. */
+final class PropertySections {
+  private static final List<List<String>> ROOTS =
+      List.of(List.of("system", "config"), List.of("system", "upgrade"), List.of("fuzz", "config"));
+
+  private PropertySections() {}
+
+  /** Returns whether a configuration has such a section at its top level. */
+  static boolean areIn(Class<?> config) {
+    return Stream.of(config.getRecordComponents())
+        .anyMatch(component -> PropertySection.class.isAssignableFrom(component.getType()));
+  }
+
+  /** Replaces the files of a valid configuration by their keys, so that errors can point there. */
+  static Value withFiles(Value value, RecordForm<?> form) {
+    if (form.isPropertySection()) {
+      return form.keys(value).mapping();
+    }
+    return mapValues(
+        value,
+        (key, inner) ->
+            form.nested(key)
+                .map(section -> withFiles(inner, section))
+                .or(() ->
+                    form.named(key)
+                        .map(each -> mapValues(inner, (name, item) -> withFiles(item, each))))
+                .orElse(inner));
+  }
+
+  private static Value mapValues(Value value, BiFunction<String, Value, Value> change) {
+    if (!(value.tree() instanceof Mapping mapping)) {
+      return value;
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (Entry entry : mapping.entries()) {
+      Value changed = change.apply(entry.key(), value.get(entry.key()).orElseThrow());
+      entries.add(new Entry(entry.key(), changed.tree(), entry.place()));
+    }
+    return new Value(new Mapping(entries, mapping.place()), value.path(), value.files());
+  }
+
+  /** Joins the steps of an override's path that spell one property, or one name in the tree. */
+  static Overrides.Target target(List<String> steps, Tree root, Class<?> config) {
+    if (steps.size() <= 2 || !ROOTS.contains(steps.subList(0, 2)) || !areIn(config)) {
+      return Overrides.Target.plain(steps);
+    }
+    List<String> keys = new ArrayList<>(steps);
+    Optional<RecordForm<?>> form =
+        Optional.of(
+            new Forms(Path.of(""), new Roster(List.of(), List.of()))
+                .record(config.asSubclass(Record.class)));
+    int next = 2;
+    while (next < keys.size() && form.isPresent()) {
+      RecordForm<?> section = form.get();
+      if (section.isPropertySection()) {
+        join(
+            keys,
+            next,
+            (int) keys.stream().skip(next).takeWhile(step -> !step.startsWith("[")).count());
+        return new Overrides.Target(keys, next == keys.size() - 1);
+      }
+      String key = keys.get(next++);
+      if (!section.names().contains(key)) {
+        break;
+      }
+      form = section.nested(key).or(() -> section.named(key));
+      if (section.named(key).isPresent()) {
+        join(
+            keys,
+            next,
+            TreePath.keyLength(keys.subList(next, keys.size()), at(root, keys.subList(0, next))));
+        next++;
+      }
+    }
+    return Overrides.Target.plain(keys);
+  }
+
+  private static void join(List<String> keys, int first, int count) {
+    if (count > 1) {
+      List<String> parts = keys.subList(first, first + count);
+      String key = String.join(".", parts);
+      parts.clear();
+      parts.add(key);
+    }
+  }
+
+  private static Tree at(Tree root, List<String> keys) {
+    Tree tree = root;
+    for (String key : keys) {
+      tree = new Value(tree, "").get(key).map(Value::tree).orElseGet(() -> Tree.mapping(List.of()));
+    }
+    return tree;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.faultline.simulation;
+
+import dev.faultline.random.Luck;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A configuration record whose settings depend on each other too much to be varied one by one.
+ * Campaigns ask it for a whole configuration instead, and draw no upgrade.
+ */
+public interface GeneratedConfig {
+  /** Returns the timeout to which campaigns scale latencies, faults, load and duration. */
+  Duration timeScale();
+
+  /**
+   * Draws a record of the same class that is valid for these servers. It keeps the names that a
+   * scenario's faults may refer to.
+   */
+  Record draw(List<NodeId> servers, Luck luck);
+}

@@ -1,0 +1,19 @@
+package dev.faultline.values;
+
+import java.util.List;
+import java.util.Optional;
+
+/** What a {@link PropertySection} knows about keys other than its own. */
+public interface PropertyCatalog {
+  /** Returns the keys that are accepted without effect, in a fixed order. */
+  List<String> ignoredKeys();
+
+  /** Returns the prefixes under which any key is accepted without effect. */
+  List<String> ignoredPrefixes();
+
+  /** Returns where a key of another section belongs, in words that follow "it belongs ". */
+  Optional<String> placeOf(String key);
+
+  /** Returns whether another section simulates this key, so that ignoring it would mislead. */
+  boolean hasEffectElsewhere(String key);
+}
