@@ -1,5 +1,6 @@
 package dev.faultline.sweep;
 
+import dev.faultline.scenario.PropertySections;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
 import dev.faultline.scenario.tree.TreePath;
@@ -7,7 +8,9 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
 public final class Grid {
   private final List<Axis> axes = new ArrayList<>();
   private final Optional<Axis> along;
+
+  /** The keys with dots, by the path of their axis. */
+  private final Map<String, String> properties = new TreeMap<>();
 
   /**
    * Creates the grid from the {@code --vary} options.
@@ -44,6 +50,27 @@ public final class Grid {
             .or(() -> ordered.stream().findFirst());
     along.ifPresent(axes::remove);
     along.ifPresent(axes::addLast);
+  }
+
+  private Grid(Grid plain, Record config) {
+    axes.addAll(plain.axes);
+    along = plain.along;
+    for (Axis axis : axes) {
+      PropertySections.propertyAt(axis.path(), config)
+          .ifPresent(key -> properties.put(axis.path(), key));
+    }
+  }
+
+  /**
+   * Returns a grid that names an axis by its whole key where the configuration's keys have dots.
+   */
+  public Grid withKeysOf(Record config) {
+    return new Grid(this, config);
+  }
+
+  /** Returns the key that an axis sets, such as {@code rate} or {@code linger.ms}. */
+  public String key(Axis axis) {
+    return properties.getOrDefault(axis.path(), axis.key());
   }
 
   /** Returns the number of points in a grid with these options, without building it. */
@@ -127,9 +154,9 @@ public final class Grid {
 
   /** Returns the last segment of the axis's path, or the whole path if that is ambiguous. */
   public String name(Axis axis) {
-    return axes.stream().filter(other -> other.key().equals(axis.key())).count() > 1
+    return axes.stream().filter(other -> key(other).equals(key(axis))).count() > 1
         ? axis.path()
-        : axis.key();
+        : key(axis);
   }
 
   /** Names the line of these values, such as {@code p2c, nodes 10}; empty if it is the only one. */

@@ -1,5 +1,6 @@
 package dev.faultline.sweep;
 
+import dev.faultline.scenario.PropertySections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,12 @@ public record Series(String name, List<PointResult> points) {
   private String atLeast(Axis along) {
     int holding = (int) points.reversed().stream().takeWhile(PointResult::holds).count();
     List<PointResult> below = points.subList(0, points.size() - holding);
-    String least = "with " + along.atLeast(value(points.get(below.size())));
+    PointResult first = points.get(below.size());
+    String least =
+        "with "
+            + PropertySections.propertyAt(along.path(), first.point().scenario().system().config())
+                .map(key -> key + " at least " + value(first))
+                .orElseGet(() -> along.atLeast(value(first)));
     String others = new Series(name, below).passingRanges();
     return others.isEmpty()
         ? least

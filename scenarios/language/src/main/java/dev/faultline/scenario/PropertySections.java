@@ -18,11 +18,18 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Finds the {@link PropertySection}s of a configuration, whose keys may contain dots. */
-final class PropertySections {
+public final class PropertySections {
   private static final List<List<String>> ROOTS =
       List.of(List.of("system", "config"), List.of("system", "upgrade"), List.of("fuzz", "config"));
 
   private PropertySections() {}
+
+  /** Returns the property that a path ends in, such as {@code linger.ms}, if it ends in one. */
+  public static Optional<String> propertyAt(String path, Record config) {
+    Overrides.Target target =
+        target(TreePath.steps(path), Tree.mapping(List.of()), config.getClass());
+    return target.isProperty() ? Optional.of(target.steps().getLast()) : Optional.empty();
+  }
 
   /** Returns whether a configuration has such a section at its top level. */
   static boolean areIn(Class<?> config) {

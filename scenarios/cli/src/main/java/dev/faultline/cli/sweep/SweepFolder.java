@@ -6,7 +6,6 @@ import dev.faultline.cli.record.WholeFile;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.SweepCharts;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepStore;
@@ -50,7 +49,7 @@ public final class SweepFolder implements SweepStore {
         sweep.grid().axes().isEmpty()
             ? "sweep"
             : sweep.grid().axes().stream()
-                .map(Axis::key)
+                .map(sweep.grid()::key)
                 .sorted()
                 .collect(Collectors.joining("-", "sweep-", ""));
     return RunFolder.ofScenario(

@@ -56,7 +56,11 @@ public final class DataFiles {
 
   void report(String path, String note, List<String> warnings) {
     add("note: " + path, note);
-    warnings.forEach(warning -> add("warning: " + path, warning));
+    warnings.forEach(warning -> warn(path, warning));
+  }
+
+  void warn(String path, String warning) {
+    add("warning: " + path, warning);
   }
 
   private void add(String prefix, String text) {

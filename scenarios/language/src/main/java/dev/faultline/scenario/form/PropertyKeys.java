@@ -62,12 +62,13 @@ record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
 
   private List<Entry> read(Value file) {
     List<Entry> entries = PropertiesFile.read(file, folder);
-    if (!entries.isEmpty()
-        && entries.stream()
-            .noneMatch(entry ->
-                looksLikeProperty(entry)
-                    || isTypo(entry.key())
-                    || catalog.hasEffectElsewhere(entry.key()))) {
+    if (entries.isEmpty()) {
+      file.files().ifPresent(files -> files.warn(file.path(), "the file has no settings"));
+    } else if (entries.stream()
+        .noneMatch(entry ->
+            looksLikeProperty(entry)
+                || isTypo(entry.key())
+                || catalog.hasEffectElsewhere(entry.key()))) {
       throw new InputException(
           entries.getFirst().place(),
           file.path() + ": expected lines such as " + own.getFirst() + "=…, got none");

@@ -8,6 +8,7 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.sweep.Grid;
@@ -96,7 +97,9 @@ final class SweepOptions {
       // Bad input gets one line, so notes on data files wait until all is read.
       Set<String> remarks = new LinkedHashSet<>();
       List<Point> points = new Points(protocols, code, remarks::add).load(file, settings, grid);
-      Sweep sweep = new Sweep(grid, points, seeds(points.getFirst().scenario().seed()), place);
+      Scenario first = points.getFirst().scenario();
+      Sweep sweep =
+          new Sweep(grid.withKeysOf(first.system().config()), points, seeds(first.seed()), place);
       remarks.forEach(environment::remark);
       return sweep;
     } catch (InputException e) {
