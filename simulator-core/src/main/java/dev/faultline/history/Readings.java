@@ -1,6 +1,8 @@
 package dev.faultline.history;
 
 import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.partitioned.LogAnalysis;
+import dev.faultline.partitioned.LogFigures;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import java.util.Collections;
@@ -24,6 +26,7 @@ import org.apiguardian.api.API;
  * @param idleBandwidth whether the network has a bandwidth limit that applied to no message
  * @param ledger what is needed beside the history to classify its operations
  * @param callGraph the figures of each service and edge, if the system consists of services
+ * @param log the figures of a partitioned log, if the system is one; internal
  */
 @API(status = API.Status.STABLE)
 public record Readings(
@@ -36,16 +39,44 @@ public record Readings(
     SortedMap<String, String> kinds,
     boolean idleBandwidth,
     LedgerContext ledger,
-    Optional<CallGraphFigures> callGraph) {
+    Optional<CallGraphFigures> callGraph,
+    @API(status = API.Status.INTERNAL) Optional<LogFigures> log) {
 
   /** The measurements of a run that keeps its history, and has no warm-up and no worker threads. */
   public static final Readings NONE =
       new Readings(Period.NEVER, Optional.empty(), List.of(), List.of(), false);
 
+  @API(status = API.Status.INTERNAL)
   public Readings {
     servers = List.copyOf(servers);
     groups = List.copyOf(groups);
     kinds = Collections.unmodifiableSortedMap(new TreeMap<>(kinds));
+  }
+
+  /** Creates the readings of a system that is no partitioned log. */
+  public Readings(
+      Period period,
+      Optional<Tally> tally,
+      List<ServerLoad> servers,
+      List<ServerLoad> groups,
+      boolean severalOpen,
+      Symptoms symptoms,
+      SortedMap<String, String> kinds,
+      boolean idleBandwidth,
+      LedgerContext ledger,
+      Optional<CallGraphFigures> callGraph) {
+    this(
+        period,
+        tally,
+        servers,
+        groups,
+        severalOpen,
+        symptoms,
+        kinds,
+        idleBandwidth,
+        ledger,
+        callGraph,
+        Optional.empty());
   }
 
   /** Creates the readings of a system without a call graph. */
@@ -110,6 +141,12 @@ public record Readings(
    */
   public boolean isAboutLoad() {
     return period.from() > 0 || !servers.isEmpty();
+  }
+
+  /** Returns the analysis of {@link #log} for a run that ended at this time. */
+  @API(status = API.Status.INTERNAL)
+  public Optional<LogAnalysis> logAnalysis(long end) {
+    return log.map(figures -> new LogAnalysis(figures, period.from(), period.until(), end));
   }
 
   /** Returns the server with the highest utilisation; ties go to the longest mean queue. */

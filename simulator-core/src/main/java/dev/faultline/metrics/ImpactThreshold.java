@@ -8,6 +8,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Symptoms;
+import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.values.About;
 import java.util.Collections;
 import java.util.Comparator;
@@ -175,6 +176,10 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
+      if (ending.readings().log().isPresent()) {
+        return new LogThreshold(LogMeasure.DUPLICATED, Optional.empty(), threshold)
+            .judgeAs(name(), ending);
+      }
       return downgradeIf(
           total(this, ending, Symptoms::executedTwice, "requests executed twice"),
           () -> stillWaiting(ending));
@@ -207,6 +212,10 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
+      if (ending.readings().log().isPresent()) {
+        return new LogThreshold(LogMeasure.LOST, Optional.empty(), threshold)
+            .judgeAs(name(), ending);
+      }
       return downgradeIf(
           total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),
           () -> uncounted(ending));

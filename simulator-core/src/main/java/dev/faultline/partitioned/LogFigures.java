@@ -1,8 +1,13 @@
 package dev.faultline.partitioned;
 
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * What a run of a partitioned log measured. Times are virtual nanoseconds. Counts and timelines
@@ -53,6 +58,34 @@ public record LogFigures(
     public PartitionTimeline {
       states = List.copyOf(states);
     }
+
+    public String topic() {
+      return name.substring(0, name.lastIndexOf('-'));
+    }
+
+    /** Returns the intervals without a leader, in a run that ended at {@code end}. */
+    public List<PartitionSpan> leaderless(long end) {
+      return spans(state -> state.leader().isEmpty(), end);
+    }
+
+    /** Returns the intervals with a leader, but fewer in-sync replicas than the minimum. */
+    public List<PartitionSpan> belowMinInSync(long end) {
+      return spans(state -> state.leader().isPresent() && state.inSync().size() < minInSync, end);
+    }
+
+    /** Returns the maximal intervals in which a condition held. */
+    public List<PartitionSpan> spans(Predicate<ReplicationState> condition, long end) {
+      List<PartitionSpan> spans = new ArrayList<>();
+      for (int i = 0; i < states.size(); i++) {
+        long from = states.get(i).from();
+        long to = i + 1 < states.size() ? states.get(i + 1).from() : end;
+        if (from < to && condition.test(states.get(i))) {
+          boolean continues = !spans.isEmpty() && spans.getLast().to() == from;
+          spans.add(new PartitionSpan(name, continues ? spans.removeLast().from() : from, to));
+        }
+      }
+      return spans;
+    }
   }
 
   /**
@@ -99,13 +132,41 @@ public record LogFigures(
       unassigned = List.copyOf(unassigned);
       rebalances = List.copyOf(rebalances);
     }
+
+    /** Returns how many partitions had no owner at some time during a rebalance. */
+    public long pausedBy(Rebalance rebalance) {
+      return unassigned.stream()
+          .filter(span -> span.from() < rebalance.to() && span.to() > rebalance.from())
+          .map(PartitionSpan::partition)
+          .distinct()
+          .count();
+    }
+
+    /** Returns the number of partitions without an owner, from each time at which it changed. */
+    public SortedMap<Long, Long> unassignedOverTime() {
+      SortedMap<Long, Long> counts = new TreeMap<>();
+      for (PartitionSpan span : unassigned) {
+        counts.merge(span.from(), 1L, Long::sum);
+        counts.merge(span.to(), -1L, Long::sum);
+      }
+      long count = 0;
+      for (Map.Entry<Long, Long> change : counts.entrySet()) {
+        count += change.getValue();
+        change.setValue(count);
+      }
+      return counts;
+    }
   }
 
   /** The lag of a group, which holds until the next sample. */
   public record LagSample(long time, long records) {}
 
   /** An interval that concerns one partition. It is cut off at the end of the run. */
-  public record PartitionSpan(String partition, long from, long to) {}
+  public record PartitionSpan(String partition, long from, long to) {
+    public long length() {
+      return to - from;
+    }
+  }
 
   /**
    * A rebalance; the first one forms the group.

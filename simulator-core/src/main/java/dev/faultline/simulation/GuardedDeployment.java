@@ -128,6 +128,16 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     return first instanceof GuardedDeployment<?> guarded ? guarded.system : first;
   }
 
+  /** Returns the system behind all wrappers, if it implements an optional interface. */
+  static <T> Optional<T> as(Class<T> type, Deployment<?> deployment) {
+    Deployment<?> system = unwrapped(deployment);
+    // A protocol that delegates to a guarded one, as in a score, is guarded twice.
+    while (system instanceof GuardedDeployment<?>) {
+      system = unwrapped(system);
+    }
+    return Optional.of(system).filter(type::isInstance).map(type::cast);
+  }
+
   /** Returns a class whose class loader also provides the system's services. */
   static Class<?> originOf(Deployment<?> deployment) {
     Deployment<?> first = initial(deployment);

@@ -29,14 +29,7 @@ public record Orchestration(
 
   /** Returns the orchestration of a system; empty if it runs no containers. */
   public static Optional<Orchestration> of(Deployment<?> deployment) {
-    Deployment<?> system = GuardedDeployment.unwrapped(deployment);
-    // A protocol that delegates to a guarded one, as in a score, is guarded twice.
-    while (system instanceof GuardedDeployment<?>) {
-      system = GuardedDeployment.unwrapped(system);
-    }
-    return system instanceof Provider provider
-        ? Optional.of(provider.orchestration())
-        : Optional.empty();
+    return GuardedDeployment.as(Provider.class, deployment).map(Provider::orchestration);
   }
 
   /** Returns the names of the container groups. */

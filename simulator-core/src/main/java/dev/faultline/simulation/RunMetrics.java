@@ -17,6 +17,7 @@ import dev.faultline.metrics.Tallier;
 import dev.faultline.metrics.Windows;
 import dev.faultline.network.Network;
 import dev.faultline.node.World;
+import dev.faultline.partitioned.LogMeter;
 import dev.faultline.service.Services;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -46,6 +47,7 @@ final class RunMetrics {
   private final SymptomWatch watch;
   private final Deployment<?> system;
   private final Optional<String> service;
+  private final Optional<LogMeter> log;
 
   /** Reads the figures of the call graph at the end of a run, if the system has one. */
   private Optional<LongFunction<CallGraphFigures>> callGraph = Optional.empty();
@@ -65,6 +67,7 @@ final class RunMetrics {
         new SymptomWatch(
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
+    this.log = LogMeters.of(system, period.from(), end);
     this.service = settings.workload().map(WorkloadSettings::service);
     this.closedLoops =
         settings
@@ -89,6 +92,10 @@ final class RunMetrics {
     CallGraphMeter meter = new CallGraphMeter(parts.graph(), parts.isMonitored(), period);
     callGraph = Optional.of(end -> meter.figures(end, name -> world.cpuMeter(NodeId.of(name))));
     return meter;
+  }
+
+  Optional<LogMeter> log() {
+    return log;
   }
 
   FactObserver watch() {
@@ -140,7 +147,8 @@ final class RunMetrics {
                 : Optional.of(totals.breakdown(end, firstActed, List.of())),
             closedLoops,
             saturation(cluster)),
-        callGraph.map(figures -> figures.apply(end)));
+        callGraph.map(figures -> figures.apply(end)),
+        log.map(meter -> meter.figures(end)));
   }
 
   private SortedMap<String, String> kinds() {

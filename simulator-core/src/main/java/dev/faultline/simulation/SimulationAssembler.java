@@ -17,6 +17,7 @@ import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.node.World;
+import dev.faultline.partitioned.LogMeter;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Ordinals;
@@ -61,6 +62,7 @@ final class SimulationAssembler {
   private final FactObserver[] observers;
   private final Consumer<Fact> listener;
   private final @Nullable CallGraphMeter calls;
+  private final @Nullable LogMeter log;
 
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
@@ -111,6 +113,7 @@ final class SimulationAssembler {
     world.measure(metrics.period());
     Optional<Orchestration> orchestration = Orchestration.of(deployment);
     this.calls = orchestration.map(system -> metrics.measureCalls(system, world)).orElse(null);
+    this.log = metrics.log().orElse(null);
     contract.thread().tell(new DeterminismViolations(world, judges));
     addServers(deployment, world);
     addAdministrator(deployment, world);
@@ -153,6 +156,9 @@ final class SimulationAssembler {
       if (calls != null && fact instanceof AlertChange change) {
         calls.on(change, node, time);
       }
+      if (log != null) {
+        log.on(fact, reporter, time);
+      }
       listener.accept(fact);
     }
 
@@ -160,6 +166,9 @@ final class SimulationAssembler {
     public void onSilent(Fact fact, NodeId node, long time, long event) {
       if (calls != null && fact instanceof Telemetry measurement) {
         calls.on(measurement, node, time);
+      }
+      if (log != null) {
+        log.on(fact, node, time);
       }
       int before = judges.violationCount();
       judges.on(fact, node, time, event);
@@ -186,6 +195,9 @@ final class SimulationAssembler {
     @Override
     public void stopped(NodeId node) {
       judges.on(new Crashed(), node, engine.now(), recorder.events());
+      if (log != null) {
+        log.on(new Crashed(), node, engine.now());
+      }
       gauges.stopped(node, engine.now());
       network.stopped(node);
       if (calls != null) {

@@ -12,6 +12,7 @@ import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
@@ -82,8 +83,9 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());
     SloGateValidator.refuse(read, writtenChecks, protocols.service(read));
-    new CallGraphGateValidator(read, Orchestration.of(protocols.deploy(system)))
-        .refuse(writtenChecks);
+    Deployment<?> deployment = protocols.deploy(system);
+    new CallGraphGateValidator(read, Orchestration.of(deployment)).refuse(writtenChecks);
+    new LogGateValidator(read, deployment).refuse(writtenChecks);
     if (read.isStored()) {
       return read; // It already ran with these settings on this network.
     }

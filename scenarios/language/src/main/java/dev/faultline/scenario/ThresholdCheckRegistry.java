@@ -11,6 +11,7 @@ import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.LevelThreshold;
+import dev.faultline.metrics.LogThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
@@ -78,6 +79,7 @@ final class ThresholdCheckRegistry {
         .or(
             "falsePages",
             FalsePages.class,
-            ThresholdCodecs.NUMBER.as(FalsePages::new, FalsePages::threshold));
+            ThresholdCodecs.NUMBER.as(FalsePages::new, FalsePages::threshold))
+        .or(LogThresholdCodec.KEY, LogThreshold.class, new LogThresholdCodec());
   }
 }

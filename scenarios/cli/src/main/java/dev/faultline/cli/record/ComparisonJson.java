@@ -70,6 +70,7 @@ public final class ComparisonJson {
       JsonText.objects(json, "levels", measures.levels(), this::gauge);
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
+    LogJson.write(json, result);
   }
 
   private void gauge(LevelMeasure level) {

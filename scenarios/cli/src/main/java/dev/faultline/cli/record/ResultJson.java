@@ -82,6 +82,7 @@ public final class ResultJson {
     }
     WarmUpAndServerLoadJson.write(json, result.readings());
     CallGraphJson.write(json, result);
+    LogJson.write(json, result);
     FaultImpactJson.write(json, result);
     JsonText.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
     JsonText.objects(json, "violations", result.violations(), this::violation);

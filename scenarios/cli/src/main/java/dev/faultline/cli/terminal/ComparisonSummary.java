@@ -34,7 +34,7 @@ public final class ComparisonSummary {
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
-    return ComparisonTable.of(sides, ink) + rows;
+    return ComparisonTable.of(sides, ink) + LogRows.compared(sides, ink) + rows;
   }
 
   /**

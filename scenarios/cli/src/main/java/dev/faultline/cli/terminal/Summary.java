@@ -67,6 +67,7 @@ public final class Summary {
       rows.row("servers", ServerLoadText.of(result.readings()));
       result.readings().callGraph().ifPresent(figures -> CallGraphTables.write(rows, figures, ink));
     }
+    result.log().ifPresent(log -> LogRows.write(rows, log));
     checks();
     if (result.readings().idleBandwidth()) {
       rows.row(

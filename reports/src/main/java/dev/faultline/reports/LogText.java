@@ -1,0 +1,223 @@
+package dev.faultline.reports;
+
+import dev.faultline.partitioned.LogAnalysis;
+import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.partitioned.LogFigures.LagSample;
+import dev.faultline.partitioned.LogFigures.PartitionSpan;
+import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.LogValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words the figures of a partitioned log for the terminal and the report page. */
+public final class LogText {
+  private static final int MAX_NAMES = 3;
+
+  /** A labelled answer, whose items each fit on a line or two. */
+  public record Row(String name, List<String> items) {}
+
+  private final LogAnalysis log;
+  private final List<Row> rows = new ArrayList<>();
+
+  private LogText(LogAnalysis log) {
+    this.log = log;
+  }
+
+  /** Returns the answers of a run. Their number does not depend on the size of the system. */
+  public static List<Row> rows(LogAnalysis log) {
+    LogText text = new LogText(log);
+    text.records();
+    text.partitions();
+    text.consumers();
+    return List.copyOf(text.rows);
+  }
+
+  /** Formats a value for a table, with {@code >=} before a lower bound. */
+  public static String cell(LogMeasure measure, LogValue value) {
+    return (value.caveat().isPresent() ? ">= " : "") + amount(measure, value.amount());
+  }
+
+  /** Formats a figure for a sentence. */
+  static String words(LogAnalysis log, LogMeasure measure) {
+    return log.value(measure)
+        .map(value ->
+            (value.caveat().isPresent() ? "at least " : "") + amount(measure, value.amount()))
+        .orElse("not measured");
+  }
+
+  private static String amount(LogMeasure measure, long amount) {
+    if (!measure.isDuration()) {
+      return Units.count(amount);
+    }
+    return amount == 0 ? "0 s" : Units.duration(amount);
+  }
+
+  private void records() {
+    answer(
+        "records lost",
+        LogMeasure.LOST,
+        " of " + Units.count(log.acknowledged()) + " acknowledged" + shares(LogMeasure.LOST),
+        List.of());
+    List<String> duplicates = new ArrayList<>();
+    count(LogMeasure.DUPLICATED, " in the log").ifPresent(duplicates::add);
+    count(LogMeasure.REPROCESSED, " processed again").ifPresent(duplicates::add);
+    rows.add(new Row("duplicates", duplicates.isEmpty() ? List.of("not measured") : duplicates));
+    unlessZero("reordered", LogMeasure.REORDERED, " behind a later record of the same producer");
+    unlessZero("aborted", LogMeasure.ABORTED_VISIBLE, " visible as committed");
+    unlessZero("skipped", LogMeasure.SKIPPED, " passed over without being processed");
+  }
+
+  private void unlessZero(String name, LogMeasure measure, String suffix) {
+    if (log.amount(measure) > 0) {
+      rows.add(new Row(name, count(measure, suffix).stream().toList()));
+    }
+  }
+
+  private Optional<String> count(LogMeasure measure, String suffix) {
+    return log.value(measure).map(value -> words(log, measure) + suffix + shares(measure));
+  }
+
+  /** Names the topics or groups that contribute most to a count, if there are several. */
+  private String shares(LogMeasure measure) {
+    record Part(String name, long count) {}
+    List<Part> all =
+        measure.isOfGroups()
+            ? log.figures().groups().stream()
+                .map(GroupFigures::name)
+                .map(name -> new Part(name, log.ofGroup(name).amount(measure)))
+                .toList()
+            : log.figures().topics().stream()
+                .map(TopicFigures::name)
+                .map(name -> new Part(name, log.ofTopic(name).amount(measure)))
+                .toList();
+    List<Part> affected = all.stream().filter(part -> part.count() > 0).toList();
+    if (all.size() == 1 || affected.isEmpty()) {
+      return "";
+    }
+    return affected.stream()
+        .sorted(Comparator.comparingLong(Part::count).reversed())
+        .limit(MAX_NAMES)
+        .map(part -> part.name() + ": " + Units.count(part.count()))
+        .collect(Collectors.joining(", ", " (", affected.size() > MAX_NAMES ? ", …)" : ")"));
+  }
+
+  private void partitions() {
+    List<PartitionSpan> leaderless = log.leaderless();
+    answer("no leader", LogMeasure.LEADERLESS, place(leaderless), extent(leaderless));
+    longest("below min ISR", "", log.belowMinInSync());
+    longest("coordinator", "no leader for ", log.coordinatorLeaderless());
+    longest("coordinator", "below min ISR for ", log.coordinatorBelowMinInSync());
+  }
+
+  private void longest(String name, String prefix, List<PartitionSpan> spans) {
+    LogAnalysis.longest(spans)
+        .ifPresent(span -> {
+          Optional<String> limit = log.cutOffBy(span);
+          List<String> items = new ArrayList<>();
+          items.add(
+              prefix
+                  + (limit.isPresent() ? "at least " : "")
+                  + Units.duration(span.length())
+                  + place(spans));
+          items.addAll(extent(spans));
+          limit.ifPresent(what -> items.add("not over when the " + what + " ended"));
+          rows.add(new Row(name, items));
+        });
+  }
+
+  private static String place(List<PartitionSpan> spans) {
+    return LogAnalysis.longest(spans)
+        .map(span ->
+            " on "
+                + span.partition()
+                + " from "
+                + (span.from() == 0 ? "the start" : moment(span.from())))
+        .orElse("");
+  }
+
+  private static List<String> extent(List<PartitionSpan> spans) {
+    long partitions = spans.stream().map(PartitionSpan::partition).distinct().count();
+    return spans.size() < 2
+        ? List.of()
+        : List.of(
+            "longest of "
+                + Units.count(spans.size())
+                + " on "
+                + Units.count(partitions, "partition"));
+  }
+
+  private void consumers() {
+    if (log.figures().groups().isEmpty()) {
+      rows.add(new Row("consumers", List.of("none, so no stall and no lag")));
+      return;
+    }
+    answer("longest stall", LogMeasure.STALL, place(log.stalls()), worstGroup(LogMeasure.STALL));
+    LagSample peak = log.groupsBy(LogMeasure.LAG).getFirst().peakLag();
+    answer(
+        "peak lag",
+        LogMeasure.LAG,
+        (peak.records() == 1 ? " record" : " records")
+            + (peak.records() == 0 ? "" : " at " + moment(peak.time())),
+        worstGroup(LogMeasure.LAG));
+    if (log.amount(LogMeasure.REBALANCES) > 0 || log.amount(LogMeasure.UNASSIGNED) > 0) {
+      rebalances();
+    }
+  }
+
+  private List<String> worstGroup(LogMeasure measure) {
+    List<GroupFigures> groups = log.groupsBy(measure);
+    return groups.size() == 1 || log.amount(measure) == 0
+        ? List.of()
+        : List.of("group " + groups.getFirst().name() + ", the worst of " + groups.size());
+  }
+
+  private void rebalances() {
+    List<GroupFigures> groups = log.groupsBy(LogMeasure.PAUSED);
+    GroupFigures worst = groups.getFirst();
+    long late =
+        groups.stream()
+            .flatMap(group -> log.rebalances(group).stream())
+            .filter(each -> each.from() >= log.faultsEnd())
+            .count();
+    List<String> items = new ArrayList<>();
+    items.add(
+        Units.count(log.amount(LogMeasure.REBALANCES))
+            + shares(LogMeasure.REBALANCES)
+            + (late == 0 ? "" : ", " + Units.count(late) + " of them in the recovery phase"));
+    if (log.amount(LogMeasure.PAUSED) > 0) {
+      items.add(
+          "paused up to "
+              + Units.count(log.amount(LogMeasure.PAUSED))
+              + " of "
+              + Units.count(worst.partitions(), "partition")
+              + " ("
+              + (groups.size() == 1 ? "" : worst.name() + ", ")
+              + worst.protocol()
+              + ")");
+    }
+    items.add(words(log, LogMeasure.UNASSIGNED) + " unassigned, summed over partitions");
+    rows.add(new Row("rebalances", items));
+  }
+
+  /** Adds a figure with its caveat, or the reason that it has no value. */
+  private void answer(String name, LogMeasure measure, String suffix, List<String> details) {
+    List<String> items = new ArrayList<>();
+    Optional<LogValue> value = log.value(measure);
+    if (value.isPresent()) {
+      items.add(words(log, measure) + suffix);
+      items.addAll(details);
+      value.get().caveat().ifPresent(items::add);
+    } else {
+      items.add("not measured: " + log.whyUnmeasured(measure).orElseThrow());
+    }
+    rows.add(new Row(name, items));
+  }
+
+  private static String moment(long nanos) {
+    return Units.plain(Math.floor(nanos / 1e7) / 100) + " s";
+  }
+}

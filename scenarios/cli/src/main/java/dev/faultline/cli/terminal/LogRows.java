@@ -1,0 +1,77 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.comparison.Side;
+import dev.faultline.partitioned.LogAnalysis;
+import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.LogValue;
+import dev.faultline.reports.LogText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Prints the promises and figures of a partitioned log. */
+final class LogRows {
+  private static final int ROOM_FOR_NAMES = 56;
+
+  private LogRows() {}
+
+  static void write(Rows rows, LogAnalysis log) {
+    rows.row("promises", log.figures().promises().stream().flatMap(LogRows::hanging).toList());
+    for (LogText.Row row : LogText.rows(log)) {
+      rows.items(row.name(), row.items());
+    }
+  }
+
+  /** Indents the continuation lines, so that each promise stands out. */
+  private static Stream<String> hanging(String sentence) {
+    List<String> lines = Rows.wrap(sentence, Rows.VALUE_WIDTH - 2);
+    return Stream.concat(lines.stream().limit(1), lines.stream().skip(1).map("  "::concat));
+  }
+
+  /** Returns a table with a row per figure and a column per run; "" if no run is of a log. */
+  static String compared(List<Side> sides, Ink ink) {
+    List<Map<LogMeasure, LogValue>> runs =
+        sides.stream()
+            .map(side ->
+                side.run()
+                    .result()
+                    .log()
+                    .<Map<LogMeasure, LogValue>>map(LogAnalysis::values)
+                    .orElse(Map.of()))
+            .toList();
+    List<LogMeasure> shown = LogMeasure.worthShowing(runs);
+    if (shown.isEmpty()) {
+      return "";
+    }
+    Rows rows = new Rows(ink).gap();
+    // Names such as a long setting with its value do not fit above the columns.
+    boolean isNumbered =
+        sides.stream().mapToInt(side -> side.name().length() + 2).sum() > ROOM_FOR_NAMES;
+    FigureTable<LogMeasure> table = new FigureTable<>(shown);
+    for (int i = 0; i < sides.size(); i++) {
+      Map<LogMeasure, LogValue> values = runs.get(i);
+      String heading = isNumbered ? "run " + (i + 1) : sides.get(i).name();
+      if (isNumbered) {
+        rows.whole(heading, sides.get(i).name());
+      }
+      table.column(
+          heading,
+          measure ->
+              Optional.ofNullable(values.get(measure))
+                  .map(value -> LogText.cell(measure, value))
+                  .orElse(FigureTable.NONE));
+    }
+    table.write(rows, ink, "", LogMeasure::description);
+    rows.row("lower bounds", sides.stream().flatMap(LogRows::caveats).toList());
+    return rows.toString();
+  }
+
+  private static Stream<String> caveats(Side side) {
+    return side.run().result().log().stream()
+        .flatMap(log -> log.values().values().stream())
+        .flatMap(value -> value.caveat().stream())
+        .distinct()
+        .flatMap(caveat -> hanging(side.name() + ": " + caveat));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.faultline.scenario;
+
+import dev.faultline.metrics.LogThreshold;
+import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Keys;
+import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for a gate on a partitioned log: {@code { group: billing, stall: "< 5s" }}. */
+record LogThresholdCodec() implements Form<LogThreshold> {
+  static final String KEY = "log";
+  private static final String TOPIC = "topic";
+  private static final String GROUP = "group";
+
+  /** Returns the key that restricts a gate on this figure. */
+  static String subjectKey(LogMeasure measure) {
+    return measure.isOfGroups() ? GROUP : TOPIC;
+  }
+
+  @Override
+  public String what() {
+    return "one limit such as { lost: \"<= 0\" } or { group: billing, stall: \"< 5s\" }";
+  }
+
+  @Override
+  public LogThreshold read(Value value) {
+    OneOfForm<LogThreshold> limits = limits();
+    Keys keys =
+        Keys.of(
+            value, Stream.concat(limits.keys().stream(), Stream.of(TOPIC, GROUP)).toList(), this);
+    LogThreshold limit = limits.readOnly(keys);
+    LogMeasure measure = limit.measure();
+    String other = measure.isOfGroups() ? TOPIC : GROUP;
+    keys.get(other)
+        .ifPresent(name -> {
+          throw name.error(
+              measure.key() + " is a figure of a " + subjectKey(measure) + ", not of a " + other);
+        });
+    return new LogThreshold(measure, keys.read(subjectKey(measure), Forms.TEXT), limit.threshold());
+  }
+
+  private OneOfForm<LogThreshold> limits() {
+    OneOfForm<LogThreshold> limits = OneOfForm.of(what());
+    for (LogMeasure measure : LogMeasure.values()) {
+      limits =
+          limits.or(
+              measure.key(),
+              "The limit on the " + measure.description() + ".",
+              gate -> gate.measure() == measure,
+              ThresholdCodecs.of(LogThreshold.unitOf(measure))
+                  .as(
+                      limit -> new LogThreshold(measure, Optional.empty(), limit),
+                      LogThreshold::threshold));
+    }
+    return limits;
+  }
+
+  @Override
+  public Tree write(LogThreshold gate) {
+    List<Tree.Entry> entries = new ArrayList<>();
+    gate.subject()
+        .ifPresent(name -> entries.add(Tree.entry(subjectKey(gate.measure()), Tree.text(name))));
+    entries.add(limits().entry(gate));
+    return Tree.mapping(entries);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    ObjectNode properties = limits().properties(schemas);
+    schemas.addProperty(properties, TOPIC, "The topic to measure; all by default.", Forms.TEXT);
+    schemas.addProperty(properties, GROUP, "The group to measure; all by default.", Forms.TEXT);
+    return schemas.closedObject(properties, List.of()).setAll(schemas.exactlyOne(limits().keys()));
+  }
+}

@@ -1,0 +1,15 @@
+package dev.faultline.simulation;
+
+import dev.faultline.partitioned.LogMeter;
+import java.util.Optional;
+
+/** Finds the meter of a partitioned log behind the wrappers of its deployment. */
+public final class LogMeters {
+  private LogMeters() {}
+
+  /** Returns a new meter; empty if the system is no partitioned log. */
+  public static Optional<LogMeter> of(Deployment<?> system, long warmUpNanos, long durationNanos) {
+    return GuardedDeployment.as(LogMeter.Provider.class, system)
+        .map(provider -> provider.logMeter(warmUpNanos, durationNanos));
+  }
+}
