@@ -1,3 +1,4 @@
+import type { LogData } from './log/data.ts';
 import type { CallGraphData } from './services/data.ts';
 
 /**
@@ -60,6 +61,8 @@ export interface RunData {
   load?: LoadData;
   /** Null unless the system consists of services. */
   callGraph?: CallGraphData | null;
+  /** Null unless the system is a partitioned log. */
+  log?: LogData | null;
   checks: CheckData[];
   /** The count of each fact type, the most frequent first: [name, count]. */
   coverage: [string, number][];

@@ -1,6 +1,7 @@
 import type { RunData } from './data.ts';
 import { FaultList } from './fault-list.tsx';
 import { Figures } from './figures.tsx';
+import { LogAnswers } from './log/answers.tsx';
 import { duration } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
@@ -14,6 +15,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
       <h1 class={data.headline.length > 90 ? 'long' : ''}>{highlighted(data.headline)}</h1>
       {data.opening === 'faults' ? (
         <>
+          {data.log && <LogAnswers log={data.log} />}
           <Figures of={data.figures} />
           <FaultList data={data} view={view} />
         </>
@@ -31,6 +33,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
           {note}
         </p>
       ))}
+      {data.log && data.opening !== 'faults' && <LogAnswers log={data.log} />}
     </section>
   );
 }

@@ -12,6 +12,7 @@ export function hasOverview(data: RunData): boolean {
   const limits = (success?.limits.length ?? 0) + (data.load?.latencyLimits?.length ?? 0);
   return (
     isUnderLoad(data) ||
+    Boolean(data.log) ||
     (success !== undefined && due > 0 && (succeeded < due || limits > 0 || outcomes.length > 1))
   );
 }

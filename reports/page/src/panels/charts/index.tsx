@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useAppearance } from '../../diagram/appearance.ts';
 import { useSize } from '../../diagram/size.ts';
+import { logCharts, logOverview } from '../../log/charts.ts';
 import type { Run } from '../../run.ts';
 import type { View } from '../../view.ts';
 import type { Choose } from '../links.tsx';
@@ -26,7 +27,16 @@ export function chartsOf(run: Run): Chart[] {
   const levels = run.data.levels
     .filter(({ changes }) => changes.some(([, value]) => value !== 0))
     .map((level) => gaugeChart(level, run.data.end));
-  return [...success, ...business, ...clients, ...levels, ...curves, ...maps, ...lanes];
+  return [
+    ...success,
+    ...business,
+    ...clients,
+    ...logCharts(run.data),
+    ...levels,
+    ...curves,
+    ...maps,
+    ...lanes,
+  ];
 }
 
 /** Returns the few charts that best show what clients observed. */
@@ -37,7 +47,13 @@ export function overviewOf(run: Run): Chart[] {
   const share = success.filter((chart) => succeeded < due || chart.limits?.length);
   // Business outcomes are more informative than operation rates, and replace them.
   const seen = business.length > 0 ? [...business, ...clients.slice(0, 1)] : clients;
-  return [...share, ...seen, ...maps.slice(0, 1).map(limitHeight), ...lanes];
+  return [
+    ...share,
+    ...seen,
+    ...logOverview(run.data),
+    ...maps.slice(0, 1).map(limitHeight),
+    ...lanes,
+  ];
 }
 
 /** Limits a heat map to about a quarter of the first screen, which is mainly about clients. */

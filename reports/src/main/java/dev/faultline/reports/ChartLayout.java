@@ -9,6 +9,7 @@ import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.LegendItemCollection;
 import org.jfree.chart.LegendItemSource;
@@ -65,13 +66,19 @@ final class ChartLayout {
   ChartWithHeight chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
     if (plots.isEmpty()) {
       return chart(
-          numbers, List.of(), GAP, items(legend), heightOfStack(List.of()) + LEGEND_HEIGHT);
+          numbers,
+          List.of(),
+          List.of(),
+          GAP,
+          items(legend),
+          heightOfStack(List.of()) + LEGEND_HEIGHT);
     }
     int whole = Math.max(ChartStyle.HEIGHT, minHeight());
     int height = (PLOTS_HEIGHT + whole - ChartStyle.HEIGHT - lanesHeight()) / plots.size();
     plots.forEach(annotations::mark);
     List<Panel> panels = plots.stream().map(plot -> new Panel(plot, height)).toList();
-    return chart(numbers, panels, plots.size() > 2 ? WIDE_GAP : GAP, items(legend), whole);
+    return chart(
+        numbers, List.of(), panels, plots.size() > 2 ? WIDE_GAP : GAP, items(legend), whole);
   }
 
   /** A plot, and its height in pixels. */
@@ -79,7 +86,26 @@ final class ChartLayout {
 
   /** Builds a chart of vertically stacked plots, without a legend or background annotations. */
   ChartWithHeight stack(String numbers, List<Panel> panels) {
-    return chart(numbers, panels, GAP, new LegendItemCollection(), heightOfStack(panels));
+    return chart(
+        numbers, List.of(), panels, GAP, new LegendItemCollection(), heightOfStack(panels));
+  }
+
+  /** Like {@link #stack(String, List)}, with a legend for the data and the annotations. */
+  ChartWithHeight stack(String numbers, List<Panel> panels, List<LegendItem> legend) {
+    return stack(numbers, List.of(), panels, legend);
+  }
+
+  /** Stacks panels that have no time axis above the lanes, and the others below them. */
+  ChartWithHeight stack(
+      String numbers, List<Panel> above, List<Panel> below, List<LegendItem> legend) {
+    int height = heightOfStack(Stream.concat(above.stream(), below.stream()).toList());
+    return chart(numbers, above, below, GAP, items(legend), height + LEGEND_HEIGHT);
+  }
+
+  /** Returns a panel with the annotations as its background. */
+  Panel marked(XYPlot plot, int height) {
+    annotations.mark(plot);
+    return new Panel(plot, height);
   }
 
   /** Returns the title for a run without operations. */
@@ -119,13 +145,19 @@ final class ChartLayout {
   }
 
   private ChartWithHeight chart(
-      String numbers, List<Panel> panels, int gap, LegendItemCollection legend, int height) {
+      String numbers,
+      List<Panel> above,
+      List<Panel> panels,
+      int gap,
+      LegendItemCollection legend,
+      int height) {
     TimeScale scale = annotations.scale();
     NumberAxis time =
         AxisTicks.linear("virtual time (" + scale.unit() + ")", 0, scale.max(), scale.ticks());
     CombinedDomainXYPlot combined = new CombinedDomainXYPlot(time);
     combined.setGap(gap);
     combined.setInsets(new RectangleInsets(8, 0, 0, ChartStyle.RIGHT));
+    above.forEach(panel -> add(combined, panel.plot(), panel.height()));
     if (lanes.count() > 0) {
       add(combined, LanesPlot.of(lanes), lanesHeight());
     }

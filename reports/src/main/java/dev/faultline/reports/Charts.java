@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.awt.AWTError;
@@ -21,10 +22,11 @@ public final class Charts {
 
   /**
    * Writes {@code latency.png}, {@code latency.svg}, {@code availability.png} and {@code
-   * availability.svg}, and {@code servers.png} and {@code servers.svg} if servers have workers.
-   * Existing files are replaced. For a run without operations, the first two charts show only the
-   * lanes of faults, leaders and gauges, and are omitted if there are none. The same result gives
-   * the same bytes on the same machine.
+   * availability.svg}, and {@code servers.png} and {@code servers.svg} if servers have workers. A
+   * partitioned log adds {@code partitions} and, if it has groups, {@code consumers}. Existing
+   * files are replaced. For a run without operations, the first two charts show only the lanes of
+   * faults, leaders and gauges, and are omitted if there are none. The same result gives the same
+   * bytes on the same machine.
    *
    * @param scenario the scenario's name, for the title
    * @param directory created if it does not exist
@@ -50,13 +52,17 @@ public final class Charts {
           if (!result.readings().servers().isEmpty()) {
             draw("servers", new ServersChart(result, scenario, names).chart(), scenario, files);
           }
+          if (result.log().isPresent()) {
+            drawLog(result, scenario, names, files);
+          }
         },
         directory);
   }
 
   /**
    * Writes {@code comparison.png} and {@code comparison.svg}: latency and availability over time
-   * for several runs with the same faults. Writes nothing if there is nothing to draw.
+   * for several runs with the same faults. Runs of a partitioned log add {@code comparison-log}.
+   * Writes nothing if there is nothing to draw.
    *
    * @param title what is compared
    * @param subjects 1 to {@link #MOST_COMPARED} runs, in order
@@ -76,9 +82,38 @@ public final class Charts {
       NodeNames names,
       Path directory) {
     return write(
-        files ->
-            draw("comparison", ComparisonChart.of(title, subjects, limits, names), title, files),
+        files -> {
+          draw("comparison", ComparisonChart.of(title, subjects, limits, names), title, files);
+          if (subjects.stream().allMatch(subject -> subject.result().log().isPresent())) {
+            draw(
+                "comparison-log",
+                new LogComparisonChart(subjects).chart(title, names),
+                title,
+                files);
+          }
+        },
         directory);
+  }
+
+  private static void drawLog(
+      RunResult result, String scenario, NodeNames names, Map<String, byte[]> files)
+      throws IOException {
+    LogAnalysis log = result.log().orElseThrow();
+    LogPlots plots = LogPlots.of(List.of(log));
+    if (!log.figures().partitions().isEmpty()) {
+      draw(
+          "partitions",
+          new PartitionsChart(log, plots).chart(result, scenario, names),
+          scenario,
+          files);
+    }
+    if (!log.figures().groups().isEmpty()) {
+      draw(
+          "consumers",
+          new ConsumersChart(log, plots).chart(result, scenario, names),
+          scenario,
+          files);
+    }
   }
 
   interface Drawing {

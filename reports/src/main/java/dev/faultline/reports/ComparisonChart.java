@@ -84,7 +84,7 @@ final class ComparisonChart {
         .chart(
             "values of " + Units.duration(chart.timeline.windows().length()) + " windows",
             plots,
-            chart.legend());
+            legend(subjects));
   }
 
   private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, ChartThresholds all) {
@@ -143,8 +143,7 @@ final class ComparisonChart {
     for (int i = 0; i < subjects.size(); i++) {
       // The index distinguishes runs that have the same name.
       steps.add(i + " " + subjects.get(i).name(), values.apply(subjects.get(i)));
-      float width = NARROWEST + WIDER * (subjects.size() - 1 - i);
-      styles.add(new StepRenderer.SeriesStyle(COLORS.get(i), width, false));
+      styles.add(style(i, subjects.size()));
     }
     XYPlot plot = new XYPlot(steps.dataset(), null, axis, new StepRenderer(styles));
     ChartLayout.clear(plot);
@@ -152,7 +151,12 @@ final class ComparisonChart {
     return plot;
   }
 
-  private List<LegendItem> legend() {
+  static StepRenderer.SeriesStyle style(int run, int runs) {
+    return new StepRenderer.SeriesStyle(
+        COLORS.get(run), NARROWEST + WIDER * (runs - 1 - run), false);
+  }
+
+  static List<LegendItem> legend(List<Subject> subjects) {
     List<LegendItem> legend = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
       Subject subject = subjects.get(i);

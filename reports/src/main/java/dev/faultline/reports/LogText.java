@@ -10,6 +10,7 @@ import dev.faultline.partitioned.LogValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -36,8 +37,12 @@ public final class LogText {
     return List.copyOf(text.rows);
   }
 
-  /** Formats a value for a table, with {@code >=} before a lower bound. */
-  public static String cell(LogMeasure measure, LogValue value) {
+  /** Formats a figure for a table: {@code >=} marks a lower bound, and a dash a missing value. */
+  public static String cell(LogMeasure measure, Map<LogMeasure, LogValue> values) {
+    LogValue value = values.get(measure);
+    if (value == null) {
+      return "-";
+    }
     return (value.caveat().isPresent() ? ">= " : "") + amount(measure, value.amount());
   }
 

@@ -34,7 +34,8 @@ record RunAnnotations(
     List<LeaderSpan> leaders,
     List<Outage> outages,
     List<GaugeLane> gauges,
-    int maxGauges) {
+    int maxGauges,
+    boolean isRecoveryCharted) {
   private static final BasicStroke VIOLATION_STROKE = new BasicStroke(2f);
   private static final BasicStroke RECOVERY_STROKE =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 10f, new float[] {4, 3}, 0);
@@ -57,13 +58,23 @@ record RunAnnotations(
                     .map(load -> GaugeLane.of(load, result, scale)))
             .filter(lane -> !lane.steps().isEmpty())
             .toList(),
-        AnnotationLaneLayout.MAX_GAUGES);
+        AnnotationLaneLayout.MAX_GAUGES,
+        result.hasHistory());
   }
 
   /** Annotates a comparison: only the faults, which all runs share, up to the end of the scale. */
   static RunAnnotations common(RunResult one, TimeScale scale, NodeNames names) {
     return new RunAnnotations(
-        one, names, List.of(), scale.end(), scale, List.of(), List.of(), List.of(), 0);
+        one,
+        names,
+        List.of(),
+        scale.end(),
+        scale,
+        List.of(),
+        List.of(),
+        List.of(),
+        0,
+        one.hasHistory());
   }
 
   /** Annotates the servers chart with the faults, the leaders and the load of each server group. */
@@ -82,7 +93,15 @@ record RunAnnotations(
         result.leaders(),
         List.of(),
         loads,
-        loads.size());
+        loads.size(),
+        result.hasHistory());
+  }
+
+  /** Annotates a chart of a partitioned log, which covers the recovery even without a history. */
+  static RunAnnotations ofLog(
+      RunResult result, TimeScale scale, NodeNames names, List<Violation> violations, long end) {
+    return new RunAnnotations(
+        result, names, violations, end, scale, List.of(), List.of(), List.of(), 0, true);
   }
 
   private boolean hasRecovery() {
@@ -148,7 +167,7 @@ record RunAnnotations(
     }
     if (hasRecovery()) {
       String label = end > scale.end() ? "recovery until " + Units.duration(end) : "recovery";
-      String note = result.hasHistory() ? "" : ", not charted";
+      String note = isRecoveryCharted ? "" : ", not charted";
       spans.add(span(SpanType.RECOVERY, "", label + note, result.duration(), end));
     }
     spans.addAll(leaderSpans());

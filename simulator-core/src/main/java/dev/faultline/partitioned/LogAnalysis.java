@@ -46,7 +46,8 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
     Optional<String> unmeasured = whyUnmeasured(measure);
     return amount == 0 && unmeasured.isPresent()
         ? Optional.empty()
-        : Optional.of(new LogValue(amount, unmeasured.or(() -> caveat(measure))));
+        : Optional.of(
+            new LogValue(amount, unmeasured.or(() -> caveat(measure)).or(this::stoppedEarly)));
   }
 
   /** Returns the figures that have a value. */
@@ -117,6 +118,10 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
                       unassigned().stream().filter(span -> span.to() >= end).toList(),
                       "had no owner"));
     };
+  }
+
+  private Optional<String> stoppedEarly() {
+    return end < faultsEnd ? Optional.of("the run stopped early") : Optional.empty();
   }
 
   private Optional<String> idleGroup() {
@@ -209,7 +214,8 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
         .toList();
   }
 
-  private Stream<PartitionTimeline> partitions(boolean areInternal) {
+  /** Returns the partitions of either the coordinators or the users' topics. */
+  public Stream<PartitionTimeline> partitions(boolean areInternal) {
     return figures.partitions().stream().filter(each -> each.isInternal() == areInternal);
   }
 

@@ -3,10 +3,7 @@ package dev.faultline.partitioned;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -140,21 +137,6 @@ public record LogFigures(
           .map(PartitionSpan::partition)
           .distinct()
           .count();
-    }
-
-    /** Returns the number of partitions without an owner, from each time at which it changed. */
-    public SortedMap<Long, Long> unassignedOverTime() {
-      SortedMap<Long, Long> counts = new TreeMap<>();
-      for (PartitionSpan span : unassigned) {
-        counts.merge(span.from(), 1L, Long::sum);
-        counts.merge(span.to(), -1L, Long::sum);
-      }
-      long count = 0;
-      for (Map.Entry<Long, Long> change : counts.entrySet()) {
-        count += change.getValue();
-        change.setValue(count);
-      }
-      return counts;
     }
   }
 

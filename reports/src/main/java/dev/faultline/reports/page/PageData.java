@@ -35,6 +35,7 @@ record PageData(int format, String program, String title) {
       List<Level> levels,
       WindowedMetricsData load,
       Optional<CallGraphData> callGraph,
+      Optional<LogData> log,
       List<Check> checks,
       List<List<Object>> coverage,
       long measured,

@@ -94,6 +94,7 @@ final class RunData {
         result.levels().stream().map(RunData::level).toList(),
         WindowedMetricsData.of(result, run.limits()),
         result.readings().callGraph().map(graph -> callGraph(graph, share)),
+        result.log().map(LogData::of),
         result.checks().stream().map(this::check).toList(),
         coverage(),
         micros(result.measured()),

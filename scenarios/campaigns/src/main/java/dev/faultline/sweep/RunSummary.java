@@ -1,15 +1,22 @@
 package dev.faultline.sweep;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
+import dev.faultline.partitioned.LogAnalysis;
+import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.ServerLoad;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The data that a sweep keeps of a run. Times are virtual nanoseconds.
@@ -28,6 +35,7 @@ import java.util.Optional;
  * @param servers the load of the servers; empty if no server has workers
  * @param judged the values that the gates with {@code window} or {@code during} measured
  * @param idleFaults the faults that had no effect
+ * @param log the figures of a partitioned log; the journals of other systems omit it
  */
 public record RunSummary(
     long seed,
@@ -48,7 +56,8 @@ public record RunSummary(
     Optional<Servers> servers,
     Harm harm,
     List<WorstSloGateMeasurement> judged,
-    List<IdleFault> idleFaults) {
+    List<IdleFault> idleFaults,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<LogMeasure, LogValue> log) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -92,6 +101,7 @@ public record RunSummary(
     // The journals of earlier versions lack the lists.
     judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
     idleFaults = List.copyOf(Objects.requireNonNullElse(idleFaults, List.of()));
+    log = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(log, Map.of())));
   }
 
   /** Creates the summary of a run that has no gates with {@code window} or {@code during}. */
@@ -132,7 +142,8 @@ public record RunSummary(
         servers,
         harm,
         List.of(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   /** Creates the summary of a run without faults. */
@@ -200,7 +211,8 @@ public record RunSummary(
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of),
         Harm.of(result.impacts(), result.readings().symptoms()),
         WorstSloGateMeasurement.of(result),
-        result.idleFaults());
+        result.idleFaults(),
+        result.log().map(LogAnalysis::values).orElseGet(TreeMap::new));
   }
 
   /** Returns the measurement of the gate with this {@linkplain WorstSloGateMeasurement#key key}. */

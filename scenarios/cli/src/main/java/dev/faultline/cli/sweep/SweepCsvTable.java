@@ -3,6 +3,7 @@ package dev.faultline.cli.sweep;
 import dev.faultline.check.WorstSpan;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.reports.SweepView;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Harm;
@@ -15,6 +16,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -58,6 +60,30 @@ final class SweepCsvTable {
     text("fingerprint", run -> Fingerprints.text(run.fingerprint()));
     faultImpact();
     result.gates().forEach(this::gate);
+    if (result.rows().anyMatch(row -> !row.run().log().isEmpty())) {
+      log();
+    }
+  }
+
+  private void log() {
+    for (LogMeasure measure : LogMeasure.values()) {
+      columns.put(
+          heading(measure),
+          row ->
+              Optional.ofNullable(row.run().log().get(measure))
+                  .map(value -> BigDecimal.valueOf(value.amount(), measure.isDuration() ? 6 : 0)));
+    }
+    text(
+        "log_lower_bounds",
+        run ->
+            run.log().entrySet().stream()
+                .filter(each -> each.getValue().caveat().isPresent())
+                .map(each -> heading(each.getKey()))
+                .collect(Collectors.joining(" ")));
+  }
+
+  private static String heading(LogMeasure measure) {
+    return "log_" + measure.name().toLowerCase(Locale.ROOT) + (measure.isDuration() ? "_ms" : "");
   }
 
   private void gate(SweepView.Gate gate) {

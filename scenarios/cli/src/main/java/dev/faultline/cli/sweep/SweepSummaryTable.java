@@ -1,6 +1,9 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Figures;
+import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.LogValue;
+import dev.faultline.reports.LogText;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.reports.WorstSloGateMeasurement;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -163,6 +167,38 @@ record SweepSummaryTable(List<List<String>> rows) {
                         .toList(),
                     "")));
     return Optional.of(new SweepSummaryTable(rows));
+  }
+
+  /** Returns the figures of a partitioned log: a table for its topics, and one for its groups. */
+  static List<SweepSummaryTable> log(SweepResult result) {
+    SequencedMap<String, Map<LogMeasure, LogValue>> points = new LinkedHashMap<>();
+    if (result.sweep().grid().hasFaultCases() && !result.sweep().isOneLine()) {
+      // The worst case of the overview need not be the one that loses the most records.
+      result
+          .points()
+          .forEach(point ->
+              points.put(
+                  point.point().values().getLast() + ", " + result.lineName(point), point.log()));
+    } else {
+      overviewPoints(result).forEach((name, point) -> points.put(name, point.log()));
+    }
+    List<LogMeasure> shown = LogMeasure.worthShowing(List.copyOf(points.values()));
+    return Stream.of(false, true)
+        .map(ofGroups -> shown.stream().filter(each -> each.isOfGroups() == ofGroups).toList())
+        .filter(measures -> !measures.isEmpty())
+        .map(measures -> log(measures, points))
+        .toList();
+  }
+
+  private static SweepSummaryTable log(
+      List<LogMeasure> measures, SequencedMap<String, Map<LogMeasure, LogValue>> points) {
+    List<List<String>> rows = new ArrayList<>();
+    String subject = measures.getFirst().isOfGroups() ? "groups" : "topics";
+    rows.add(row(subject + ", worst seed", measures.stream().map(LogMeasure::key).toList(), ""));
+    points.forEach((name, values) ->
+        rows.add(
+            row(name, measures.stream().map(each -> LogText.cell(each, values)).toList(), "")));
+    return new SweepSummaryTable(rows);
   }
 
   private static SequencedMap<String, PointResult> overviewPoints(SweepResult result) {

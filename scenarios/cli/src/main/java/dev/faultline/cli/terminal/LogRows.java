@@ -7,7 +7,6 @@ import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.LogText;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints the promises and figures of a partitioned log. */
@@ -55,12 +54,7 @@ final class LogRows {
       if (isNumbered) {
         rows.whole(heading, sides.get(i).name());
       }
-      table.column(
-          heading,
-          measure ->
-              Optional.ofNullable(values.get(measure))
-                  .map(value -> LogText.cell(measure, value))
-                  .orElse(FigureTable.NONE));
+      table.column(heading, measure -> LogText.cell(measure, values));
     }
     table.write(rows, ink, "", LogMeasure::description);
     rows.row("lower bounds", sides.stream().flatMap(LogRows::caveats).toList());

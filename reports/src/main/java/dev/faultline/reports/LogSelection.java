@@ -1,0 +1,66 @@
+package dev.faultline.reports;
+
+import dev.faultline.partitioned.LogAnalysis;
+import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.partitioned.LogFigures.PartitionSpan;
+import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.reports.PartitionLane.Health;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Selects the partitions and groups that charts have room for, and says what it left out. */
+public record LogSelection(LogAnalysis log) {
+  private static final int MAX_PARTITIONS = 16;
+  private static final int MAX_INTERNAL = 4;
+  private static final int MAX_GROUPS = 4;
+
+  /** Returns the most affected partitions in their original order, the internal ones last. */
+  public List<PartitionLane> lanes() {
+    return Stream.concat(lanes(false, MAX_PARTITIONS), lanes(true, MAX_INTERNAL)).toList();
+  }
+
+  private Stream<PartitionLane> lanes(boolean areInternal, int most) {
+    List<PartitionLane> all =
+        log.partitions(areInternal).map(each -> PartitionLane.of(each, log.end())).toList();
+    // The partition that the summary names is always shown.
+    String named =
+        LogAnalysis.longest(areInternal ? log.coordinatorLeaderless() : log.leaderless())
+            .map(PartitionSpan::partition)
+            .orElse("");
+    Comparator<PartitionLane> order = Comparator.comparing(lane -> !lane.name().equals(named));
+    for (Health health : Health.values()) {
+      order = order.thenComparingLong(lane -> -lane.timeIn(health, log.warmUp()));
+    }
+    List<String> shown = all.stream().sorted(order).limit(most).map(PartitionLane::name).toList();
+    return all.stream().filter(lane -> shown.contains(lane.name()));
+  }
+
+  /** Returns whether a partition of a user's topic has no lane. */
+  public boolean omitsPartitions() {
+    return log.partitions(false).count() > MAX_PARTITIONS;
+  }
+
+  public String aboutLanes() {
+    long internal = log.partitions(true).count();
+    return about(log.partitions(false).count(), MAX_PARTITIONS, "partition")
+        + (internal == 0 ? "" : " and " + about(internal, MAX_INTERNAL, "internal one"));
+  }
+
+  /** Returns the groups with the highest lag, and the one with the longest stall. */
+  public List<GroupFigures> groups() {
+    return Stream.concat(
+            log.groupsBy(LogMeasure.STALL).stream().limit(1), log.groupsBy(LogMeasure.LAG).stream())
+        .distinct()
+        .limit(MAX_GROUPS)
+        .toList();
+  }
+
+  public String aboutGroups() {
+    return about(log.figures().groups().size(), MAX_GROUPS, "group");
+  }
+
+  private static String about(long count, int most, String noun) {
+    return (count > most ? "the " + most + " most affected of " : "") + Units.count(count, noun);
+  }
+}

@@ -1,0 +1,169 @@
+package dev.faultline.reports;
+
+import static dev.faultline.reports.SampleRun.MILLIS;
+import static dev.faultline.reports.SampleRun.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.history.LedgerContext;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Symptoms;
+import dev.faultline.partitioned.LogFigures;
+import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.partitioned.LogFigures.LagSample;
+import dev.faultline.partitioned.LogFigures.PartitionSpan;
+import dev.faultline.partitioned.LogFigures.PartitionTimeline;
+import dev.faultline.partitioned.LogFigures.Rebalance;
+import dev.faultline.partitioned.LogFigures.ReplicationState;
+import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The texts and charts of a partitioned log. */
+class LogReportsTest {
+  private static final List<NodeId> BROKERS = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
+
+  /** Every third partition loses its leader at 20 s; higher numbers take longer to get one. */
+  static RunResult run(int partitions, int groups, long electedAt) {
+    LogFigures figures =
+        new LogFigures(
+            List.of("nothing is promised"),
+            List.of(new TopicFigures("orders", 12_000, 0, 0, 0, 0)),
+            IntStream.range(0, partitions).mapToObj(i -> partition(i, electedAt + i)).toList(),
+            IntStream.rangeClosed(1, groups).mapToObj(i -> group(i, partitions)).toList());
+    return new SampleRun(60 * SECONDS, 90 * SECONDS)
+        .fault("crash", "crash n1", 20 * SECONDS, 50 * SECONDS)
+        .result(
+            new Readings(
+                new Period(5 * SECONDS, 60 * SECONDS, SECONDS),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                false,
+                Symptoms.NONE,
+                new TreeMap<>(),
+                false,
+                LedgerContext.none(),
+                Optional.empty(),
+                Optional.of(figures)));
+  }
+
+  private static PartitionTimeline partition(int number, long electedAt) {
+    Optional<NodeId> first = Optional.of(BROKERS.get(number % 3));
+    List<ReplicationState> states =
+        new ArrayList<>(List.of(new ReplicationState(0, first, BROKERS)));
+    if (number % 3 == 0) {
+      states.add(new ReplicationState(20 * SECONDS, Optional.empty(), BROKERS));
+    }
+    states.add(new ReplicationState(electedAt, Optional.of(BROKERS.get(1)), BROKERS.subList(1, 3)));
+    return new PartitionTimeline("orders-" + number, false, 3, 2, states);
+  }
+
+  private static GroupFigures group(int number, int partitions) {
+    PartitionSpan stall = new PartitionSpan("orders-0", 20 * SECONDS, (20 + number) * SECONDS);
+    LagSample peak = new LagSample(stall.from(), 100L * number);
+    return new GroupFigures(
+        "g" + number,
+        "eager",
+        partitions,
+        12_000,
+        number,
+        0,
+        List.of(peak, new LagSample(stall.to(), 2)),
+        peak,
+        Optional.of(stall),
+        List.of(stall),
+        List.of(
+            new Rebalance(0, SECONDS, "r1 joined"),
+            new Rebalance(stall.from(), stall.to(), "r2 left")));
+  }
+
+  private static List<String> text(RunResult result) {
+    return LogText.rows(result.log().orElseThrow()).stream()
+        .map(row -> row.name() + ": " + String.join("; ", row.items()))
+        .toList();
+  }
+
+  @Test
+  void answersAreGivenEvenIfTheyAreZero() {
+    assertThat(text(run(3, 1, 29 * SECONDS)))
+        .containsExactly(
+            "records lost: 0 of 12 000 acknowledged",
+            "duplicates: 0 in the log; 1 processed again",
+            "no leader: 9 s on orders-0 from 20 s",
+            "longest stall: 1 s on orders-0 from 20 s",
+            "peak lag: 100 records at 20 s",
+            "rebalances: 1; paused up to 1 of 3 partitions (eager); 1 s unassigned, summed over partitions");
+  }
+
+  @Test
+  void aSpanThatOutlastsTheFaultsIsALowerBound() {
+    assertThat(text(run(3, 0, 61 * SECONDS)))
+        .contains(
+            "no leader: at least 41 s on orders-0 from 20 s; orders-0 had no leader when the fault phase ended");
+  }
+
+  @Test
+  void aLargeSystemShowsItsMostAffectedParts() {
+    RunResult result = run(1_000, 30, 29 * SECONDS);
+    LogSelection selection = new LogSelection(result.log().orElseThrow());
+
+    assertThat(text(result))
+        .hasSize(6)
+        .contains(
+            "no leader: 9 s on orders-999 from 20 s; longest of 334 on 334 partitions",
+            "peak lag: 3 000 records at 20 s; group g30, the worst of 30");
+    assertThat(selection.lanes())
+        .extracting(PartitionLane::name)
+        .startsWith("orders-954")
+        .endsWith("orders-999");
+    assertThat(selection.aboutLanes()).isEqualTo("the 16 most affected of 1 000 partitions");
+    assertThat(selection.groups())
+        .extracting(GroupFigures::name)
+        .containsExactly("g30", "g29", "g28", "g27");
+  }
+
+  @Test
+  void aLongCurveKeepsAShortPeak() {
+    Stream<PartitionSpan> many =
+        LongStream.range(0, 50_000)
+            .mapToObj(i -> new PartitionSpan("a-0", i * MILLIS, i * MILLIS + 9));
+    LogCurve curve =
+        LogCurve.open(
+            Stream.concat(many, Stream.of(new PartitionSpan("a-1", SECONDS, SECONDS + 1))));
+
+    assertThat(curve.changes()).hasSizeLessThanOrEqualTo(4_000);
+    assertThat(curve.at(SECONDS)).isEqualTo(2);
+    assertThat(curve.at(60 * SECONDS)).isZero();
+  }
+
+  @Test
+  void chartsAreWrittenForWhatTheRunsHave(@TempDir Path folder) throws IOException {
+    Subject with = new Subject("with", run(3, 1, 29 * SECONDS));
+    Subject without = new Subject("without", run(3, 0, 61 * SECONDS));
+
+    assertThat(Charts.write(without.result(), "log", folder))
+        .contains(folder.resolve("partitions.png"))
+        .doesNotContain(folder.resolve("consumers.png"));
+    Charts.write(with.result(), "log", folder);
+    Charts.compare("both", List.of(with, without), folder);
+
+    assertThat(Files.readString(folder.resolve("partitions.svg")))
+        .contains("ISR n2 n3", "crash n1");
+    assertThat(Files.readString(folder.resolve("consumers.svg")))
+        .contains("r2 left", "peak lag 100");
+    assertThat(Files.readString(folder.resolve("comparison-log.svg"))).contains("= 41 s");
+  }
+}

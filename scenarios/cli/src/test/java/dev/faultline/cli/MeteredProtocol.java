@@ -1,0 +1,137 @@
+package dev.faultline.cli;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.partitioned.LogFigures;
+import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.partitioned.LogFigures.LagSample;
+import dev.faultline.partitioned.LogFigures.PartitionTimeline;
+import dev.faultline.partitioned.LogFigures.ReplicationState;
+import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.partitioned.LogMeter;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.testkit.ProbeProtocol;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Client;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The probe as a partitioned log: a write is a record, and each crash loses some. */
+public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
+  private final ProbeProtocol probe = new ProbeProtocol();
+
+  public record Config(@About("The records that a crash loses.") int loss) {}
+
+  @Override
+  public String name() {
+    return "metered";
+  }
+
+  @Override
+  public String about() {
+    return "For tests of the figures of a log.";
+  }
+
+  @Override
+  public Config defaults() {
+    return new Config(3);
+  }
+
+  @Override
+  public List<String> services() {
+    return probe.services();
+  }
+
+  @Override
+  public Deployment<?> deploy(Config config, List<NodeId> nodes, Optional<String> flaw) {
+    return new Metered<>(probe.deploy(probe.defaults(), nodes, flaw), config.loss());
+  }
+
+  private record Metered<M>(Deployment<M> probe, int loss)
+      implements Deployment<M>, LogMeter.Provider {
+    @Override
+    public Node<M> node(Context<M> context) {
+      return probe.node(context);
+    }
+
+    @Override
+    public Client<M, ?, ?> client(String service, Context<M> context) {
+      return probe.client(service, context);
+    }
+
+    @Override
+    public List<Invariant> invariants() {
+      return List.of();
+    }
+
+    @Override
+    public FaultBudget budget() {
+      return probe.budget();
+    }
+
+    @Override
+    public Recovery recovery() {
+      return probe.recovery();
+    }
+
+    @Override
+    public LogMeter logMeter(long warmUpNanos, long durationNanos) {
+      return new Meter(loss);
+    }
+  }
+
+  private static final class Meter implements LogMeter {
+    private final List<ReplicationState> states =
+        new ArrayList<>(List.of(new ReplicationState(0, Optional.empty(), List.of())));
+    private final int loss;
+    private long written;
+    private long lost;
+
+    Meter(int loss) {
+      this.loss = loss;
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, long time) {
+      if (fact instanceof Crashed) {
+        lost += loss;
+        states.add(new ReplicationState(time, Optional.empty(), List.of(node)));
+      } else if (fact instanceof ProbeProtocol.Wrote) {
+        written++;
+        if (states.getLast().leader().isEmpty()) {
+          states.add(new ReplicationState(time, Optional.of(node), List.of(node)));
+        }
+      }
+    }
+
+    @Override
+    public LogFigures figures(long end) {
+      LagSample lag = new LagSample(end / 2, 7);
+      return new LogFigures(
+          List.of("a crash loses records"),
+          List.of(new TopicFigures("orders", written, lost, 0, 0, 0)),
+          List.of(new PartitionTimeline("orders-0", false, 1, 1, states)),
+          List.of(
+              new GroupFigures(
+                  "billing",
+                  "eager",
+                  1,
+                  written,
+                  0,
+                  0,
+                  List.of(lag),
+                  lag,
+                  Optional.empty(),
+                  List.of(),
+                  List.of())));
+    }
+  }
+}
