@@ -8,14 +8,16 @@ export function percent(part: number, whole: number): string {
 }
 
 /** Returns lines that describe a fault's impact on clients and servers. */
-export function consequences({
-  impact = [],
-  effects,
-}: Pick<FaultData, 'impact' | 'effects'>): string[] {
-  return [...impact.map(impactText).filter(Boolean), ...effects];
+export function consequences(
+  { impact = [], effects }: Pick<FaultData, 'impact' | 'effects'>,
+  isOfLog = false,
+): string[] {
+  // Beside the lost records of a log, "lost" would read as data loss.
+  const fate = isOfLog ? 'unserved' : 'lost';
+  return [...impact.map((each) => impactText(each, fate)).filter(Boolean), ...effects];
 }
 
-function impactText(impact: ImpactData): string {
+function impactText(impact: ImpactData, fate: string): string {
   const { served, lost, outage, twice, writesLost } = impact;
   if (served + lost === 0) return '';
   return [
@@ -23,7 +25,7 @@ function impactText(impact: ImpactData): string {
     outage > 0 && `${duration(outage)} of outage`,
     timeText('detected', impact.detect),
     timeText('recovered', impact.recover),
-    lost > 0 && `${count(lost)} lost`,
+    lost > 0 && `${count(lost)} ${fate}`,
     twice > 0 && `${count(twice)} executed twice`,
     writesLost > 0 && `acknowledged writes lost: ${count(writesLost)}`,
     impact.overlaps && 'overlaps another fault',

@@ -17,9 +17,9 @@ export function hasOverview(data: RunData): boolean {
   );
 }
 
-/** Returns the end of the initial view, which omits most of a long recovery under load. */
+/** Returns the end of the initial view, which omits most of a long recovery under load or of a log. */
 export function initialEnd(data: RunData): number {
   // Without a history, charts have no values for the recovery phase.
-  const recovery = data.operations.rows > 0 ? data.measured / 2 : 0;
-  return isUnderLoad(data) ? Math.min(data.end, data.measured + recovery) : data.end;
+  const recovery = data.operations.rows > 0 || data.log ? data.measured / 2 : 0;
+  return isUnderLoad(data) || data.log ? Math.min(data.end, data.measured + recovery) : data.end;
 }

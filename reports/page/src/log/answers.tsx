@@ -13,7 +13,9 @@ export function LogAnswers({ log }: { log: LogData }) {
       ))}
       {log.promises.length > 0 && <dt>Promises</dt>}
       {log.promises.map((promise) => (
-        <dd key={promise}>{promise}</dd>
+        <dd key={promise} class="promise">
+          {promise}
+        </dd>
       ))}
     </dl>
   );

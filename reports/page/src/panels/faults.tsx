@@ -39,7 +39,7 @@ export function Faults({ run, show }: Props) {
                   <bdi>{fault.skipped}</bdi>
                 </p>
               )}
-              {consequences(fault).map((effect) => (
+              {consequences(fault, Boolean(run.data.log)).map((effect) => (
                 <p key={effect}>
                   <bdi>{effect}</bdi>
                 </p>

@@ -36,7 +36,11 @@ class LogFiguresTest {
     assertThat(run("run").out())
         .startsWith("PASS")
         .contains(
-            "a crash loses records", "records lost  3 of ", "0 in the log", "on orders-0 from 1 s");
+            "a crash loses records",
+            "records lost  3 of ",
+            "0 in the log",
+            "unserved",
+            "on orders-0 from 1 s");
 
     Path results = folder.resolve("out/log/seed-1");
     assertThat(Shell.read(results.resolve("result.json")))

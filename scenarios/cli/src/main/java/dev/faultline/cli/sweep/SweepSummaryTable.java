@@ -135,7 +135,12 @@ record SweepSummaryTable(List<List<String>> rows) {
             .filter(column -> !points.values().stream().map(column::of).allMatch(NONE::equals))
             .toList();
     List<List<String>> rows = new ArrayList<>();
-    rows.add(row("worst fault", columns.stream().map(Column::heading).toList(), "recover"));
+    List<String> headings = new ArrayList<>(columns.stream().map(Column::heading).toList());
+    if (points.values().stream().anyMatch(point -> !point.log().isEmpty())) {
+      // Beside the lost records of a log, "lost" would read as data loss.
+      Collections.replaceAll(headings, "lost", "unserved");
+    }
+    rows.add(row("worst fault", headings, "recover"));
     points.forEach((name, point) ->
         rows.add(
             row(

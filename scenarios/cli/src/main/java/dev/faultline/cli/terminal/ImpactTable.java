@@ -27,7 +27,9 @@ final class ImpactTable {
       return;
     }
     List<FaultImpact> shown = worst(impacts);
-    table(shown).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
+    // Beside the lost records of a log, "lost" would read as data loss.
+    String lost = result.log().isPresent() ? "unserved" : "lost";
+    table(shown, lost).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
     List<String> notes = new ArrayList<>();
     if (shown.size() < impacts.size()) {
       notes.add("the worst " + SHOWN + " of " + Figures.count(impacts.size()));
@@ -42,7 +44,9 @@ final class ImpactTable {
     if (!unexplained.isEmpty()) {
       notes.add(
           Figures.count(unexplained.stream().mapToLong(UnexplainedLoss::lost).sum())
-              + " more lost from "
+              + " more "
+              + lost
+              + " from "
               + Figures.since(unexplained.getFirst().from())
               + " on, attributed to no fault");
     }
@@ -64,7 +68,7 @@ final class ImpactTable {
     return impacts.stream().filter(worst::contains).toList();
   }
 
-  private static FigureTable<FaultImpact> table(List<FaultImpact> shown) {
+  private static FigureTable<FaultImpact> table(List<FaultImpact> shown, String lost) {
     return new FigureTable<>(shown)
         .column("served", impact -> impact.share().map(Figures::percent).orElse(NONE))
         .column(
@@ -74,7 +78,7 @@ final class ImpactTable {
         .column(
             "recover",
             impact -> impact.sharesDip() ? "shared" : impact.recover().inWords(Figures::duration))
-        .column("lost", impact -> Figures.count(impact.lost()))
+        .column(lost, impact -> Figures.count(impact.lost()))
         .column("twice", impact -> impact.executedTwice().map(Figures::count).orElse(NONE))
         .column("writes lost", impact -> impact.writesLost().map(Figures::count).orElse(NONE));
   }
