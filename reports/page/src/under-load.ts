@@ -12,13 +12,14 @@ export function hasOverview(data: RunData): boolean {
   const limits = (success?.limits.length ?? 0) + (data.load?.latencyLimits?.length ?? 0);
   return (
     isUnderLoad(data) ||
+    Boolean(data.log) ||
     (success !== undefined && due > 0 && (succeeded < due || limits > 0 || outcomes.length > 1))
   );
 }
 
-/** Returns the end of the initial view, which omits most of a long recovery under load. */
+/** Returns the end of the initial view, which omits most of a long recovery under load or of a log. */
 export function initialEnd(data: RunData): number {
   // Without a history, charts have no values for the recovery phase.
-  const recovery = data.operations.rows > 0 ? data.measured / 2 : 0;
-  return isUnderLoad(data) ? Math.min(data.end, data.measured + recovery) : data.end;
+  const recovery = data.operations.rows > 0 || data.log ? data.measured / 2 : 0;
+  return isUnderLoad(data) || data.log ? Math.min(data.end, data.measured + recovery) : data.end;
 }
