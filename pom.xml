@@ -714,6 +714,14 @@
       </properties>
     </profile>
 
+    <!-- mvn -Preal-kafka …: the part of `src-test/benchmark reality` that needs Kafka's broker. -->
+    <profile>
+      <id>real-kafka</id>
+      <modules>
+        <module>src-test/real-kafka</module>
+      </modules>
+    </profile>
+
     <!-- Error Prone and NullAway, inside javac. -->
     <profile>
       <id>gates</id>

@@ -152,7 +152,7 @@ class DocumentedTypesTest {
   private static List<Path> exampleAndGuestSources() throws IOException {
     List<Path> files = new ArrayList<>();
     for (Path module : Modules.all()) {
-      if (module.startsWith("src-test") && module.getNameCount() > 1) {
+      if (module.startsWith("src-test/example") || module.startsWith("src-test/guests")) {
         files.addAll(DeclaredApi.files(Release.ROOT.resolve(module).resolve("src"), ".java"));
       }
     }
