@@ -106,6 +106,19 @@ public final class Judges implements Verdicts {
     return states.stream().anyMatch(state -> state.judgesRest);
   }
 
+  /** Returns whether all invariants of the quiescent state can tell that it has been reached. */
+  public boolean detectQuiescence() {
+    return states.stream()
+        .allMatch(state -> !state.judgesRest || state.invariant instanceof EventualInvariant);
+  }
+
+  /** Returns whether every {@link EventualInvariant} is satisfied. */
+  public boolean areSatisfied() {
+    return states.stream()
+        .allMatch(state ->
+            !(state.invariant instanceof EventualInvariant eventual) || eventual.isSatisfied());
+  }
+
   /** Runs the invariants that check the quiescent state, in order. */
   public void atRest(long now, long number) {
     atRest(now, number, "");

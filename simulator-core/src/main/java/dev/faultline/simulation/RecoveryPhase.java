@@ -14,6 +14,9 @@ import java.util.Optional;
 /** The phase after the faults: the system must make progress in time and become quiescent. */
 final class RecoveryPhase {
 
+  /** The shortest interval between two tests for quiescence; it grows with the time waited. */
+  private static final long MIN_POLL_NANOS = 100_000_000;
+
   private final Simulation simulation;
   private final Judges judges;
   private final RecoveryBounds bounds;
@@ -78,12 +81,24 @@ final class RecoveryPhase {
     checks.add(found.asCheck());
   }
 
+  private void awaitQuiescence(long limit) {
+    long begin = simulation.engine().now();
+    if (!judges.detectQuiescence()) {
+      simulation.runUntil(Duration.ofNanos(begin + limit));
+      return;
+    }
+    for (long waited = 0; waited < limit && !simulation.isStopped() && !judges.areSatisfied(); ) {
+      waited = Math.min(limit, waited + Math.max(MIN_POLL_NANOS, waited / 8));
+      simulation.runUntil(Duration.ofNanos(begin + waited));
+    }
+  }
+
   /** Lets the system become quiescent without faults or load, then checks its final state. */
   private void checkQuiescentState(Workload workload, Recovery recovery) {
     workload.rest();
     simulation.faults().healServers();
     long rest = bounds.forQuiescence(recovery, workload.ledger().begun());
-    simulation.runUntil(Duration.ofNanos(simulation.engine().now() + rest));
+    awaitQuiescence(rest);
     if (!simulation.isStopped()) {
 
       judges.atRest(

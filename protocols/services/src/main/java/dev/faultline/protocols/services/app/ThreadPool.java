@@ -2,8 +2,8 @@ package dev.faultline.protocols.services.app;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
+import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.Components;
-import dev.faultline.protocols.services.PeriodicTimer;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.PodMetric;

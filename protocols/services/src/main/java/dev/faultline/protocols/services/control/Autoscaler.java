@@ -1,8 +1,8 @@
 package dev.faultline.protocols.services.control;
 
+import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
-import dev.faultline.protocols.services.PeriodicTimer;
 import dev.faultline.protocols.services.ServicesMessage.PodMetric;
 import dev.faultline.protocols.services.app.Application;
 import dev.faultline.protocols.services.config.AutoscalerSpec;

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.services.control;
 
+import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.Routing;
-import dev.faultline.protocols.services.PeriodicTimer;
 import dev.faultline.protocols.services.ServicesMessage.Ping;
 import dev.faultline.protocols.services.plan.ServicePlan;
 import dev.faultline.values.NodeId;

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.services.control;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.HostState;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.PodStatus;
-import dev.faultline.protocols.services.PeriodicTimer;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.values.NodeId;
 import java.time.Duration;

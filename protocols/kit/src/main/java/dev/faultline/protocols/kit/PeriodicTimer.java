@@ -1,4 +1,4 @@
-package dev.faultline.protocols.services;
+package dev.faultline.protocols.kit;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;

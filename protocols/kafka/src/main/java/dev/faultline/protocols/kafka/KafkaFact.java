@@ -1,0 +1,268 @@
+package dev.faultline.protocols.kafka;
+
+import dev.faultline.protocols.kafka.log.LogEntry;
+import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.log.LogRecord.Marker;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import dev.faultline.protocols.kafka.log.RecordBatch;
+import dev.faultline.protocols.kafka.metadata.PartitionState;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.trace.Detection;
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.Leadership;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Locale;
+
+/** What controllers, brokers, producers and consumers report. */
+public sealed interface KafkaFact extends Fact {
+  /** A fact about the replicas of one partition. */
+  sealed interface ReplicationFact extends KafkaFact {
+    TopicPartition partition();
+  }
+
+  /** A fact about one consumer group. */
+  sealed interface GroupFact extends KafkaFact {
+    String group();
+  }
+
+  record ControllerActivated() implements KafkaFact {
+    @Override
+    public String inWords() {
+      return "became the active controller";
+    }
+  }
+
+  record BrokerSessionExpired(NodeId suspect) implements KafkaFact, Detection {
+    @Override
+    public String inWords() {
+      return "expired the session of " + suspect;
+    }
+  }
+
+  /** A committed change. A controller that replays its log may report it again. */
+  record PartitionChanged(TopicPartition partition, PartitionState state)
+      implements ReplicationFact {
+    @Override
+    public String inWords() {
+      return "recorded "
+          + state.leader().map(leader -> "leader " + leader).orElse("no leader")
+          + " for "
+          + partition
+          + " in epoch "
+          + state.leaderEpoch()
+          + ", with ISR "
+          + state.isr()
+          + (state.elr().isEmpty() ? "" : " and eligible replicas " + state.elr());
+    }
+  }
+
+  record BrokerRegistered(long epoch) implements KafkaFact {
+    @Override
+    public String inWords() {
+      return "registered with broker epoch " + epoch;
+    }
+  }
+
+  record ShutDownCleanly() implements KafkaFact {
+    @Override
+    public String inWords() {
+      return "flushed its logs and shut down";
+    }
+  }
+
+  record LogRecovered(TopicPartition partition, LogPosition end, boolean blankDisk)
+      implements ReplicationFact {
+    @Override
+    public String inWords() {
+      return "recovered " + partition + " up to offset " + end.offset();
+    }
+  }
+
+  record BecameLeader(TopicPartition partition, int epoch) implements ReplicationFact {
+    @Override
+    public String inWords() {
+      return "became leader of " + partition + " in epoch " + epoch;
+    }
+  }
+
+  /** Makes the leader of the cluster's first partition the fault target {@code leader}. */
+  record LeadsFirstPartition(long term) implements KafkaFact, Leadership {
+    @Override
+    public String inWords() {
+      return "leads the first partition in epoch " + term;
+    }
+  }
+
+  record Appended(TopicPartition partition, LogEntry entry) implements ReplicationFact {
+    @Override
+    public String inWords() {
+      Marker marker = entry.batch().marker();
+      String what =
+          marker == null ? "" : marker.commit() ? "a commit marker at " : "an abort marker at ";
+      return "appended "
+          + what
+          + offsets(entry.baseOffset(), entry.endOffset())
+          + " to "
+          + partition
+          + " in epoch "
+          + entry.leaderEpoch();
+    }
+  }
+
+  record Replicated(TopicPartition partition, LogPosition end) implements ReplicationFact {
+    @Override
+    public String inWords() {
+      return "replicated " + partition + " up to offset " + end.offset();
+    }
+  }
+
+  record Truncated(TopicPartition partition, LogPosition end) implements ReplicationFact {
+    @Override
+    public String inWords() {
+      return "truncated " + partition + " to offset " + end.offset();
+    }
+  }
+
+  /** The leader raised the high watermark. */
+  record Committed(TopicPartition partition, int epoch, LogPosition end)
+      implements ReplicationFact {
+    @Override
+    public String inWords() {
+      return "committed " + partition + " up to offset " + end.offset() + " in epoch " + epoch;
+    }
+  }
+
+  record SegmentsDeleted(TopicPartition partition, long logStartOffset) implements ReplicationFact {
+    @Override
+    public String inWords() {
+      return "deleted the segments of " + partition + " below offset " + logStartOffset;
+    }
+  }
+
+  /** A send succeeded. With {@code acks=0} its position is unknown, and given as the start. */
+  record Acknowledged(TopicPartition partition, LogPosition end, RecordBatch batch)
+      implements KafkaFact {
+    @Override
+    public String inWords() {
+      return end.equals(LogPosition.START)
+          ? "sent a batch to " + partition + " without waiting for a response"
+          : "got an acknowledgement for "
+              + offsets(end.offset() - batch.size(), end.offset())
+              + " of "
+              + partition;
+    }
+  }
+
+  /** A producer gave up on a batch that it had sent. */
+  record SendFailed(TopicPartition partition, ProducerEpoch producer) implements KafkaFact {
+    @Override
+    public String inWords() {
+      return "gave up on a batch for " + partition;
+    }
+  }
+
+  record CommitRequested(ProducerEpoch producer) implements KafkaFact {
+    @Override
+    public String inWords() {
+      return "asked to commit its transaction in producer epoch " + producer.epoch();
+    }
+  }
+
+  /** How a transaction ended, as far as its producer knows. */
+  enum TransactionOutcome {
+    COMMITTED,
+    ABORTED,
+    UNKNOWN
+  }
+
+  record TransactionEnded(ProducerEpoch producer, TransactionOutcome outcome) implements KafkaFact {
+    @Override
+    public String inWords() {
+      return "ended its transaction in producer epoch "
+          + producer.epoch()
+          + " as "
+          + outcome.name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  record TransactionTimedOut(String transactionalId) implements KafkaFact {
+    @Override
+    public String inWords() {
+      return "aborted the transaction of " + transactionalId + " after its timeout";
+    }
+  }
+
+  record MemberSessionExpired(String group, NodeId suspect) implements GroupFact, Detection {
+    @Override
+    public String inWords() {
+      return "expired the session of " + suspect + " in " + group;
+    }
+  }
+
+  record RebalanceStarted(String group, String reason) implements GroupFact {
+    @Override
+    public String inWords() {
+      return "began to rebalance " + group + " because " + reason;
+    }
+  }
+
+  record RebalanceCompleted(String group, int generation) implements GroupFact {
+    @Override
+    public String inWords() {
+      return "completed the assignment of " + group + " in generation " + generation;
+    }
+  }
+
+  /** From now on the consumer owns exactly these partitions. */
+  record Assigned(String group, int generation, List<TopicPartition> partitions)
+      implements GroupFact {
+    public Assigned {
+      partitions = List.copyOf(partitions);
+    }
+
+    @Override
+    public String inWords() {
+      return partitions.isEmpty()
+          ? "owns no partition"
+          : "owns " + partitions + " in generation " + generation;
+    }
+  }
+
+  record PollIntervalExceeded(String group) implements GroupFact {
+    @Override
+    public String inWords() {
+      return "exceeded max.poll.interval.ms";
+    }
+  }
+
+  /** The application has processed the records of one batch from an offset up to a position. */
+  record Processed(String group, TopicPartition partition, long from, LogPosition end)
+      implements GroupFact {
+    @Override
+    public String inWords() {
+      return "processed " + offsets(from, end.offset()) + " of " + partition;
+    }
+  }
+
+  /** A consumer starts at the group's committed offset. */
+  record Resumed(String group, TopicPartition partition, long offset) implements GroupFact {
+    @Override
+    public String inWords() {
+      return "resumed " + partition + " at offset " + offset;
+    }
+  }
+
+  /** A consumer's position was not in the leader's log. */
+  record PositionReset(String group, TopicPartition partition, long from, long to)
+      implements GroupFact {
+    @Override
+    public String inWords() {
+      return "reset its position in " + partition + " from offset " + from + " to " + to;
+    }
+  }
+
+  private static String offsets(long from, long until) {
+    return until == from + 1 ? "offset " + from : "offsets " + from + " to " + (until - 1);
+  }
+}

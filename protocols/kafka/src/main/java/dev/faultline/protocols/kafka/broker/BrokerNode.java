@@ -1,0 +1,228 @@
+package dev.faultline.protocols.kafka.broker;
+
+import dev.faultline.disk.Cell;
+import dev.faultline.disk.Disk;
+import dev.faultline.disk.Stored;
+import dev.faultline.node.ConnectionListener;
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.node.Shutdown;
+import dev.faultline.protocols.kafka.KafkaFact.ShutDownCleanly;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.group.GroupCoordinator;
+import dev.faultline.protocols.kafka.metadata.MetadataImage;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.replica.PartitionLeader;
+import dev.faultline.protocols.kafka.replica.ReplicaManager;
+import dev.faultline.protocols.kafka.rpc.Backoff;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage.Connect;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage.QuorumFrame;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage.RequestFrame;
+import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.Request;
+import dev.faultline.protocols.kafka.rpc.Request.BrokerRequest;
+import dev.faultline.protocols.kafka.rpc.Request.Fetch;
+import dev.faultline.protocols.kafka.rpc.Request.GroupRequest;
+import dev.faultline.protocols.kafka.rpc.Request.Metadata;
+import dev.faultline.protocols.kafka.rpc.Request.Produce;
+import dev.faultline.protocols.kafka.rpc.Request.ToCoordinator;
+import dev.faultline.protocols.kafka.rpc.Request.TransactionRequest;
+import dev.faultline.protocols.kafka.rpc.Request.WriteTxnMarker;
+import dev.faultline.protocols.kafka.rpc.Response;
+import dev.faultline.protocols.kafka.rpc.Response.MetadataResponse;
+import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
+import dev.faultline.protocols.kafka.rpc.SocketServer;
+import dev.faultline.protocols.kafka.rpc.Timeouts;
+import dev.faultline.protocols.kafka.transaction.LeaderChannel;
+import dev.faultline.protocols.kafka.transaction.TransactionCoordinator;
+import dev.faultline.protocols.kafka.transaction.TransactionParticipant;
+import dev.faultline.protocols.kit.PeriodicTimer;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** A broker: it stores replicas, and coordinates the groups and transactions that it leads. */
+public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<KafkaMessage> {
+  /** The cell with the epoch of the last clean shutdown, or one of the two values below. */
+  private static final String CLEAN_SHUTDOWN = "clean shutdown";
+
+  private static final long NO_EPOCH = -1;
+  private static final long NEVER_STARTED = -2;
+  private static final Duration RECONNECT_BACKOFF = Duration.ofMillis(50);
+
+  private final Context<KafkaMessage> context;
+  private final Setup setup;
+  private final NetworkClient network;
+  private final SocketServer server;
+  private final ControllerChannel controller;
+  private final BrokerLifecycle lifecycle;
+  private final ReplicaManager replicas;
+  private final LeaderChannel leaders;
+  private final TransactionParticipant participant;
+  private final ProduceHandler produce;
+  private final Map<TopicPartition, GroupCoordinator> groups = new HashMap<>();
+  private final Map<TopicPartition, TransactionCoordinator> transactions = new HashMap<>();
+  private boolean stopping;
+
+  public BrokerNode(Context<KafkaMessage> context, Setup setup) {
+    this.context = context;
+    this.setup = setup;
+    Backoff reconnect = new Backoff(RECONNECT_BACKOFF, RECONNECT_BACKOFF);
+    this.network =
+        new NetworkClient(
+            context,
+            new NetworkClient.Settings(reconnect, setup.broker().requestTimeout()),
+            (peer, isReady) -> {});
+    this.server = new SocketServer(context, this::handle);
+    this.controller = new ControllerChannel(context, setup, network, this::apply);
+    this.lifecycle =
+        new BrokerLifecycle(context, setup.broker().brokerHeartbeatInterval(), controller);
+    this.replicas = new ReplicaManager(context, setup, network, controller::propose);
+    this.leaders =
+        new LeaderChannel(
+            network,
+            replicas,
+            setup.broker().requestTimeout(),
+            new Timeouts(context, "retry backoff"));
+    this.participant = new TransactionParticipant(setup, replicas, leaders);
+    this.produce = new ProduceHandler(context, replicas, participant);
+  }
+
+  /** Prepares the disk of a broker that is registered in the initial metadata. */
+  public static void format(Disk disk) {
+    disk.<Long>cell(CLEAN_SHUTDOWN).write(NEVER_STARTED);
+  }
+
+  @Override
+  public void start() {
+    replicas.start();
+    PeriodicTimer.start(
+        context, "writeback", setup.config().writeback(), () -> context.disk().sync(() -> {}));
+    Cell<Long> cell = context.disk().cell(CLEAN_SHUTDOWN);
+    long cleanEpoch = cell.read().whole().orElse(NO_EPOCH);
+    if (cleanEpoch == NEVER_STARTED) {
+      cell.write(NO_EPOCH);
+      context
+          .disk()
+          .sync(() -> {
+            lifecycle.startRegistered();
+            apply(setup.layout().initialImage());
+            controller.fetchMetadata();
+          });
+    } else {
+      replicas.reportRecovery(cell.read() instanceof Stored.Empty);
+      lifecycle.startUnregistered(cleanEpoch);
+      controller.fetchMetadata();
+    }
+  }
+
+  private void apply(MetadataImage image) {
+    lifecycle.apply(image);
+    // Older metadata may name an earlier incarnation as leader, whose records this one has lost.
+    if (lifecycle.isRegistered() && !stopping) {
+      replicas.apply(image).forEach(this::loadCoordinator);
+      if (image.broker(context.self()).isActive()) {
+        server.listen();
+      }
+    }
+  }
+
+  private void loadCoordinator(PartitionLeader leader) {
+    String topic = setup.layout().topic(leader.partition()).name();
+    if (topic.equals(ClusterPlan.OFFSETS_TOPIC)) {
+      groups.put(leader.partition(), new GroupCoordinator(context, setup, leader, participant));
+    } else if (topic.equals(ClusterPlan.TRANSACTIONS_TOPIC)) {
+      transactions.put(
+          leader.partition(), new TransactionCoordinator(context, setup.broker(), leader, leaders));
+    }
+  }
+
+  @Override
+  public void receive(NodeId from, KafkaMessage message) {
+    switch (message) {
+      case RequestFrame frame -> server.receive(from, frame);
+      case KafkaMessage.ToClient response -> network.receive(from, response);
+      case Connect connect -> server.accept(from, connect);
+      case QuorumFrame unexpected -> {}
+    }
+  }
+
+  private void handle(NodeId from, Request request, Consumer<Response> respond) {
+    switch ((BrokerRequest) request) {
+      case Fetch fetch -> replicas.fetch(from, fetch, respond);
+      case Produce batches -> produce.handle(batches, respond);
+      case Metadata() -> respond.accept(new MetadataResponse(replicas.image()));
+      case WriteTxnMarker marker ->
+          participant.writeMarker(marker, error -> respond.accept(new StatusResponse(error)));
+      case ToCoordinator routed -> coordinate(from, routed, respond);
+    }
+  }
+
+  private void coordinate(NodeId from, ToCoordinator routed, Consumer<Response> respond) {
+    PartitionLeader leader = replicas.leader(routed.partition());
+    if (leader == null || leader.epoch() != routed.coordinatorEpoch()) {
+      respond.accept(StatusResponse.NOT_COORDINATOR);
+      return;
+    }
+    switch (routed.content()) {
+      case GroupRequest request ->
+          Objects.requireNonNull(groups.get(routed.partition())).handle(from, request, respond);
+      case TransactionRequest request ->
+          Objects.requireNonNull(transactions.get(routed.partition())).handle(request, respond);
+    }
+  }
+
+  @Override
+  public void stop(Shutdown shutdown) {
+    if (!lifecycle.isRegistered()) {
+      shutdown.exit();
+    } else if (setup.broker().controlledShutdownEnable()) {
+      lifecycle.beginControlledShutdown(() -> flushAndExit(shutdown));
+    } else {
+      flushAndExit(shutdown);
+    }
+  }
+
+  /** KIP-966: the shutdown is recorded as clean only after the logs are durable. */
+  private void flushAndExit(Shutdown shutdown) {
+    if (stopping) {
+      return;
+    }
+    stopping = true;
+    replicas.shutDown();
+    context
+        .disk()
+        .sync(() -> {
+          context.disk().<Long>cell(CLEAN_SHUTDOWN).write(lifecycle.epoch());
+          context
+              .disk()
+              .sync(() -> {
+                context.report(new ShutDownCleanly());
+                shutdown.exit();
+              });
+        });
+  }
+
+  @Override
+  public void refused(NodeId peer, KafkaMessage message) {
+    network.refused(peer, message);
+  }
+
+  @Override
+  public void disconnected(NodeId peer) {
+    network.disconnected(peer);
+  }
+
+  private record View(long epoch, long metadataVersion, List<ReplicaManager.View> replicas) {}
+
+  @Override
+  public Record view() {
+    return new View(lifecycle.epoch(), replicas.image().version(), replicas.view());
+  }
+}

@@ -1,0 +1,91 @@
+package dev.faultline.protocols.kafka.client;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.kafka.config.ClientConfig;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.rpc.Backoff;
+import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.Request.CoordinatorRequest;
+import dev.faultline.protocols.kafka.rpc.Request.ToCoordinator;
+import dev.faultline.protocols.kafka.rpc.Response;
+import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
+import dev.faultline.protocols.kafka.rpc.Timeouts;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Sends requests to the coordinator that leads an internal partition. */
+public final class CoordinatorClient {
+  private final Context<?> context;
+  private final NetworkClient network;
+  private final MetadataCache metadata;
+  private final TopicPartition partition;
+  private final Duration requestTimeout;
+  private final Backoff backoff;
+  private final Timeouts retries;
+
+  public CoordinatorClient(
+      Context<?> context,
+      ClientConfig config,
+      NetworkClient network,
+      MetadataCache metadata,
+      TopicPartition partition) {
+    this.context = context;
+    this.network = network;
+    this.metadata = metadata;
+    this.partition = partition;
+    this.requestTimeout = config.requestTimeout();
+    this.backoff = new Backoff(config.retryBackoff(), config.retryBackoff());
+    this.retries = new Timeouts(context, "retry backoff");
+  }
+
+  public TopicPartition partition() {
+    return partition;
+  }
+
+  /** Like the other overload, with {@code request.timeout.ms}. */
+  public void call(CoordinatorRequest request, BooleanSupplier retry, Consumer<Response> done) {
+    call(request, requestTimeout, retry, done);
+  }
+
+  /**
+   * Sends a request, and again after each retriable error for as long as {@code retry} holds.
+   *
+   * @param done gets the last response, in a later handler
+   */
+  public void call(
+      CoordinatorRequest request,
+      Duration timeout,
+      BooleanSupplier retry,
+      Consumer<Response> done) {
+    Consumer<Response> received =
+        response -> {
+          if (!response.error().isRetriable()) {
+            done.accept(response);
+            return;
+          }
+          if (response.error().invalidatesMetadata()) {
+            metadata.requestUpdate();
+          }
+          retries.start(
+              Duration.ofNanos(backoff.nanos(0, context.random())),
+              () -> {
+                if (retry.getAsBoolean()) {
+                  call(request, timeout, retry, done);
+                } else {
+                  done.accept(response);
+                }
+              });
+        };
+    metadata
+        .leader(partition)
+        .flatMap(network::reachable)
+        .ifPresentOrElse(
+            connection ->
+                connection.send(
+                    new ToCoordinator(request, partition, metadata.state(partition).leaderEpoch()),
+                    timeout,
+                    received),
+            () -> received.accept(StatusResponse.NOT_COORDINATOR));
+  }
+}

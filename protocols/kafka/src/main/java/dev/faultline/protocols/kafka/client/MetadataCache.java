@@ -1,0 +1,124 @@
+package dev.faultline.protocols.kafka.client;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.config.ClientConfig;
+import dev.faultline.protocols.kafka.metadata.MetadataImage;
+import dev.faultline.protocols.kafka.metadata.PartitionState;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.rpc.Backoff;
+import dev.faultline.protocols.kafka.rpc.ClientConnection;
+import dev.faultline.protocols.kafka.rpc.ErrorCode;
+import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.Request.Metadata;
+import dev.faultline.protocols.kafka.rpc.Response;
+import dev.faultline.protocols.kafka.rpc.Response.MetadataResponse;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** A client's view of the partition leaders. It never returns to an older epoch (KIP-320). */
+public final class MetadataCache {
+  private final Context<?> context;
+  private final ClientConfig config;
+  private final NetworkClient network;
+  private final List<NodeId> brokers;
+  private final Backoff backoff;
+  private final Timer refresh;
+  private final Runnable listener;
+  private final PartitionState[] partitions;
+  private boolean updating;
+  private long notBefore;
+  private int fruitlessUpdates;
+
+  /** Starts with the initial metadata; the listener runs after every attempt to update it. */
+  public MetadataCache(
+      Context<?> context,
+      Setup setup,
+      ClientConfig config,
+      NetworkClient network,
+      Runnable listener) {
+    this.context = context;
+    this.config = config;
+    this.network = network;
+    this.listener = listener;
+    this.brokers = setup.plan().brokers();
+    this.backoff = Backoff.ofRetries(config);
+    this.partitions = setup.layout().initialImage().partitions().toArray(PartitionState[]::new);
+    this.refresh = context.timer("metadata refresh", this::fetch);
+    this.notBefore = context.nanoTime();
+  }
+
+  public PartitionState state(TopicPartition partition) {
+    return partitions[partition.id()];
+  }
+
+  /** Returns the leader of a partition; if there is none, it asks for new metadata. */
+  public Optional<NodeId> leader(TopicPartition partition) {
+    Optional<NodeId> leader = state(partition).leader();
+    if (leader.isEmpty()) {
+      requestUpdate();
+    }
+    return leader;
+  }
+
+  public void requestUpdate() {
+    if (!updating) {
+      updating = true;
+      refresh.restart(Math.max(0, notBefore - context.nanoTime()));
+    }
+  }
+
+  /** KIP-951: adopts the leader that a response names, if it is a newer one. */
+  public void update(TopicPartition partition, PartitionState state) {
+    if (adopt(partition.id(), state)) {
+      context.defer(listener);
+    }
+  }
+
+  private boolean adopt(int id, PartitionState state) {
+    if (state.leaderEpoch() <= partitions[id].leaderEpoch()) {
+      return false;
+    }
+    partitions[id] = state;
+    fruitlessUpdates = 0;
+    return true;
+  }
+
+  private void fetch() {
+    fruitlessUpdates = updating ? fruitlessUpdates + 1 : 0;
+    updating = true;
+    leastLoaded().send(new Metadata(), config.requestTimeout(), this::received);
+  }
+
+  private ClientConnection leastLoaded() {
+    List<NodeId> order = new ArrayList<>(brokers);
+    Collections.rotate(order, context.random().nextInt(order.size()));
+    return order.stream()
+        .map(network::to)
+        .min(
+            Comparator.comparingInt(ClientConnection::failures)
+                .thenComparingInt(ClientConnection::inFlight))
+        .orElseThrow();
+  }
+
+  private void received(Response response) {
+    if (response instanceof MetadataResponse(MetadataImage image)) {
+      for (int id = 0; id < partitions.length; id++) {
+        adopt(id, image.partitions().get(id));
+      }
+    }
+    updating = false;
+    notBefore =
+        context.nanoTime() + backoff.nanos(Math.max(0, fruitlessUpdates - 1), context.random());
+    refresh.restart(Math.max(config.metadataMaxAge().toNanos(), notBefore - context.nanoTime()));
+    if (response.error() != ErrorCode.NONE) {
+      requestUpdate();
+    }
+    listener.run();
+  }
+}

@@ -1,0 +1,246 @@
+package dev.faultline.protocols.kafka.consumer;
+
+import dev.faultline.node.ConnectionListener;
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.node.Shutdown;
+import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
+import dev.faultline.protocols.kafka.KafkaFact.PollIntervalExceeded;
+import dev.faultline.protocols.kafka.KafkaFact.Processed;
+import dev.faultline.protocols.kafka.KafkaRules;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.client.CoordinatorClient;
+import dev.faultline.protocols.kafka.client.MetadataCache;
+import dev.faultline.protocols.kafka.config.ConsumerConfig;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.Request.OffsetCommit;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An application that polls records, processes them, writes its outputs and commits offsets. */
+public final class ConsumerNode
+    implements Node<KafkaMessage>, ConnectionListener<KafkaMessage>, GroupMembership.PollLoop {
+  /** An idle poll loop goes round at most this often. */
+  private static final long MIN_COMMIT_INTERVAL_NANOS = 1_000_000;
+
+  private final Context<KafkaMessage> context;
+  private final KafkaRules rules;
+  private final GroupPlan group;
+  private final ConsumerConfig config;
+  private final List<NetworkClient> networks;
+  private final MetadataCache metadata;
+  private final CoordinatorClient coordinator;
+  private final Fetcher fetcher;
+  private final GroupMembership membership;
+  private final RecordProcessor processor;
+  private final @Nullable OutputWriter output;
+  private final Timer autoCommit;
+  private final Timer pollInterval;
+
+  /** Whether the application's thread is processing or blocked, and so does not poll. */
+  private boolean busy = true;
+
+  private @Nullable Shutdown shutdown;
+
+  public ConsumerNode(Context<KafkaMessage> context, Setup setup, GroupPlan group) {
+    this.context = context;
+    this.rules = setup.rules();
+    this.group = group;
+    this.config = group.consumer();
+    NetworkClient network =
+        new NetworkClient(context, NetworkClient.Settings.of(config), (peer, isReady) -> {});
+    this.metadata = new MetadataCache(context, setup, config, network, this::metadataUpdated);
+    this.coordinator =
+        new CoordinatorClient(
+            context, config, network, metadata, setup.layout().offsetsPartition(group));
+    this.fetcher = new Fetcher(context, group, network, metadata, coordinator, this::poll);
+    this.membership =
+        config.rebalanceProtocol() == RebalanceProtocol.CONSUMER
+            ? new ConsumerMembership(
+                context,
+                group,
+                coordinator,
+                fetcher,
+                this,
+                setup.broker().groupConsumerHeartbeatInterval())
+            : new ClassicMembership(context, group, coordinator, fetcher, this);
+    this.processor =
+        new RecordProcessor(context, group.processing(), this::processed, this::allProcessed);
+    this.output =
+        group.output().isPresent()
+            ? new OutputWriter(context, setup, group, this::outputsFinished)
+            : null;
+    this.networks = output == null ? List.of(network) : List.of(network, output.network());
+    this.autoCommit = context.timer("auto-commit", this::poll);
+    this.pollInterval = context.timer("max poll interval", this::pollIntervalExceeded);
+  }
+
+  @Override
+  public void start() {
+    metadata.requestUpdate();
+    if (config.enableAutoCommit()) {
+      autoCommit.restart(TimerPhase.firstDelay(context, config.autoCommitInterval()));
+    }
+    if (output == null) {
+      resume();
+    } else {
+      output.start();
+    }
+  }
+
+  private void metadataUpdated() {
+    fetcher.reroute();
+  }
+
+  @Override
+  public void poll() {
+    if (!busy && shutdown != null) {
+      close(shutdown);
+    }
+    if (!busy) {
+      membership.poll();
+    }
+    while (!busy) {
+      // An auto-commit covers what earlier polls returned, whether or not it has been processed.
+      if (config.enableAutoCommit() && !autoCommit.isRunning()) {
+        autoCommit.restart(
+            Math.max(MIN_COMMIT_INTERVAL_NANOS, config.autoCommitInterval().toNanos()));
+        commit(Duration.ZERO, () -> {});
+      }
+      List<PolledRecords> records = fetcher.poll();
+      if (records.isEmpty()) {
+        return;
+      }
+      process(records);
+    }
+  }
+
+  private void process(List<PolledRecords> records) {
+    if (rules.commitsBeforeProcessing()) {
+      commit(Duration.ZERO, () -> {});
+    }
+    busy = !(group.async() && config.enableAutoCommit());
+    if (busy) {
+      pollInterval.restart(config.maxPollInterval());
+    }
+    processor.submit(records);
+    if (busy && group.async()) {
+      commitAndResume();
+    }
+  }
+
+  private void processed(PolledRecords records) {
+    context.report(new Processed(group.name(), records.partition(), records.from(), records.end()));
+    if (output != null) {
+      output.write(records);
+    }
+  }
+
+  private void allProcessed() {
+    if (output != null) {
+      output.finish(coordinator, membership.offsetCommit());
+    } else if (!group.async()) {
+      commitAndResume();
+    }
+  }
+
+  private void outputsFinished(boolean written) {
+    if (!written) {
+      fetcher.rewind();
+    }
+    commitAndResume();
+  }
+
+  private void commitAndResume() {
+    if (config.enableAutoCommit() || group.exactlyOnce()) {
+      resume();
+    } else {
+      commit(config.defaultApiTimeout(), this::resume);
+    }
+  }
+
+  private void resume() {
+    busy = false;
+    pollInterval.cancel();
+    poll();
+  }
+
+  @Override
+  public void afterAutoCommit(Runnable action) {
+    autoCommitWithin(
+        config.maxPollInterval(),
+        () -> {
+          action.run();
+          resume();
+        });
+  }
+
+  private void autoCommitWithin(Duration retryFor, Runnable done) {
+    busy = true;
+    if (config.enableAutoCommit()) {
+      commit(retryFor, done);
+    } else {
+      context.defer(done);
+    }
+  }
+
+  /**
+   * Commits the positions. The application ignores a failure, so records may be processed again.
+   */
+  private void commit(Duration retryFor, Runnable done) {
+    OffsetCommit commit = membership.offsetCommit();
+    long deadline = context.nanoTime() + retryFor.toNanos();
+    if (commit.offsets().isEmpty()) {
+      context.defer(done);
+    } else {
+      coordinator.call(commit, () -> context.nanoTime() - deadline < 0, response -> done.run());
+    }
+  }
+
+  /** KIP-62: the heartbeat thread leaves the group for an application that has stopped polling. */
+  private void pollIntervalExceeded() {
+    context.report(new PollIntervalExceeded(group.name()));
+    membership.leave(() -> {});
+  }
+
+  @Override
+  public void stop(Shutdown request) {
+    shutdown = request;
+    poll();
+  }
+
+  private void close(Shutdown request) {
+    autoCommitWithin(config.requestTimeout(), () -> membership.leave(request::exit));
+  }
+
+  @Override
+  public void receive(NodeId from, KafkaMessage message) {
+    for (NetworkClient network : networks) {
+      network.receive(from, message);
+    }
+  }
+
+  @Override
+  public void refused(NodeId peer, KafkaMessage message) {
+    networks.forEach(network -> network.refused(peer, message));
+  }
+
+  @Override
+  public void disconnected(NodeId peer) {
+    networks.forEach(network -> network.disconnected(peer));
+  }
+
+  private record View(int generation, boolean busy, List<CommittedOffset> positions) {}
+
+  @Override
+  public Record view() {
+    return new View(membership.offsetCommit().member().epoch(), busy, fetcher.positions());
+  }
+}

@@ -1,0 +1,191 @@
+package dev.faultline.protocols.kafka.controller;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.KafkaFact.ControllerActivated;
+import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.Activate;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.AlterIsr;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.ElectPreferredLeaders;
+import dev.faultline.protocols.kafka.metadata.BrokerRegistration;
+import dev.faultline.protocols.kafka.metadata.MetadataImage;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.rpc.ErrorCode;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage.Connect;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage.QuorumFrame;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage.RequestFrame;
+import dev.faultline.protocols.kafka.rpc.Request;
+import dev.faultline.protocols.kafka.rpc.Request.AlterPartition;
+import dev.faultline.protocols.kafka.rpc.Request.BrokerHeartbeat;
+import dev.faultline.protocols.kafka.rpc.Request.ControllerRequest;
+import dev.faultline.protocols.kafka.rpc.Request.FetchMetadata;
+import dev.faultline.protocols.kafka.rpc.Request.RegisterBroker;
+import dev.faultline.protocols.kafka.rpc.Response;
+import dev.faultline.protocols.kafka.rpc.Response.MetadataResponse;
+import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
+import dev.faultline.protocols.kafka.rpc.SocketServer;
+import dev.faultline.protocols.kit.PeriodicTimer;
+import dev.faultline.protocols.logs.InnerLog;
+import dev.faultline.protocols.logs.LogMessage;
+import dev.faultline.protocols.replicated.LeaderProgram;
+import dev.faultline.protocols.replicated.LogServer;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A member of the controller quorum. Its leader is the active controller, and serves brokers. */
+public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
+  /** Kafka looks for expired sessions eight times in a session timeout. */
+  private static final int CHECKS_PER_SESSION = 8;
+
+  /** A metadata fetch waits for at most this fraction of its timeout. */
+  private static final int WAITS_PER_TIMEOUT = 4;
+
+  private static final Response NOT_CONTROLLER = new StatusResponse(ErrorCode.NOT_CONTROLLER);
+
+  private final Context<KafkaMessage> context;
+  private final Setup setup;
+  private final MetadataStateMachine metadata;
+  private final LogServer<LogMessage> log;
+  private final SocketServer server;
+  private final Timer fetchWait;
+  private final Timer imbalanceCheck;
+  private final List<Consumer<Response>> fetches = new ArrayList<>();
+  private final Map<Long, Consumer<Response>> alterations = new LinkedHashMap<>();
+
+  private boolean leads;
+  private long activationToken;
+
+  /** Null unless this controller is active. */
+  private @Nullable BrokerSessions sessions;
+
+  public ControllerNode(Context<KafkaMessage> context, Setup setup, InnerLog quorum) {
+    this.context = context;
+    this.setup = setup;
+    this.metadata = new MetadataStateMachine(setup, this::applied);
+    this.log = quorum.server(new QuorumContext<>(context.embed(QuorumFrame::new)), metadata, this);
+    this.server = new SocketServer(context, this::handle);
+    this.fetchWait = context.timer("metadata fetch wait", () -> completeFetches(StatusResponse.OK));
+    this.imbalanceCheck = context.timer("leader imbalance check", this::electPreferredLeaders);
+  }
+
+  @Override
+  public void start() {
+    server.listen();
+    log.start();
+    Duration period = setup.broker().brokerSessionTimeout().dividedBy(CHECKS_PER_SESSION);
+    PeriodicTimer.start(
+        context,
+        "session check",
+        period,
+        () -> {
+          if (sessions != null) {
+            sessions.fenceExpired(metadata.image());
+          }
+        });
+  }
+
+  @Override
+  public void receive(NodeId from, KafkaMessage message) {
+    switch (message) {
+      case QuorumFrame(LogMessage content) -> log.receive(from, content);
+      case Connect connect -> server.accept(from, connect);
+      case RequestFrame frame -> server.receive(from, frame);
+      case KafkaMessage.ToClient unexpected -> {}
+    }
+  }
+
+  private void handle(NodeId broker, Request request, Consumer<Response> respond) {
+    if (sessions == null) {
+      respond.accept(NOT_CONTROLLER);
+      return;
+    }
+    switch ((ControllerRequest) request) {
+      case RegisterBroker register -> respond.accept(sessions.register(broker, register));
+      case BrokerHeartbeat heartbeat ->
+          respond.accept(sessions.heartbeat(broker, heartbeat, metadata.image()));
+      case FetchMetadata(long version) -> fetch(version, respond);
+      case AlterPartition alter -> {
+        long token = context.random().nextLong();
+        alterations.put(token, respond);
+        log.propose(new AlterIsr(token, alter));
+      }
+    }
+  }
+
+  private void fetch(long version, Consumer<Response> respond) {
+    if (version < metadata.image().version()) {
+      respond.accept(new MetadataResponse(metadata.image()));
+      return;
+    }
+    fetches.add(respond);
+    if (!fetchWait.isRunning()) {
+      fetchWait.restart(setup.broker().controllerQuorumFetchTimeout().dividedBy(WAITS_PER_TIMEOUT));
+    }
+  }
+
+  private void completeFetches(Response response) {
+    fetches.forEach(respond -> respond.accept(response));
+    fetches.clear();
+  }
+
+  private void applied(ControllerCommand command, MetadataImage before) {
+    MetadataImage image = metadata.image();
+    if (leads && image.version() != before.version()) {
+      for (TopicPartition partition : setup.layout().partitions()) {
+        if (image.partition(partition).partitionEpoch()
+            != before.partition(partition).partitionEpoch()) {
+          context.report(new PartitionChanged(partition, image.partition(partition)));
+        }
+      }
+      completeFetches(new MetadataResponse(image));
+    }
+    if (command instanceof AlterIsr alter && alterations.containsKey(alter.token())) {
+      alterations.remove(alter.token()).accept(new MetadataResponse(image));
+    } else if (leads && command.equals(new Activate(activationToken))) {
+      sessions =
+          new BrokerSessions(context, setup.broker().brokerSessionTimeout(), image, log::propose);
+      context.report(new ControllerActivated());
+      if (setup.broker().autoLeaderRebalanceEnable()) {
+        imbalanceCheck.restart(setup.broker().leaderImbalanceCheckInterval());
+      }
+    }
+  }
+
+  private void electPreferredLeaders() {
+    imbalanceCheck.restart(setup.broker().leaderImbalanceCheckInterval());
+    log.propose(new ElectPreferredLeaders());
+  }
+
+  @Override
+  public void begin() {
+    leads = true;
+    activationToken = context.random().nextLong();
+    log.propose(new Activate(activationToken));
+  }
+
+  @Override
+  public void end() {
+    leads = false;
+    sessions = null;
+    imbalanceCheck.cancel();
+    completeFetches(NOT_CONTROLLER);
+    alterations.values().forEach(respond -> respond.accept(NOT_CONTROLLER));
+    alterations.clear();
+  }
+
+  private record View(boolean active, long metadataVersion, List<BrokerRegistration> brokers) {}
+
+  @Override
+  public Record view() {
+    return new View(sessions != null, metadata.image().version(), metadata.image().brokers());
+  }
+}

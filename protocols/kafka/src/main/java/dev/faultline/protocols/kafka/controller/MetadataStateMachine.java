@@ -1,0 +1,170 @@
+package dev.faultline.protocols.kafka.controller;
+
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.Activate;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.AlterIsr;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.ChangeStatus;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.ElectPreferredLeaders;
+import dev.faultline.protocols.kafka.controller.ControllerCommand.Register;
+import dev.faultline.protocols.kafka.metadata.BrokerRegistration;
+import dev.faultline.protocols.kafka.metadata.IsrChange;
+import dev.faultline.protocols.kafka.metadata.MetadataImage;
+import dev.faultline.protocols.kafka.metadata.PartitionState;
+import dev.faultline.protocols.kafka.rpc.Request.RegisterBroker;
+import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
+import dev.faultline.protocols.replicated.Item;
+import dev.faultline.protocols.replicated.StateMachine;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** The cluster metadata as the state machine of the controllers' log. */
+final class MetadataStateMachine implements StateMachine<ControllerCommand, StatusResponse> {
+  /** Is told of each applied command, with the image before it. */
+  private final BiConsumer<ControllerCommand, MetadataImage> listener;
+
+  private final Setup setup;
+  private MetadataImage image;
+
+  MetadataStateMachine(Setup setup, BiConsumer<ControllerCommand, MetadataImage> listener) {
+    this.setup = setup;
+    this.listener = listener;
+    this.image = setup.layout().initialImage();
+  }
+
+  MetadataImage image() {
+    return image;
+  }
+
+  @Override
+  public StatusResponse execute(ControllerCommand command) {
+    MetadataImage before = image;
+    switch (command) {
+      case Activate activate -> {}
+      case Register(NodeId broker, RegisterBroker request) -> register(broker, request);
+      case ChangeStatus change -> changeStatus(change);
+      case AlterIsr alter -> alter(alter.request().changes());
+      case ElectPreferredLeaders() ->
+          changeAll(image.brokers(), PartitionChangeBuilder::withPreferredLeader);
+    }
+    listener.accept(command, before);
+    return StatusResponse.OK;
+  }
+
+  private void register(NodeId broker, RegisterBroker request) {
+    if (image.broker(broker).epoch() == request.replacedEpoch()) {
+      boolean eligible =
+          setup
+              .rules()
+              .staysEligibleAfterRestart(request.cleanShutdownEpoch() == request.replacedEpoch());
+      changeAll(
+          brokersWith(
+              new BrokerRegistration(
+                  broker,
+                  request.incarnation(),
+                  image.version() + 1,
+                  BrokerRegistration.Status.FENCED)),
+          partition -> partition.without(broker, eligible));
+    }
+  }
+
+  private void changeStatus(ChangeStatus change) {
+    BrokerRegistration next = image.broker(change.broker()).with(change.status());
+    if (next.epoch() == change.epoch()) {
+      changeAll(
+          brokersWith(next),
+          partition -> next.isActive() ? partition : partition.without(next.broker(), true));
+    }
+  }
+
+  private void alter(List<IsrChange> changes) {
+    List<PartitionState> partitions = new ArrayList<>(image.partitions());
+    for (IsrChange change : changes) {
+      PartitionState current = image.partition(change.partition());
+      if (current.partitionEpoch() == change.partitionEpoch()) {
+        partitions.set(
+            change.partition().id(),
+            change.isr().stream().allMatch(this::isEligible)
+                ? accept(change, current)
+                : reject(current));
+      }
+    }
+    publish(image.brokers(), partitions);
+  }
+
+  /** KIP-841 and KIP-903: a replica joins only as the active incarnation that caught up. */
+  private boolean isEligible(IsrChange.Replica replica) {
+    BrokerRegistration registration = image.broker(replica.broker());
+    return registration.isActive()
+        && (replica.brokerEpoch() < 0 || replica.brokerEpoch() == registration.epoch());
+  }
+
+  private PartitionState accept(IsrChange change, PartitionState current) {
+    return new PartitionChangeBuilder(
+            setup, change.partition(), current, broker -> image.broker(broker).isActive())
+        .withIsr(change.brokers())
+        .build();
+  }
+
+  /** A rejection uses up the epoch, so that a delayed copy of the proposal cannot succeed later. */
+  private static PartitionState reject(PartitionState state) {
+    return new PartitionState(
+        state.leader(),
+        state.leaderEpoch(),
+        state.partitionEpoch() + 1,
+        state.isr(),
+        state.elr(),
+        state.lastKnownLeader());
+  }
+
+  private List<BrokerRegistration> brokersWith(BrokerRegistration changed) {
+    return image.brokers().stream()
+        .map(each -> each.broker().equals(changed.broker()) ? changed : each)
+        .toList();
+  }
+
+  private void changeAll(
+      List<BrokerRegistration> brokers, UnaryOperator<PartitionChangeBuilder> change) {
+    Set<NodeId> active =
+        brokers.stream()
+            .filter(BrokerRegistration::isActive)
+            .map(BrokerRegistration::broker)
+            .collect(Collectors.toSet());
+    publish(
+        brokers,
+        setup.layout().partitions().stream()
+            .map(each ->
+                new PartitionChangeBuilder(setup, each, image.partition(each), active::contains))
+            .map(builder -> change.apply(builder).build())
+            .toList());
+  }
+
+  private void publish(List<BrokerRegistration> brokers, List<PartitionState> partitions) {
+    if (!brokers.equals(image.brokers()) || !partitions.equals(image.partitions())) {
+      image = new MetadataImage(image.version() + 1, brokers, partitions);
+    }
+  }
+
+  @Override
+  public boolean isRead(ControllerCommand command) {
+    return false;
+  }
+
+  @Override
+  public List<Item> snapshot() {
+    return List.of(new Item.Piece(image));
+  }
+
+  @Override
+  public void restore(List<Item> snapshot) {
+    for (Item item : snapshot) {
+      if (item instanceof Item.Piece(MetadataImage saved)) {
+        image = saved;
+      }
+    }
+  }
+}

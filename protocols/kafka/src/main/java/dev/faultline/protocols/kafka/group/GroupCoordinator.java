@@ -1,0 +1,91 @@
+package dev.faultline.protocols.kafka.group;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import dev.faultline.protocols.kafka.log.GroupMember;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import dev.faultline.protocols.kafka.replica.PartitionLeader;
+import dev.faultline.protocols.kafka.rpc.ErrorCode;
+import dev.faultline.protocols.kafka.rpc.Request.ConsumerGroupHeartbeat;
+import dev.faultline.protocols.kafka.rpc.Request.GroupRequest;
+import dev.faultline.protocols.kafka.rpc.Request.Heartbeat;
+import dev.faultline.protocols.kafka.rpc.Request.JoinGroup;
+import dev.faultline.protocols.kafka.rpc.Request.LeaveGroup;
+import dev.faultline.protocols.kafka.rpc.Request.MemberEpoch;
+import dev.faultline.protocols.kafka.rpc.Request.OffsetCommit;
+import dev.faultline.protocols.kafka.rpc.Request.OffsetFetch;
+import dev.faultline.protocols.kafka.rpc.Request.TxnOffsetCommit;
+import dev.faultline.protocols.kafka.rpc.Response;
+import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
+import dev.faultline.protocols.kafka.transaction.TransactionParticipant;
+import dev.faultline.values.NodeId;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The leader of a group's partition of the offsets topic. */
+public final class GroupCoordinator {
+  private final PartitionLeader leader;
+  private final TransactionParticipant transactions;
+  private final GroupStore store;
+  private final Group group;
+
+  /** Loads the group from the log; every member gets a new session. */
+  public GroupCoordinator(
+      Context<?> context,
+      Setup setup,
+      PartitionLeader leader,
+      TransactionParticipant transactions) {
+    this.leader = leader;
+    this.transactions = transactions;
+    this.store = new GroupStore(leader);
+    GroupPlan plan = setup.layout().groupStoredIn(leader.partition());
+    this.group =
+        plan.consumer().rebalanceProtocol() == RebalanceProtocol.CONSUMER
+            ? new ConsumerGroup(context, setup, plan, store)
+            : new ClassicGroup(context, setup, plan, store);
+  }
+
+  public void handle(NodeId from, GroupRequest request, Consumer<Response> respond) {
+    switch (request) {
+      case JoinGroup(MemberEpoch member) -> ((ClassicGroup) group).join(from, member, respond);
+      case Heartbeat(MemberEpoch member) ->
+          respond.accept(new StatusResponse(((ClassicGroup) group).heartbeat(member)));
+      case ConsumerGroupHeartbeat heartbeat ->
+          ((ConsumerGroup) group).heartbeat(from, heartbeat, respond);
+      case LeaveGroup(long id) -> {
+        Optional.ofNullable(group.members.get(id)).ifPresent(group::leave);
+        respond.accept(StatusResponse.OK);
+      }
+      case OffsetFetch fetch -> store.respondAfterOffsets(store.fetch(fetch.partitions()), respond);
+      case OffsetCommit commit -> commit(commit, ProducerEpoch.NONE, respond);
+      case TxnOffsetCommit(String id, ProducerEpoch producer, OffsetCommit commit) ->
+          transactions.verify(
+              leader,
+              id,
+              producer,
+              error -> {
+                if (error == ErrorCode.NONE) {
+                  commit(commit, producer, respond);
+                } else {
+                  respond.accept(new StatusResponse(error));
+                }
+              });
+    }
+  }
+
+  /** KIP-447: the generation fences a member whose partitions have moved, in transactions too. */
+  private void commit(OffsetCommit commit, ProducerEpoch producer, Consumer<Response> respond) {
+    GroupMember member = group.members.get(commit.member().id());
+    ErrorCode error = member == null ? ErrorCode.UNKNOWN_MEMBER_ID : group.validate(member, commit);
+    if (error != ErrorCode.NONE) {
+      respond.accept(new StatusResponse(error));
+    } else if (leader.isUnderMinIsr()) {
+      respond.accept(new StatusResponse(ErrorCode.NOT_ENOUGH_REPLICAS));
+    } else {
+      store.write(producer, commit.offsets());
+      store.respondAfterOffsets(StatusResponse.OK, respond);
+    }
+  }
+}

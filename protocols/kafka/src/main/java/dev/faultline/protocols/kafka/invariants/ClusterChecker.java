@@ -1,0 +1,129 @@
+package dev.faultline.protocols.kafka.invariants;
+
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.KafkaFact.BrokerRegistered;
+import dev.faultline.protocols.kafka.KafkaFact.CommitRequested;
+import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
+import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
+import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
+import dev.faultline.protocols.kafka.KafkaFact.ShutDownCleanly;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.history.RecordSet;
+import dev.faultline.protocols.kafka.metadata.ClusterLayout;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Passes the facts of a run to the checkers of its partitions, transactions and groups. */
+final class ClusterChecker {
+  private final ClusterLayout layout;
+  private final TransactionChecker transactions;
+  private final List<PartitionChecker> partitions = new ArrayList<>();
+  private final Map<String, GroupChecker> groups = new LinkedHashMap<>();
+  private final Map<String, RecordSet> records = new HashMap<>();
+  private final Set<NodeId> shutDownCleanly = new HashSet<>();
+
+  ClusterChecker(Setup setup, Findings findings) {
+    this.layout = setup.layout();
+    this.transactions = new TransactionChecker(setup.broker(), findings);
+    for (TopicPartition partition : layout.partitions()) {
+      partitions.add(
+          new PartitionChecker(
+              setup,
+              partition,
+              recordsOf(layout.topic(partition)),
+              transactions,
+              findings,
+              offset -> group(layout.groupStoredIn(partition).name()).committed(offset)));
+    }
+    for (GroupPlan group : setup.plan().groups()) {
+      groups.put(
+          group.name(),
+          new GroupChecker(
+              group,
+              partitionsOf(group.topic()),
+              partition(layout.offsetsPartition(group)),
+              group.output().map(this::partitionsOf).orElse(List.of()),
+              group.output().map(this::recordsOf).orElseGet(RecordSet::new),
+              transactions,
+              findings));
+    }
+  }
+
+  void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof ReplicationFact replication) {
+      PartitionChecker partition = partition(replication.partition());
+      partition.replication.on(replication, node, verdicts);
+      if (!partition.isIntact()) {
+        transactions.committedRecordsLost();
+      }
+    } else if (fact instanceof Acknowledged ack) {
+      partition(ack.partition()).acknowledged(ack);
+    } else if (fact instanceof GroupFact ofGroup) {
+      group(ofGroup.group()).on(ofGroup, verdicts);
+    } else if (fact instanceof SendFailed failure) {
+      partition(failure.partition()).sendFailed(failure.producer());
+    } else if (fact instanceof CommitRequested request) {
+      transactions.commitRequested(request.producer());
+    } else if (fact instanceof TransactionEnded end
+        && end.outcome() == TransactionOutcome.COMMITTED) {
+      transactions.decided(end.producer(), true, node);
+    } else {
+      onLifecycle(fact, node);
+    }
+  }
+
+  private void onLifecycle(Fact fact, NodeId node) {
+    if (fact instanceof ShutDownCleanly) {
+      shutDownCleanly.add(node);
+    } else if (fact instanceof Crashed) {
+      boolean cleanly = shutDownCleanly.remove(node);
+      replicasOn(node).forEach(each -> each.stopped(node, cleanly));
+    } else if (fact instanceof BrokerRegistered) {
+      replicasOn(node).forEach(each -> each.registered(node));
+    }
+  }
+
+  /** Reports what a quiescent cluster would have finished. */
+  void checkCaughtUp() {
+    partitions.forEach(PartitionChecker::checkCaughtUp);
+    groups.values().forEach(GroupChecker::checkCaughtUp);
+  }
+
+  private Stream<ReplicationChecker> replicasOn(NodeId node) {
+    return partitions.stream()
+        .filter(each -> layout.replicas(each.partition).contains(node))
+        .map(each -> each.replication);
+  }
+
+  private PartitionChecker partition(TopicPartition partition) {
+    return partitions.get(partition.id());
+  }
+
+  private List<PartitionChecker> partitionsOf(TopicPlan topic) {
+    return layout.partitions(topic.name()).stream().map(this::partition).toList();
+  }
+
+  private RecordSet recordsOf(TopicPlan topic) {
+    return records.computeIfAbsent(topic.name(), first -> new RecordSet());
+  }
+
+  private GroupChecker group(String name) {
+    return Objects.requireNonNull(groups.get(name));
+  }
+}

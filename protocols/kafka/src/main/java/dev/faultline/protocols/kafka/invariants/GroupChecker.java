@@ -1,0 +1,213 @@
+package dev.faultline.protocols.kafka.invariants;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.kafka.KafkaFact.Assigned;
+import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
+import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
+import dev.faultline.protocols.kafka.KafkaFact.Processed;
+import dev.faultline.protocols.kafka.KafkaFact.Resumed;
+import dev.faultline.protocols.kafka.config.Acks;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.history.RecordSet;
+import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks what one group owns, reads and commits. */
+final class GroupChecker {
+  private final class Progress {
+    final PartitionChecker log;
+    final Map<Integer, Sighting> owners = new HashMap<>();
+    final BitSet committedOffsets = new BitSet();
+
+    /** Every record before this offset has been processed, or deleted by retention. */
+    long processed;
+
+    /** Every record before this offset has been found in the output topic, or was deleted. */
+    long written;
+
+    Progress(PartitionChecker log) {
+      this.log = log;
+      committedOffsets.set(0);
+    }
+
+    long next(long offset) {
+      return log.nextRecord(offset, readsCommitted);
+    }
+  }
+
+  private final GroupPlan group;
+  private final boolean readsCommitted;
+  private final Findings findings;
+  private final TransactionChecker transactions;
+  private final PartitionChecker offsets;
+  private final List<PartitionChecker> outputs;
+  private final RecordSet outputRecords;
+  private final List<Progress> partitions;
+
+  GroupChecker(
+      GroupPlan group,
+      List<PartitionChecker> inputs,
+      PartitionChecker offsets,
+      List<PartitionChecker> outputs,
+      RecordSet outputRecords,
+      TransactionChecker transactions,
+      Findings findings) {
+    this.group = group;
+    this.readsCommitted = group.consumer().readsCommitted();
+    this.findings = findings;
+    this.transactions = transactions;
+    this.offsets = offsets;
+    this.outputs = outputs;
+    this.outputRecords = outputRecords;
+    this.partitions = inputs.stream().map(Progress::new).toList();
+  }
+
+  void on(GroupFact fact, Verdicts verdicts) {
+    if (fact instanceof Processed records) {
+      processed(progress(records.partition()), records);
+    } else if (fact instanceof Assigned assignment) {
+      assignment
+          .partitions()
+          .forEach(each -> assigned(each, assignment.generation(), verdicts.sighting()));
+    } else if (fact instanceof Resumed resumed) {
+      resumed(resumed);
+    } else if (fact instanceof PositionReset reset) {
+      Progress progress = progress(reset.partition());
+      if (reset.from() < progress.log.replication.logStartOffset) {
+        progress.processed = Math.max(progress.processed, reset.to());
+        progress.written = Math.max(progress.written, reset.to());
+      }
+    }
+  }
+
+  private void assigned(TopicPartition partition, int generation, Sighting sighting) {
+    Sighting other = progress(partition).owners.put(generation, sighting);
+    if (other != null && !other.node().equals(sighting.node()) && offsets.isIntact()) {
+      findings.add(
+          Property.ONE_OWNER_PER_GENERATION,
+          other,
+          other.node()
+              + " and "
+              + sighting.node()
+              + " both own "
+              + partition
+              + " in generation "
+              + generation);
+    }
+  }
+
+  private void resumed(Resumed resumed) {
+    if (offsets.isIntact()
+        && !progress(resumed.partition()).committedOffsets.get(Math.toIntExact(resumed.offset()))) {
+      findings.add(
+          Property.RESUMES_AT_COMMITTED_OFFSET,
+          group.name()
+              + " never committed offset "
+              + resumed.offset()
+              + " of "
+              + resumed.partition());
+    }
+  }
+
+  private void processed(Progress progress, Processed records) {
+    PartitionChecker log = progress.log;
+    if (log.isIntact()
+        && !(log.isCommitted(records.end())
+            && records.from() < log.readableEnd(readsCommitted)
+            && progress.next(records.from()) == records.from())) {
+      findings.add(
+          Property.READS_ARE_COMMITTED,
+          group.name()
+              + " read offset "
+              + records.from()
+              + " of "
+              + records.partition()
+              + ", which is uncommitted or aborted");
+    }
+    checkProcessedBefore(progress, records.from(), " reached");
+    progress.processed = Math.max(progress.processed, records.end().offset());
+  }
+
+  void committed(CommittedOffset offset) {
+    Progress progress = progress(offset.partition());
+    progress.committedOffsets.set(Math.toIntExact(offset.offset()));
+    checkProcessedBefore(progress, offset.offset(), " committed");
+  }
+
+  private void checkProcessedBefore(Progress progress, long offset, String verb) {
+    if (offset > progress.processed
+        && !group.async()
+        && progress.log.isIntact()
+        && progress.next(progress.processed) < offset) {
+      findings.add(
+          Property.AT_LEAST_ONCE,
+          group.name()
+              + verb
+              + " offset "
+              + offset
+              + " of "
+              + progress.log.partition
+              + " without having processed offset "
+              + progress.next(progress.processed));
+    }
+  }
+
+  void checkCaughtUp() {
+    // An open transaction in the offsets topic blocks new owners, and is reported by itself.
+    if (group.async()
+        || !Promises.finishesPollsInTime(group)
+        || !offsets.isIntact()
+        || offsets.hasOpenTransaction()) {
+      return;
+    }
+    for (Progress progress : partitions) {
+      long end = progress.log.isIntact() ? progress.log.readableEnd(readsCommitted) : 0;
+      if (progress.next(progress.processed) < end) {
+        findings.add(
+            Property.CATCHES_UP,
+            group.name()
+                + " never processed offset "
+                + progress.next(progress.processed)
+                + " of "
+                + progress.log.partition);
+      } else if (promisesOutputs()) {
+        checkOutputs(progress, end);
+      }
+    }
+  }
+
+  private boolean promisesOutputs() {
+    return !outputs.isEmpty()
+        && group.producer().acks() == Acks.ALL
+        && outputs.stream().allMatch(PartitionChecker::isIntact)
+        && (!group.exactlyOnce() || transactions.arePromised());
+  }
+
+  private void checkOutputs(Progress progress, long end) {
+    for (long offset = progress.next(progress.written);
+        offset < end;
+        offset = progress.next(progress.written)) {
+      if (!outputRecords.contains(new Data(progress.log.partition.id(), Math.toIntExact(offset)))) {
+        findings.add(
+            Property.CATCHES_UP,
+            group.name()
+                + " wrote no output for offset "
+                + offset
+                + " of "
+                + progress.log.partition);
+        return;
+      }
+      progress.written = offset + 1;
+    }
+  }
+
+  private Progress progress(TopicPartition partition) {
+    return partitions.get(partition.id() - partitions.getFirst().log.partition.id());
+  }
+}

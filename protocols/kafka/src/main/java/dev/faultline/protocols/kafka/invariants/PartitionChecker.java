@@ -1,0 +1,191 @@
+package dev.faultline.protocols.kafka.invariants;
+
+import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.config.Acks;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.history.OpenTransactions;
+import dev.faultline.protocols.kafka.history.RecordOrder;
+import dev.faultline.protocols.kafka.history.RecordSet;
+import dev.faultline.protocols.kafka.log.LogEntry;
+import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.log.LogRecord;
+import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Checks the committed records of one partition against what their producers were promised. */
+final class PartitionChecker {
+  final TopicPartition partition;
+  final ReplicationChecker replication;
+
+  private final Findings findings;
+  private final TransactionChecker transactions;
+  private final Consumer<CommittedOffset> onOffsetCommitted;
+  private final boolean waitsForCommit;
+  private final boolean promisesNoDuplicates;
+  private final RecordOrder order;
+  private final List<LogEntry> log = new ArrayList<>();
+  private final OpenTransactions open = new OpenTransactions();
+  private final Set<Long> abortedBatches = new HashSet<>();
+  private final Map<Long, Integer> markerEpochs = new HashMap<>();
+
+  /** By producer id, the first epoch in which it gave up on a batch. */
+  private final Map<Long, Integer> failedEpochs = new HashMap<>();
+
+  PartitionChecker(
+      Setup setup,
+      TopicPartition partition,
+      RecordSet topicRecords,
+      TransactionChecker transactions,
+      Findings findings,
+      Consumer<CommittedOffset> onOffsetCommitted) {
+    this.partition = partition;
+    this.findings = findings;
+    this.transactions = transactions;
+    this.onOffsetCommitted = onOffsetCommitted;
+    this.replication = new ReplicationChecker(setup, partition, findings, this::committed);
+    this.order = new RecordOrder(topicRecords);
+    ProducerConfig producer = setup.config().producer();
+    Optional<TopicPlan> topic = Optional.of(setup.layout().topic(partition));
+    this.waitsForCommit = producer.acks() == Acks.ALL;
+    this.promisesNoDuplicates =
+        setup.plan().groups().stream()
+            .filter(group -> group.output().equals(topic))
+            .findFirst()
+            .map(GroupPlan::exactlyOnce)
+            .orElse(producer.isIdempotent() || producer.retries() == 0);
+  }
+
+  boolean isIntact() {
+    return !replication.hasLostCommitted;
+  }
+
+  boolean isCommitted(LogPosition position) {
+    return replication.tree.contains(replication.committed, position);
+  }
+
+  void acknowledged(Acknowledged ack) {
+    if (waitsForCommit
+        && isIntact()
+        && !(isCommitted(ack.end())
+            && replication.tree.entryBefore(ack.end()).batch().equals(ack.batch()))) {
+      findings.add(
+          Property.ACKNOWLEDGED_IS_COMMITTED,
+          "the batch that was acknowledged is not committed before offset "
+              + ack.end().offset()
+              + " of "
+              + partition);
+    }
+  }
+
+  void sendFailed(ProducerEpoch producer) {
+    failedEpochs.putIfAbsent(producer.id(), producer.epoch());
+  }
+
+  private void committed(LogEntry entry) {
+    if (!isIntact()) {
+      return;
+    }
+    log.add(entry);
+    if (entry.batch().transactional()) {
+      checkNotLate(entry);
+    }
+    boolean aborts = OpenTransactions.isAbortMarker(entry);
+    for (LogEntry decided : open.add(entry)) {
+      if (decided.batch().transactional()) {
+        transactions.decided(decided.batch().producer(), !aborts, partition);
+      }
+      if (aborts) {
+        abortedBatches.add(decided.baseOffset());
+      } else {
+        published(decided);
+      }
+    }
+  }
+
+  private void checkNotLate(LogEntry entry) {
+    ProducerEpoch producer = entry.batch().producer();
+    if (entry.batch().marker() != null) {
+      markerEpochs.merge(producer.id(), producer.epoch(), Math::max);
+    } else if (producer.epoch() < markerEpochs.getOrDefault(producer.id(), 0)) {
+      findings.add(
+          Property.NO_HANGING_TRANSACTION,
+          "offset "
+              + entry.baseOffset()
+              + " of "
+              + partition
+              + " belongs to a transaction that a marker had already ended");
+    }
+  }
+
+  private void published(LogEntry entry) {
+    for (LogRecord record : entry.batch().records()) {
+      if (record instanceof Data data) {
+        RecordOrder.Arrival arrival = order.add(data);
+        if (arrival != RecordOrder.Arrival.IN_ORDER && promisesNoDuplicates) {
+          misplaced(entry, arrival);
+        }
+      } else if (record instanceof CommittedOffset offset) {
+        onOffsetCommitted.accept(offset);
+      }
+    }
+  }
+
+  private void misplaced(LogEntry entry, RecordOrder.Arrival arrival) {
+    ProducerEpoch producer = entry.batch().producer();
+    // KIP-360: after a failed send the remaining batches get a new epoch, and are not recognized.
+    boolean excused =
+        entry.batch().transactional()
+            ? !transactions.arePromised()
+            : producer.epoch() > failedEpochs.getOrDefault(producer.id(), Integer.MAX_VALUE);
+    String batch = "the batch at offset " + entry.baseOffset() + " of " + partition;
+    if (!excused && arrival == RecordOrder.Arrival.DUPLICATE) {
+      findings.add(Property.NO_DUPLICATES, batch + " repeats an earlier record");
+    } else if (!excused && !producer.isNone()) {
+      findings.add(Property.PARTITION_ORDER, batch + " follows a later record of its producer");
+    }
+  }
+
+  /** Returns the first offset from this one on that a consumer has to process, or the log's end. */
+  long nextRecord(long offset, boolean readsCommitted) {
+    for (int i = LogEntry.indexOf(log, offset); i < log.size(); i++) {
+      LogEntry entry = log.get(i);
+      if (!entry.batch().transactional()
+          || (entry.batch().marker() == null
+              && !(readsCommitted && abortedBatches.contains(entry.baseOffset())))) {
+        return Math.max(offset, entry.baseOffset());
+      }
+    }
+    return log.isEmpty() ? 0 : log.getLast().endOffset();
+  }
+
+  long readableEnd(boolean readsCommitted) {
+    return Math.min(
+        replication.committed.offset(), readsCommitted ? open.firstOffset() : Long.MAX_VALUE);
+  }
+
+  boolean hasOpenTransaction() {
+    return open.firstOffset() != Long.MAX_VALUE;
+  }
+
+  void checkCaughtUp() {
+    replication.checkCaughtUp();
+    if (transactions.arePromised() && hasOpenTransaction()) {
+      findings.add(
+          Property.CATCHES_UP,
+          "the transaction at offset " + open.firstOffset() + " of " + partition + " never ended");
+    }
+  }
+}

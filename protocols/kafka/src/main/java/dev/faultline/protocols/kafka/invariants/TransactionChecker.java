@@ -1,0 +1,53 @@
+package dev.faultline.protocols.kafka.invariants;
+
+import dev.faultline.protocols.kafka.config.BrokerConfig;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks that the producer and all partitions of a transaction agree on its outcome. */
+final class TransactionChecker {
+  private final Findings findings;
+  private final Set<ProducerEpoch> commitRequested = new HashSet<>();
+  private final Map<ProducerEpoch, Boolean> committed = new HashMap<>();
+  private boolean promised;
+
+  /** In transaction version 1 a delayed request can end the next transaction (KIP-890). */
+  TransactionChecker(BrokerConfig config, Findings findings) {
+    this.findings = findings;
+    this.promised = config.bumpsEpochPerTransaction();
+  }
+
+  boolean arePromised() {
+    return promised;
+  }
+
+  /** Ends the promise: the lost records may have been markers, offsets or decisions. */
+  void committedRecordsLost() {
+    promised = false;
+  }
+
+  void commitRequested(ProducerEpoch transaction) {
+    commitRequested.add(transaction);
+  }
+
+  /** Records the outcome that a partition or the producer has seen. */
+  void decided(ProducerEpoch transaction, boolean commit, Object where) {
+    Boolean earlier = committed.put(transaction, commit);
+    if (promised && commit && !commitRequested.contains(transaction)) {
+      findings.add(
+          Property.ATOMIC_TRANSACTIONS,
+          where + " committed a transaction that its producer did not ask to commit");
+    } else if (promised && earlier != null && earlier != commit) {
+      findings.add(
+          Property.ATOMIC_TRANSACTIONS,
+          "a transaction "
+              + (commit ? "committed" : "aborted")
+              + " at "
+              + where
+              + ", and not elsewhere");
+    }
+  }
+}

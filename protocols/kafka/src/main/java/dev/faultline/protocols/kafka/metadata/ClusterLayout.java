@@ -1,0 +1,94 @@
+package dev.faultline.protocols.kafka.metadata;
+
+import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The partitions of a cluster and the brokers that store them, which are fixed for a run. */
+public final class ClusterLayout {
+  private final ClusterPlan plan;
+  private final List<TopicPartition> partitions = new ArrayList<>();
+  private final List<TopicPlan> topics = new ArrayList<>();
+  private final List<List<NodeId>> replicas = new ArrayList<>();
+  private final Map<String, List<TopicPartition>> byTopic = new HashMap<>();
+  private final MetadataImage initialImage;
+
+  public ClusterLayout(ClusterPlan plan) {
+    this.plan = plan;
+    plan.topics().forEach(this::add);
+    this.initialImage =
+        new MetadataImage(
+            0,
+            plan.brokers().stream()
+                .map(broker ->
+                    new BrokerRegistration(broker, 0, 0, BrokerRegistration.Status.ACTIVE))
+                .toList(),
+            replicas.stream().map(PartitionState::initial).toList());
+  }
+
+  private void add(TopicPlan topic) {
+    int first = partitions.size();
+    for (int i = 0; i < topic.partitions(); i++) {
+      partitions.add(new TopicPartition(topic.name() + "-" + i, first + i));
+      topics.add(topic);
+      replicas.add(place(first + i, topic.replicationFactor()));
+    }
+    byTopic.put(topic.name(), List.copyOf(partitions.subList(first, partitions.size())));
+  }
+
+  /** Rotates the followers in each round, so that several brokers replace one that fails. */
+  private List<NodeId> place(int id, int replicationFactor) {
+    List<NodeId> brokers = new ArrayList<>(plan.brokers());
+    Collections.rotate(brokers, -id);
+    Collections.rotate(brokers.subList(1, brokers.size()), -(id / brokers.size()));
+    return List.copyOf(brokers.subList(0, replicationFactor));
+  }
+
+  public ClusterPlan plan() {
+    return plan;
+  }
+
+  /** Returns the metadata at the start of a run: all brokers are registered and in sync. */
+  public MetadataImage initialImage() {
+    return initialImage;
+  }
+
+  public List<TopicPartition> partitions() {
+    return Collections.unmodifiableList(partitions);
+  }
+
+  public List<TopicPartition> partitions(String topic) {
+    return byTopic.getOrDefault(topic, List.of());
+  }
+
+  public TopicPlan topic(TopicPartition partition) {
+    return topics.get(partition.id());
+  }
+
+  /** Returns the brokers that store a partition, the preferred leader first. */
+  public List<NodeId> replicas(TopicPartition partition) {
+    return replicas.get(partition.id());
+  }
+
+  /** Returns the partition whose leader coordinates a group. */
+  public TopicPartition offsetsPartition(GroupPlan group) {
+    return partitions(ClusterPlan.OFFSETS_TOPIC).get(plan.groups().indexOf(group));
+  }
+
+  /** Returns the group whose state a partition of the offsets topic stores. */
+  public GroupPlan groupStoredIn(TopicPartition partition) {
+    return plan.groups().get(partitions(ClusterPlan.OFFSETS_TOPIC).indexOf(partition));
+  }
+
+  /** Returns the partition whose leader coordinates the transactions of a producer. */
+  public TopicPartition transactionsPartition(String transactionalId) {
+    List<TopicPartition> all = partitions(ClusterPlan.TRANSACTIONS_TOPIC);
+    return all.get(Math.floorMod(transactionalId.hashCode(), all.size()));
+  }
+}

@@ -1,0 +1,137 @@
+package dev.faultline.protocols.kafka.metrics;
+
+import dev.faultline.partitioned.LogFigures.PartitionSpan;
+import dev.faultline.protocols.kafka.log.LogEntry;
+import dev.faultline.protocols.kafka.log.LogPosition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The committed records of one partition that a group has not reached, and how long they wait. */
+final class Backlog {
+  private record OffsetRange(int epoch, int from, int to) {}
+
+  final boolean readsCommitted;
+  long processed;
+  long reprocessed;
+
+  private final String partition;
+  private final LagSeries lag;
+  private final long warmUp;
+  private final Deque<LogEntry> waiting = new ArrayDeque<>();
+
+  /**
+   * The processed offsets by leader epoch, because a truncation can give an offset a new record.
+   */
+  private final Map<Integer, BitSet> done = new HashMap<>();
+
+  /** What the group moved past; another thread may still process it. */
+  private final List<OffsetRange> passed = new ArrayList<>();
+
+  /** How many records of the first waiting batch no longer wait. */
+  private long consumedOfFirst;
+
+  private long stalledSince;
+  private long measuredFrom = Long.MAX_VALUE;
+  private PartitionSpan longestStall;
+
+  Backlog(String partition, boolean readsCommitted, LagSeries lag, long warmUp) {
+    this.partition = partition;
+    this.readsCommitted = readsCommitted;
+    this.lag = lag;
+    this.warmUp = warmUp;
+    this.longestStall = new PartitionSpan(partition, 0, 0);
+  }
+
+  void assigned(long time) {
+    measuredFrom = Math.min(measuredFrom, Math.max(warmUp, time));
+  }
+
+  void add(LogEntry entry, long time) {
+    if (waiting.isEmpty()) {
+      stalledSince = time;
+    }
+    waiting.addLast(entry);
+    lag.change(entry.batch().size(), time);
+  }
+
+  /** Removes batches that were aborted or truncated. */
+  void discard(Predicate<LogEntry> isGone, long time) {
+    noteStall(time);
+    long records = waiting.stream().filter(isGone).mapToLong(entry -> entry.batch().size()).sum();
+    if (!waiting.isEmpty() && isGone.test(waiting.getFirst())) {
+      records -= consumedOfFirst;
+      consumedOfFirst = 0;
+    }
+    waiting.removeIf(isGone);
+    lag.change(-records, time);
+  }
+
+  void processed(long from, LogPosition end, long time) {
+    BitSet offsets = doneIn(end.epoch());
+    int first = Math.toIntExact(from);
+    int last = Math.toIntExact(end.offset());
+    int again = first < offsets.length() ? offsets.get(first, last).cardinality() : 0;
+    offsets.set(first, last);
+    reprocessed += again;
+    processed += last - first - again;
+    // Records of an older epoch than all that wait were processed before, or have been truncated.
+    if (!waiting.isEmpty() && waiting.getFirst().leaderEpoch() <= end.epoch()) {
+      advanceTo(end.offset(), time);
+    }
+  }
+
+  /** Records that the group has reached an offset, by processing or by moving its position. */
+  void advanceTo(long offset, long time) {
+    while (!waiting.isEmpty() && waiting.getFirst().baseOffset() + consumedOfFirst < offset) {
+      noteStall(time);
+      stalledSince = time;
+      LogEntry entry = waiting.getFirst();
+      int from = Math.toIntExact(entry.baseOffset() + consumedOfFirst);
+      int to = Math.toIntExact(Math.min(offset, entry.endOffset()));
+      if (doneIn(entry.leaderEpoch()).nextClearBit(from) < to) {
+        passed.add(new OffsetRange(entry.leaderEpoch(), from, to));
+      }
+      lag.change(from - to, time);
+      consumedOfFirst = to - entry.baseOffset();
+      if (to == entry.endOffset()) {
+        waiting.removeFirst();
+        consumedOfFirst = 0;
+      }
+    }
+  }
+
+  private void noteStall(long time) {
+    long from = Math.max(stalledSince, measuredFrom);
+    if (!waiting.isEmpty() && time - from > longestStall.to() - longestStall.from()) {
+      longestStall = new PartitionSpan(partition, from, time);
+    }
+  }
+
+  /** Returns the longest stall; a partition that never got an owner has stalled all along. */
+  PartitionSpan longestStall(long end) {
+    if (measuredFrom == Long.MAX_VALUE) {
+      measuredFrom = warmUp;
+    }
+    noteStall(end);
+    return longestStall;
+  }
+
+  long skipped() {
+    return passed.stream()
+        .mapToLong(range ->
+            range.to()
+                - range.from()
+                - doneIn(range.epoch()).get(range.from(), range.to()).cardinality())
+        .sum();
+  }
+
+  private BitSet doneIn(int epoch) {
+    return done.computeIfAbsent(epoch, first -> new BitSet());
+  }
+}

@@ -1,0 +1,127 @@
+package dev.faultline.protocols.kafka.metrics;
+
+import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.partitioned.LogFigures.PartitionSpan;
+import dev.faultline.partitioned.LogFigures.Rebalance;
+import dev.faultline.protocols.kafka.KafkaFact.Assigned;
+import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
+import dev.faultline.protocols.kafka.KafkaFact.MemberSessionExpired;
+import dev.faultline.protocols.kafka.KafkaFact.PollIntervalExceeded;
+import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
+import dev.faultline.protocols.kafka.KafkaFact.Processed;
+import dev.faultline.protocols.kafka.KafkaFact.RebalanceCompleted;
+import dev.faultline.protocols.kafka.KafkaFact.RebalanceStarted;
+import dev.faultline.protocols.kafka.KafkaFact.Resumed;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the assignments, rebalances and backlogs of one group. */
+final class GroupMeter {
+  private final GroupPlan group;
+  private final LagSeries lag;
+  private final Map<TopicPartition, Backlog> backlogs = new LinkedHashMap<>();
+  private final Map<NodeId, List<TopicPartition>> assignments = new HashMap<>();
+  private final Map<TopicPartition, Integer> owners = new HashMap<>();
+  private final Map<TopicPartition, Long> unassignedSince = new TreeMap<>();
+  private final List<PartitionSpan> unassigned = new ArrayList<>();
+  private final List<Rebalance> rebalances = new ArrayList<>();
+  private @Nullable Rebalance ongoing;
+
+  GroupMeter(GroupPlan group, List<PartitionMeter> partitions, long warmUp, long duration) {
+    this.group = group;
+    this.lag = new LagSeries(warmUp, duration);
+    for (PartitionMeter each : partitions) {
+      Backlog backlog =
+          new Backlog(each.partition.name(), group.consumer().readsCommitted(), lag, warmUp);
+      backlogs.put(each.partition, backlog);
+      each.backlogs.add(backlog);
+    }
+  }
+
+  void on(GroupFact fact, NodeId node, long time) {
+    switch (fact) {
+      case Processed records ->
+          backlog(records.partition()).processed(records.from(), records.end(), time);
+      case Resumed resumed -> backlog(resumed.partition()).advanceTo(resumed.offset(), time);
+      case PositionReset reset -> backlog(reset.partition()).advanceTo(reset.to(), time);
+      case Assigned assigned -> assign(node, assigned.partitions(), time);
+      case RebalanceStarted started ->
+          ongoing =
+              Objects.requireNonNullElse(ongoing, new Rebalance(time, time, started.reason()));
+      case RebalanceCompleted completed -> endRebalance(time);
+      case PollIntervalExceeded exceeded -> {}
+      case MemberSessionExpired expired -> {}
+    }
+  }
+
+  void assign(NodeId node, List<TopicPartition> partitions, long time) {
+    for (TopicPartition partition : partitions) {
+      owners.merge(partition, 1, Integer::sum);
+      backlog(partition).assigned(time);
+      endUnassigned(partition, time);
+    }
+    for (TopicPartition partition : assignments.getOrDefault(node, List.of())) {
+      if (owners.merge(partition, -1, Integer::sum) == 0) {
+        unassignedSince.put(partition, time);
+      }
+    }
+    assignments.put(node, partitions);
+  }
+
+  private void endUnassigned(TopicPartition partition, long time) {
+    Long since = unassignedSince.remove(partition);
+    if (since != null) {
+      unassigned.add(new PartitionSpan(partition.name(), since, time));
+    }
+  }
+
+  private void endRebalance(long time) {
+    if (ongoing != null) {
+      rebalances.add(new Rebalance(ongoing.from(), time, ongoing.reason()));
+      ongoing = null;
+    }
+  }
+
+  GroupFigures figures(long end) {
+    endRebalance(end);
+    backlogs.keySet().forEach(partition -> endUnassigned(partition, end));
+    return new GroupFigures(
+        group.name(),
+        switch (group.consumer().rebalanceProtocol()) {
+          case EAGER -> "eager";
+          case COOPERATIVE -> "cooperative";
+          case CONSUMER -> "KIP-848";
+        },
+        backlogs.size(),
+        sum(backlog -> backlog.processed),
+        sum(backlog -> backlog.reprocessed),
+        sum(Backlog::skipped),
+        lag.until(end),
+        lag.peak(),
+        backlogs.values().stream()
+            .map(backlog -> backlog.longestStall(end))
+            .filter(stall -> stall.to() > stall.from())
+            .max(Comparator.comparingLong(stall -> stall.to() - stall.from())),
+        unassigned,
+        rebalances);
+  }
+
+  private long sum(ToLongFunction<Backlog> figure) {
+    return backlogs.values().stream().mapToLong(figure).sum();
+  }
+
+  private Backlog backlog(TopicPartition partition) {
+    return Objects.requireNonNull(backlogs.get(partition));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.faultline.protocols.kafka.metrics;
+
+import dev.faultline.partitioned.LogFigures;
+import dev.faultline.partitioned.LogMeter;
+import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
+import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.invariants.Promises;
+import dev.faultline.protocols.kafka.metadata.ClusterLayout;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Passes the facts of a run to the meters of its partitions, topics and groups. */
+public final class KafkaMeter implements LogMeter {
+  private final ClusterLayout layout;
+  private final List<PartitionMeter> partitions;
+  private final Map<String, TopicMeter> topics = new HashMap<>();
+  private final Map<String, GroupMeter> groups = new LinkedHashMap<>();
+
+  /** The batches of each producer's open transaction. */
+  private final Map<NodeId, List<Acknowledged>> transactions = new HashMap<>();
+
+  public KafkaMeter(ClusterLayout layout, long warmUpNanos, long durationNanos) {
+    this.layout = layout;
+    this.partitions =
+        layout.partitions().stream()
+            .map(each -> new PartitionMeter(each, layout.initialImage().partition(each)))
+            .toList();
+    for (GroupPlan group : layout.plan().groups()) {
+      groups.put(
+          group.name(),
+          new GroupMeter(group, partitionsOf(group.topic()), warmUpNanos, durationNanos));
+    }
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    if (fact instanceof ReplicationFact replication) {
+      partitions.get(replication.partition().id()).on(replication, node, time);
+    } else if (fact instanceof Acknowledged ack && ack.batch().transactional()) {
+      transactions.computeIfAbsent(node, first -> new ArrayList<>()).add(ack);
+    } else if (fact instanceof Acknowledged ack) {
+      topic(layout.topic(ack.partition())).acknowledged(ack.batch());
+    } else if (fact instanceof GroupFact ofGroup) {
+      Objects.requireNonNull(groups.get(ofGroup.group())).on(ofGroup, node, time);
+    } else if (fact instanceof TransactionEnded end) {
+      endTransaction(node, end.outcome());
+    } else if (fact instanceof Crashed) {
+      endTransaction(node, TransactionOutcome.UNKNOWN);
+      partitions.forEach(partition -> partition.stopped(node, time));
+      groups.values().forEach(group -> group.assign(node, List.of(), time));
+    }
+  }
+
+  private void endTransaction(NodeId producer, TransactionOutcome outcome) {
+    for (Acknowledged ack : transactions.getOrDefault(producer, List.of())) {
+      TopicMeter topic = topic(layout.topic(ack.partition()));
+      switch (outcome) {
+        case COMMITTED -> topic.acknowledged(ack.batch());
+        case ABORTED -> topic.aborted(ack.batch());
+        case UNKNOWN -> {}
+      }
+    }
+    transactions.remove(producer);
+  }
+
+  @Override
+  public LogFigures figures(long end) {
+    return new LogFigures(
+        Promises.of(layout.plan()),
+        layout.plan().topics().stream()
+            .filter(topic -> !topic.isInternal())
+            .map(topic -> topic(topic).figures(topic.name(), partitionsOf(topic)))
+            .toList(),
+        partitions.stream().map(each -> each.timeline(layout.topic(each.partition))).toList(),
+        groups.values().stream().map(group -> group.figures(end)).toList());
+  }
+
+  private TopicMeter topic(TopicPlan topic) {
+    return topics.computeIfAbsent(topic.name(), first -> new TopicMeter());
+  }
+
+  private List<PartitionMeter> partitionsOf(TopicPlan topic) {
+    return layout.partitions(topic.name()).stream().map(each -> partitions.get(each.id())).toList();
+  }
+}

@@ -1,0 +1,140 @@
+package dev.faultline.protocols.kafka.metrics;
+
+import dev.faultline.partitioned.LogFigures.PartitionTimeline;
+import dev.faultline.partitioned.LogFigures.ReplicationState;
+import dev.faultline.protocols.kafka.KafkaFact.Appended;
+import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
+import dev.faultline.protocols.kafka.KafkaFact.Committed;
+import dev.faultline.protocols.kafka.KafkaFact.LogRecovered;
+import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
+import dev.faultline.protocols.kafka.KafkaFact.Replicated;
+import dev.faultline.protocols.kafka.KafkaFact.ReplicationFact;
+import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
+import dev.faultline.protocols.kafka.KafkaFact.Truncated;
+import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.history.LogTree;
+import dev.faultline.protocols.kafka.history.OpenTransactions;
+import dev.faultline.protocols.kafka.log.LogEntry;
+import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.metadata.PartitionState;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Follows the leader, the ISR and the committed log of one partition. */
+final class PartitionMeter {
+  final TopicPartition partition;
+
+  /** The records that wait for each group that consumes the partition. */
+  final List<Backlog> backlogs = new ArrayList<>();
+
+  private final LogTree tree = new LogTree();
+  private final NodeTable<LogPosition> ends = new NodeTable<>();
+  private final List<ReplicationState> states = new ArrayList<>();
+  private final OpenTransactions open = new OpenTransactions();
+  private PartitionState state;
+  private LogPosition committed = LogPosition.START;
+
+  /** The log of the latest leader, as it was when that last appended to it. */
+  private LogPosition leaderLog = LogPosition.START;
+
+  private int leaderEpoch;
+  private Optional<NodeId> runningLeader;
+
+  PartitionMeter(TopicPartition partition, PartitionState initial) {
+    this.partition = partition;
+    this.state = initial;
+    this.runningLeader = initial.leader();
+    record(0);
+  }
+
+  void on(ReplicationFact fact, NodeId node, long time) {
+    switch (fact) {
+      case Appended appended -> appended(node, appended.entry());
+      case Replicated replicated -> ends.put(node, replicated.end());
+      case Committed commit -> committed(commit.end(), time);
+      case Truncated truncated -> ends.put(node, truncated.end());
+      case LogRecovered recovered -> ends.put(node, recovered.end());
+      case BecameLeader leader -> elected(node, leader.epoch(), time);
+      case SegmentsDeleted deleted -> {}
+      case PartitionChanged change -> {
+        if (change.state().partitionEpoch() > state.partitionEpoch()) {
+          state = change.state();
+          record(time);
+        }
+      }
+    }
+  }
+
+  private void appended(NodeId leader, LogEntry entry) {
+    tree.add(entry);
+    LogPosition end = entry.end();
+    ends.put(leader, end);
+    if (entry.leaderEpoch() == leaderEpoch) {
+      leaderLog = end;
+    }
+  }
+
+  private void elected(NodeId leader, int epoch, long time) {
+    if (epoch >= leaderEpoch) {
+      leaderEpoch = epoch;
+      leaderLog = ends.getOrDefault(leader, LogPosition.START);
+      runningLeader = Optional.of(leader);
+      committed = tree.commonPrefix(committed, leaderLog);
+      backlogs.forEach(
+          backlog -> backlog.discard(entry -> entry.endOffset() > committed.offset(), time));
+      record(time);
+    }
+  }
+
+  private void committed(LogPosition end, long time) {
+    LogPosition surviving = tree.commonPrefix(end, leaderLog);
+    if (surviving.offset() > committed.offset()) {
+      tree.forEach(committed.offset(), surviving, entry -> offer(entry, time));
+      committed = surviving;
+    }
+  }
+
+  private void offer(LogEntry entry, long time) {
+    List<LogEntry> decided = open.add(entry);
+    for (Backlog backlog : backlogs) {
+      if (entry.batch().marker() == null) {
+        backlog.add(entry, time);
+      } else if (backlog.readsCommitted
+          && OpenTransactions.isAbortMarker(entry)
+          && !decided.isEmpty()) {
+        backlog.discard(decided::contains, time);
+      }
+    }
+  }
+
+  void stopped(NodeId node, long time) {
+    if (runningLeader.equals(Optional.of(node))) {
+      runningLeader = Optional.empty();
+      record(time);
+    }
+  }
+
+  private void record(long time) {
+    Optional<NodeId> leader = runningLeader.filter(any -> leaderEpoch == state.leaderEpoch());
+    if (states.isEmpty()
+        || !states.getLast().leader().equals(leader)
+        || !states.getLast().inSync().equals(state.isr())) {
+      states.add(new ReplicationState(time, leader, state.isr()));
+    }
+  }
+
+  /** Visits the batches in the log of the latest leader. */
+  void readLog(Consumer<LogEntry> action) {
+    tree.forEach(0, leaderLog, action);
+  }
+
+  PartitionTimeline timeline(TopicPlan topic) {
+    return new PartitionTimeline(
+        partition.name(), topic.isInternal(), topic.replicationFactor(), topic.minInSync(), states);
+  }
+}

@@ -1,0 +1,113 @@
+package dev.faultline.protocols.kafka.producer;
+
+import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import dev.faultline.protocols.kafka.log.RecordBatch;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A producer's incomplete batches for one partition, and their sequence numbers (KIP-98). */
+final class PartitionQueue {
+  final TopicPartition partition;
+
+  private final ProducerConfig config;
+  private final int batchRecords;
+  private final Deque<ProducerBatch> unsent = new ArrayDeque<>();
+  private final Deque<ProducerBatch> sent = new ArrayDeque<>();
+  private ProducerEpoch producer = ProducerEpoch.NONE;
+  private long batches;
+  private int nextSequence;
+  private boolean hasSequenceGap;
+
+  PartitionQueue(TopicPartition partition, ProducerConfig config, int batchRecords) {
+    this.partition = partition;
+    this.config = config;
+    this.batchRecords = batchRecords;
+  }
+
+  boolean isEmpty() {
+    return unsent.isEmpty() && sent.isEmpty();
+  }
+
+  boolean isFull(ProducerBatch batch) {
+    return batch.records.size() >= batchRecords;
+  }
+
+  ProducerBatch append(Data record, Consumer<Delivery> callback, long now) {
+    if (unsent.isEmpty() || isFull(unsent.getLast())) {
+      unsent.addLast(new ProducerBatch(this, batches++, now));
+    }
+    ProducerBatch batch = unsent.getLast();
+    batch.records.add(record);
+    batch.callbacks.add(callback);
+    return batch;
+  }
+
+  /** Returns the batch to send next, or null if the queue must wait for a response. */
+  @Nullable ProducerBatch next() {
+    if (hasSequenceGap && sent.stream().anyMatch(batch -> batch.inFlight)) {
+      return null;
+    }
+    for (ProducerBatch batch : sent) {
+      if (!batch.inFlight) {
+        // An idempotent producer retries one batch at a time, in order.
+        return producer.isNone() || batch.equals(sent.getFirst()) ? batch : null;
+      }
+    }
+    ProducerBatch fresh = unsent.peekFirst();
+    // A broker remembers only five batches, so the window also spans changes of the leader.
+    return fresh == null
+            || sent.isEmpty()
+            || fresh.number - sent.getFirst().number < config.maxInFlightRequestsPerConnection()
+        ? fresh
+        : null;
+  }
+
+  /** Marks the {@link #next} batch as in flight, and returns it as it is sent. */
+  RecordBatch dispatch(ProducerBatch batch, ProducerEpoch current) {
+    if (current.id() != producer.id() || current.epoch() > producer.epoch()) {
+      startEpoch(current);
+    } else if (hasSequenceGap) {
+      startEpoch(producer.bumped());
+    }
+    if (batch.closed == null) {
+      sent.addLast(unsent.removeFirst());
+      close(batch);
+    }
+    batch.attempts++;
+    batch.inFlight = true;
+    batch.wasOldest = batch.equals(sent.getFirst());
+    return Objects.requireNonNull(batch.closed);
+  }
+
+  /** KIP-360: after a batch was abandoned or lost, the rest is renumbered in a new epoch. */
+  void noteSequenceGap() {
+    hasSequenceGap = true;
+  }
+
+  private void startEpoch(ProducerEpoch next) {
+    producer = next;
+    nextSequence = 0;
+    hasSequenceGap = false;
+    sent.forEach(this::close);
+  }
+
+  private void close(ProducerBatch batch) {
+    batch.closed =
+        new RecordBatch(
+            producer,
+            producer.isNone() ? RecordBatch.NO_SEQUENCE : nextSequence,
+            config.transactionalId().isPresent(),
+            batch.records);
+    nextSequence += batch.records.size();
+  }
+
+  void remove(ProducerBatch batch) {
+    (batch.closed == null ? unsent : sent).remove(batch);
+  }
+}

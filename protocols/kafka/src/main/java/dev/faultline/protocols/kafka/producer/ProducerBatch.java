@@ -1,0 +1,38 @@
+package dev.faultline.protocols.kafka.producer;
+
+import dev.faultline.protocols.kafka.log.LogRecord;
+import dev.faultline.protocols.kafka.log.RecordBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The records for one partition that a producer sends, retries and completes together. */
+final class ProducerBatch {
+  final PartitionQueue queue;
+  final long number;
+  final long createdAt;
+  final List<LogRecord> records = new ArrayList<>();
+  final List<Consumer<Delivery>> callbacks = new ArrayList<>();
+
+  /** The batch as it is sent; null while it still takes records. */
+  @Nullable RecordBatch closed;
+
+  int attempts;
+  int lastLeaderEpoch;
+  long retryAt;
+  boolean inFlight;
+  boolean done;
+
+  /** Whether all earlier batches had completed when it was last sent. */
+  boolean wasOldest;
+
+  /** Whether an attempt has ended without a certain refusal. */
+  boolean mayBeWritten;
+
+  ProducerBatch(PartitionQueue queue, long number, long createdAt) {
+    this.queue = queue;
+    this.number = number;
+    this.createdAt = createdAt;
+  }
+}

@@ -1,0 +1,165 @@
+package dev.faultline.protocols.kafka.producer;
+
+import dev.faultline.history.Outcome;
+import dev.faultline.node.ConnectionListener;
+import dev.faultline.node.Context;
+import dev.faultline.node.Shutdown;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Client;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A client that sends one record for each operation, in transactions if it has an id for them. */
+public final class ProducerNode
+    implements Client<KafkaMessage, RecordsService.Send, RecordsService.Sent>,
+        ConnectionListener<KafkaMessage>,
+        TransactionManager.Listener {
+
+  private record Write(
+      TopicPartition partition, Data record, Consumer<Outcome<RecordsService.Sent>> done) {
+    void complete(Delivery delivery, String failure) {
+      done.accept(
+          switch (delivery) {
+            case ACKNOWLEDGED -> new Outcome.Ok<>(new RecordsService.Sent(partition.name()));
+            case FAILED -> new Outcome.Failed<>(failure);
+            case UNKNOWN -> new Outcome.Unknown<>();
+          });
+    }
+  }
+
+  private final Context<KafkaMessage> context;
+  private final Setup setup;
+  private final List<List<TopicPartition>> topics;
+  private final Sender sender;
+  private final @Nullable TransactionManager transactions;
+  private final Timer commitTimer;
+  private final List<Write> inTransaction = new ArrayList<>();
+  private final List<Write> queued = new ArrayList<>();
+  private boolean acceptsWrites;
+  private long source;
+  private int records;
+  private @Nullable Shutdown shutdown;
+
+  public ProducerNode(Context<KafkaMessage> context, Setup setup) {
+    this.context = context;
+    this.setup = setup;
+    this.topics =
+        setup.plan().inputs().stream()
+            .map(topic -> setup.layout().partitions(topic.name()))
+            .toList();
+    this.sender = new Sender(context, setup, setup.config().producer());
+    this.transactions =
+        sender.transactionalId().isPresent()
+            ? new TransactionManager(context, setup, sender, this)
+            : null;
+    this.commitTimer = context.timer("commit interval", this::endTransaction);
+  }
+
+  @Override
+  public void start() {
+    source = context.random().nextLong();
+    sender.start();
+    if (transactions != null) {
+      transactions.initialize();
+    }
+  }
+
+  @Override
+  public void invoke(RecordsService.Send send, Consumer<Outcome<RecordsService.Sent>> done) {
+    List<TopicPartition> topic = topics.get(records % topics.size());
+    Write write =
+        new Write(
+            topic.get(Partitioner.partition(send.key(), topic.size())),
+            new Data(source, records++),
+            done);
+    if (shutdown != null) {
+      write.complete(Delivery.FAILED, "closed");
+    } else if (transactions == null) {
+      sender.send(
+          write.partition(), write.record(), delivery -> write.complete(delivery, "not delivered"));
+    } else if (acceptsWrites) {
+      addToTransaction(write);
+    } else {
+      queued.add(write);
+    }
+  }
+
+  private void addToTransaction(Write write) {
+    if (inTransaction.isEmpty()) {
+      commitTimer.restart(setup.config().commitInterval());
+    }
+    inTransaction.add(write);
+    Objects.requireNonNull(transactions).send(write.partition(), write.record());
+  }
+
+  private void endTransaction() {
+    acceptsWrites = false;
+    Objects.requireNonNull(transactions)
+        .end(context.random().nextDouble() >= setup.config().aborts().value());
+  }
+
+  @Override
+  public void ready() {
+    acceptsWrites = true;
+    queued.forEach(this::addToTransaction);
+    queued.clear();
+    exitIfIdle();
+  }
+
+  @Override
+  public void ended(TransactionOutcome outcome) {
+    acceptsWrites = false;
+    commitTimer.cancel();
+    Delivery delivery =
+        switch (outcome) {
+          case COMMITTED -> Delivery.ACKNOWLEDGED;
+          case ABORTED -> Delivery.FAILED;
+          case UNKNOWN -> Delivery.UNKNOWN;
+        };
+    inTransaction.forEach(write -> write.complete(delivery, "aborted"));
+    inTransaction.clear();
+  }
+
+  @Override
+  public void stop(Shutdown request) {
+    shutdown = request;
+    exitIfIdle();
+  }
+
+  private void exitIfIdle() {
+    if (shutdown != null && inTransaction.isEmpty() && queued.isEmpty()) {
+      sender.flush(shutdown::exit);
+    }
+  }
+
+  @Override
+  public void receive(NodeId from, KafkaMessage message) {
+    sender.network().receive(from, message);
+  }
+
+  @Override
+  public void refused(NodeId peer, KafkaMessage message) {
+    sender.network().refused(peer, message);
+  }
+
+  @Override
+  public void disconnected(NodeId peer) {
+    sender.network().disconnected(peer);
+  }
+
+  private record View(int records, int producerEpoch, int inTransaction) {}
+
+  @Override
+  public Record view() {
+    return new View(records, sender.producer().epoch(), inTransaction.size());
+  }
+}

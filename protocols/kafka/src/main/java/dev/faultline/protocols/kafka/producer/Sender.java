@@ -1,0 +1,336 @@
+package dev.faultline.protocols.kafka.producer;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.client.CoordinatorClient;
+import dev.faultline.protocols.kafka.client.MetadataCache;
+import dev.faultline.protocols.kafka.config.Acks;
+import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.rpc.Backoff;
+import dev.faultline.protocols.kafka.rpc.ClientConnection;
+import dev.faultline.protocols.kafka.rpc.ErrorCode;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.protocols.kafka.rpc.NetworkClient;
+import dev.faultline.protocols.kafka.rpc.Request.PartitionBatch;
+import dev.faultline.protocols.kafka.rpc.Request.Produce;
+import dev.faultline.protocols.kafka.rpc.Response.ProduceResponse;
+import dev.faultline.protocols.kafka.rpc.Response.ProduceResult;
+import dev.faultline.values.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Collects records into batches, sends them to the leaders, and retries until they expire. */
+public final class Sender {
+  /** The bytes of {@code batch.size} that the header of a batch takes. */
+  private static final int BATCH_OVERHEAD = 61;
+
+  private final Context<?> context;
+  private final ProducerConfig config;
+  private final int recordBytes;
+  private final NetworkClient network;
+  private final MetadataCache metadata;
+  private final Optional<String> transactionalId;
+  private final Backoff backoff;
+  private final Timer expiry;
+  private final Map<TopicPartition, PartitionQueue> queues = new LinkedHashMap<>();
+  private final Map<NodeId, Destination> destinations = new LinkedHashMap<>();
+
+  /** The batches from the oldest incomplete one on, which is the order in which they expire. */
+  private final Deque<ProducerBatch> batches = new ArrayDeque<>();
+
+  private ProducerEpoch producer = ProducerEpoch.NONE;
+  private @Nullable Runnable onFlushed;
+
+  public Sender(Context<KafkaMessage> context, Setup setup, ProducerConfig config) {
+    this.context = context;
+    this.config = config;
+    this.recordBytes = setup.config().recordBytes();
+    this.network =
+        new NetworkClient(context, NetworkClient.Settings.of(config), this::connectionChanged);
+    this.metadata = new MetadataCache(context, setup, config, network, this::reroute);
+    this.transactionalId = config.transactionalId().map(prefix -> prefix + "-" + context.self());
+    this.backoff = Backoff.ofRetries(config);
+    this.expiry = context.timer("delivery timeout", this::expire);
+  }
+
+  public void start() {
+    metadata.requestUpdate();
+    if (config.isIdempotent() && transactionalId.isEmpty()) {
+      producer = ProducerEpoch.allocate(context.random());
+    }
+  }
+
+  public NetworkClient network() {
+    return network;
+  }
+
+  Optional<String> transactionalId() {
+    return transactionalId;
+  }
+
+  CoordinatorClient coordinator(TopicPartition partition) {
+    return new CoordinatorClient(context, config, network, metadata, partition);
+  }
+
+  ProducerEpoch producer() {
+    return producer;
+  }
+
+  void use(ProducerEpoch next) {
+    producer = next;
+  }
+
+  public void send(TopicPartition partition, Data record, Consumer<Delivery> callback) {
+    PartitionQueue queue = queues.computeIfAbsent(partition, this::newQueue);
+    ProducerBatch batch = queue.append(record, callback, context.nanoTime());
+    if (batch.records.size() == 1) {
+      batches.addLast(batch);
+      if (!expiry.isRunning()) {
+        expiry.restart(config.deliveryTimeout());
+      }
+    }
+    if (batch.records.size() == 1 || queue.isFull(batch)) {
+      route(queue);
+    }
+  }
+
+  private PartitionQueue newQueue(TopicPartition partition) {
+    return new PartitionQueue(
+        partition, config, (config.batchSize() - BATCH_OVERHEAD) / recordBytes);
+  }
+
+  /** Sends without lingering, and runs the action when no batch is incomplete. */
+  public void flush(Runnable action) {
+    onFlushed = action;
+    destinations.values().forEach(Destination::wake);
+    notifyIfFlushed();
+  }
+
+  private void notifyIfFlushed() {
+    if (onFlushed != null && batches.isEmpty()) {
+      context.defer(onFlushed);
+      onFlushed = null;
+    }
+  }
+
+  /** Gives up on all incomplete batches. */
+  void abandonAll() {
+    List.copyOf(batches).forEach(this::fail);
+  }
+
+  private void route(PartitionQueue queue) {
+    if (!queue.isEmpty()) {
+      metadata
+          .leader(queue.partition)
+          .ifPresent(leader -> destinations.computeIfAbsent(leader, Destination::new).add(queue));
+    }
+  }
+
+  private void reroute() {
+    destinations.values().forEach(destination -> destination.waiting.clear());
+    queues.values().forEach(this::route);
+  }
+
+  private void connectionChanged(NodeId broker, boolean isReady) {
+    if (!isReady) {
+      metadata.requestUpdate();
+    }
+    destinations.computeIfAbsent(broker, Destination::new).wake();
+  }
+
+  /** A broker, with the non-empty queues of the partitions that it leads. */
+  private final class Destination {
+    private final Set<PartitionQueue> waiting = new LinkedHashSet<>();
+    private final Timer linger = context.timer("linger", this::drain);
+    private final ClientConnection connection;
+    private boolean awake;
+
+    Destination(NodeId broker) {
+      this.connection = network.to(broker);
+    }
+
+    void add(PartitionQueue queue) {
+      waiting.add(queue);
+      wake();
+    }
+
+    void wake() {
+      if (!awake) {
+        awake = true;
+        context.defer(this::drain);
+      }
+    }
+
+    private void drain() {
+      awake = false;
+      waiting.removeIf(PartitionQueue::isEmpty);
+      if (!waiting.isEmpty()) {
+        connection.connect();
+      }
+      while (connection.isReady()
+          && (config.acks() == Acks.NONE
+              || connection.inFlight() < config.maxInFlightRequestsPerConnection())) {
+        List<ProducerBatch> ready = readyBatches();
+        if (ready.isEmpty()) {
+          return;
+        }
+        produce(ready);
+      }
+    }
+
+    /** Once one batch is due, the request also takes those that could linger for longer. */
+    private List<ProducerBatch> readyBatches() {
+      long now = context.nanoTime();
+      long shortestWait = Long.MAX_VALUE;
+      List<ProducerBatch> ready = new ArrayList<>();
+      for (PartitionQueue queue : waiting) {
+        ProducerBatch batch = queue.next();
+        if (batch != null) {
+          long wait = dueAt(batch) - now;
+          shortestWait = Math.min(shortestWait, wait);
+          if (wait <= 0 || batch.attempts == 0) {
+            ready.add(batch);
+          }
+        }
+      }
+      if (shortestWait > 0 && shortestWait != Long.MAX_VALUE) {
+        linger.restart(shortestWait);
+      }
+      return shortestWait <= 0 ? ready : List.of();
+    }
+
+    private void produce(List<ProducerBatch> ready) {
+      List<PartitionBatch> content = new ArrayList<>(ready.size());
+      long bytes = 0;
+      for (ProducerBatch batch : ready) {
+        batch.lastLeaderEpoch = leaderEpoch(batch);
+        content.add(
+            new PartitionBatch(batch.queue.partition, batch.queue.dispatch(batch, producer)));
+        bytes += (long) batch.records.size() * recordBytes;
+      }
+      connection.send(
+          new Produce(config.acks(), config.requestTimeout(), transactionalId, content, bytes),
+          config.requestTimeout(),
+          response -> {
+            for (int i = 0; i < ready.size(); i++) {
+              received(
+                  ready.get(i),
+                  response instanceof ProduceResponse all ? all.results().get(i) : null);
+            }
+            wake();
+          });
+      if (config.acks() == Acks.NONE) {
+        ready.forEach(batch -> acknowledge(batch, LogPosition.START));
+      }
+    }
+  }
+
+  /** KIP-951: a retry at a new leader does not back off. */
+  private long dueAt(ProducerBatch batch) {
+    if (batch.attempts > 0) {
+      return leaderEpoch(batch) > batch.lastLeaderEpoch ? batch.createdAt : batch.retryAt;
+    }
+    return batch.createdAt
+        + (onFlushed != null || batch.queue.isFull(batch) ? 0 : config.linger().toNanos());
+  }
+
+  private int leaderEpoch(ProducerBatch batch) {
+    return metadata.state(batch.queue.partition).leaderEpoch();
+  }
+
+  /** Handles the result of an attempt, which is null if the connection failed. */
+  private void received(ProducerBatch batch, @Nullable ProduceResult result) {
+    ErrorCode error = result == null ? ErrorCode.NETWORK_EXCEPTION : result.error();
+    if (result != null) {
+      metadata.update(batch.queue.partition, result.current());
+    }
+    if (error.invalidatesMetadata()) {
+      metadata.requestUpdate();
+    }
+    if (batch.done) {
+      return;
+    }
+    batch.inFlight = false;
+    batch.mayBeWritten |= error != ErrorCode.NOT_ENOUGH_REPLICAS;
+    if (result != null && error == ErrorCode.NONE) {
+      acknowledge(batch, result.end());
+    } else if (batch.attempts <= config.retries()
+        && (error.isRetriable() || (result != null && resolvesSequence(batch, result)))) {
+      batch.retryAt = context.nanoTime() + backoff.nanos(batch.attempts - 1, context.random());
+      route(batch.queue);
+    } else {
+      fail(batch);
+    }
+  }
+
+  /** A batch is out of order behind one that will be retried, or behind a gap that never closes. */
+  private boolean resolvesSequence(ProducerBatch batch, ProduceResult result) {
+    if (result.error() != ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER) {
+      return false;
+    }
+    if (!batch.wasOldest || result.current().leaderEpoch() < leaderEpoch(batch)) {
+      return true;
+    }
+    if (transactionalId.isEmpty()) {
+      batch.queue.noteSequenceGap();
+    }
+    return transactionalId.isEmpty();
+  }
+
+  private void expire() {
+    while (!batches.isEmpty()) {
+      long left =
+          batches.getFirst().createdAt + config.deliveryTimeout().toNanos() - context.nanoTime();
+      if (left > 0) {
+        expiry.restart(left);
+        return;
+      }
+      fail(batches.getFirst());
+    }
+  }
+
+  private void acknowledge(ProducerBatch batch, LogPosition end) {
+    context.report(
+        new Acknowledged(batch.queue.partition, end, Objects.requireNonNull(batch.closed)));
+    complete(batch, Delivery.ACKNOWLEDGED);
+  }
+
+  private void fail(ProducerBatch batch) {
+    if (!batch.done) {
+      if (batch.closed != null) {
+        context.report(new SendFailed(batch.queue.partition, batch.closed.producer()));
+      }
+      complete(batch, batch.inFlight || batch.mayBeWritten ? Delivery.UNKNOWN : Delivery.FAILED);
+    }
+  }
+
+  private void complete(ProducerBatch batch, Delivery delivery) {
+    batch.done = true;
+    batch.queue.remove(batch);
+    while (!batches.isEmpty() && batches.getFirst().done) {
+      batches.removeFirst();
+    }
+    route(batch.queue);
+    for (Consumer<Delivery> callback : batch.callbacks) {
+      callback.accept(delivery);
+    }
+    notifyIfFlushed();
+  }
+}

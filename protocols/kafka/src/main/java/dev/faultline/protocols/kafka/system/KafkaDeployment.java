@@ -1,0 +1,209 @@
+package dev.faultline.protocols.kafka.system;
+
+import dev.faultline.check.Sign;
+import dev.faultline.disk.Disk;
+import dev.faultline.node.Context;
+import dev.faultline.partitioned.LogMeter;
+import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
+import dev.faultline.protocols.kafka.KafkaFact.MemberSessionExpired;
+import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
+import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
+import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionTimedOut;
+import dev.faultline.protocols.kafka.KafkaFact.Truncated;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.broker.BrokerNode;
+import dev.faultline.protocols.kafka.config.BrokerConfig;
+import dev.faultline.protocols.kafka.config.ClientConfig;
+import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.config.ConsumerConfig;
+import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.KafkaWarnings;
+import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.consumer.ConsumerNode;
+import dev.faultline.protocols.kafka.controller.ControllerNode;
+import dev.faultline.protocols.kafka.invariants.KafkaInvariants;
+import dev.faultline.protocols.kafka.invariants.Promises;
+import dev.faultline.protocols.kafka.metrics.KafkaMeter;
+import dev.faultline.protocols.kafka.producer.ProducerNode;
+import dev.faultline.protocols.kafka.rpc.KafkaMessage;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.logs.InnerLog;
+import dev.faultline.protocols.logs.LogKind;
+import dev.faultline.protocols.logs.LogSettings;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The brokers, controllers, consumers and producers of one cluster. */
+final class KafkaDeployment implements DeclaredDeployment<KafkaMessage>, LogMeter.Provider {
+  private static final int SNAPSHOT_EVERY = 32;
+  private static final Duration RECOVERY_LATENCY = Duration.ofMillis(1);
+
+  /** How often each timeout may pass in the recovery, as elections and rebalances repeat. */
+  private static final int RECOVERY_ROUNDS = 4;
+
+  /** Allows for fetching, processing and committing each record of a backlog by itself. */
+  private static final Duration CATCH_UP = Duration.ofMillis(20);
+
+  private final Setup setup;
+  private final ClusterPlan plan;
+  private final InnerLog quorum;
+  private final DeploymentSpec<KafkaMessage> spec = new DeploymentSpec<>(KafkaProtocol.NAME);
+
+  KafkaDeployment(Setup setup) {
+    this.setup = setup;
+    this.plan = setup.plan();
+    Duration timeout = setup.broker().controllerQuorumFetchTimeout();
+    DurationRange election =
+        new DurationRange(timeout, timeout.plus(setup.broker().controllerQuorumElectionTimeout()));
+    this.quorum =
+        new InnerLog(
+            LogKind.RAFT, new LogSettings(election, SNAPSHOT_EVERY, timeout), plan.controllers());
+    int spareReplicas =
+        plan.topics().stream()
+            .mapToInt(topic -> topic.replicationFactor() - topic.minInSync())
+            .min()
+            .orElseThrow();
+    spec.role(
+            ClusterPlan.BROKERS.name(),
+            plan.brokers(),
+            spareReplicas,
+            context -> new BrokerNode(context, setup))
+        .role(
+            ClusterPlan.CONTROLLERS.name(),
+            plan.controllers(),
+            (plan.controllers().size() - 1) / 2,
+            context -> new ControllerNode(context, setup, quorum))
+        .client(context -> new ProducerNode(context, setup))
+        .leaders(plan.brokers())
+        .invariants(() -> KafkaInvariants.of(setup))
+        .mustSee("acknowledged", Acknowledged.class)
+        .goal(() ->
+            new Sign<>(
+                "kafka/leader-changed", false, BecameLeader.class, leader -> leader.epoch() > 0))
+        .goal(() ->
+            new Sign<>(
+                "kafka/below-min-isr",
+                false,
+                PartitionChanged.class,
+                change -> !change.state().elr().isEmpty()))
+        .maySee("truncated", Truncated.class)
+        .maySee("send-failed", SendFailed.class)
+        .maySee("transaction-timed-out", TransactionTimedOut.class)
+        .maySee("member-expired", MemberSessionExpired.class)
+        .maySee("position-reset", PositionReset.class);
+    if (!plan.consumers().isEmpty()) {
+      spec.role(
+          ClusterPlan.CONSUMERS.name(), plan.consumers(), plan.consumers().size(), this::consumer);
+    }
+  }
+
+  private ConsumerNode consumer(Context<KafkaMessage> context) {
+    GroupPlan group =
+        plan.groups().stream()
+            .filter(each -> each.members().contains(context.self()))
+            .findFirst()
+            .orElseThrow();
+    return new ConsumerNode(context, setup, group);
+  }
+
+  @Override
+  public DeploymentSpec<KafkaMessage> spec() {
+    return spec;
+  }
+
+  @Override
+  public void format(NodeId server, Disk disk) {
+    if (plan.brokers().contains(server)) {
+      BrokerNode.format(disk);
+    } else if (plan.controllers().contains(server)) {
+      quorum.format(server, disk);
+    }
+  }
+
+  @Override
+  public boolean detectsFailures() {
+    return true;
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    return KafkaWarnings.misfits(plan, run);
+  }
+
+  @Override
+  public LogMeter logMeter(long warmUpNanos, long durationNanos) {
+    return new KafkaMeter(setup.layout(), warmUpNanos, durationNanos);
+  }
+
+  /** Every server restarts, because a partition may have to wait for its last known leader. */
+  @Override
+  public Recovery recovery() {
+    Duration writes =
+        quorum
+            .system()
+            .recovery()
+            .bound()
+            .plus(total(writeTimeouts()).multipliedBy(RECOVERY_ROUNDS));
+    Duration groups =
+        total(plan.groups().stream().flatMap(this::groupTimeouts)).multipliedBy(RECOVERY_ROUNDS);
+    Duration processing =
+        total(plan.groups().stream().map(Promises::meanProcessingTime))
+            .multipliedBy(RECOVERY_ROUNDS);
+    int servers = plan.brokers().size() + plan.controllers().size() + plan.consumers().size();
+    return new Recovery(new Distribution.Constant(RECOVERY_LATENCY), writes, servers)
+        .withCatchUp(CATCH_UP.plus(processing))
+        .restingWithin(writes.plus(groups));
+  }
+
+  private Stream<Duration> writeTimeouts() {
+    BrokerConfig broker = setup.broker();
+    ProducerConfig producer = setup.config().producer();
+    return Stream.of(
+        broker.brokerSessionTimeout(),
+        broker.replicaLagTimeMax(),
+        broker.replicaSocketTimeout(),
+        broker.replicaFetchBackoff(),
+        broker.requestTimeout(),
+        broker.transactionAbortTimedOutTransactionCleanupInterval(),
+        producer.transactionTimeout(),
+        producer.linger(),
+        // With aborts of 50%, 32 transactions in a row abort with a probability below 1e-9.
+        setup.config().commitInterval().multipliedBy(32 / RECOVERY_ROUNDS),
+        reconnection(producer));
+  }
+
+  private Stream<Duration> groupTimeouts(GroupPlan group) {
+    ConsumerConfig consumer = group.consumer();
+    return Stream.of(
+        consumer.sessionTimeout(),
+        consumer.maxPollInterval(),
+        consumer.defaultApiTimeout(),
+        consumer.fetchMaxWait(),
+        setup.broker().groupConsumerSessionTimeout(),
+        setup.broker().groupInitialRebalanceDelay(),
+        reconnection(consumer));
+  }
+
+  private static Duration reconnection(ClientConfig client) {
+    return total(
+        Stream.of(
+            client.requestTimeout(),
+            client.socketConnectionSetupTimeout(),
+            client.retryBackoffMax(),
+            client.reconnectBackoffMax()));
+  }
+
+  private static Duration total(Stream<Duration> times) {
+    return times.reduce(Duration.ZERO, Duration::plus);
+  }
+}

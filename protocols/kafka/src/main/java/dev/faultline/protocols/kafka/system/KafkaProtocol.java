@@ -1,0 +1,96 @@
+package dev.faultline.protocols.kafka.system;
+
+import dev.faultline.protocols.kafka.KafkaRules;
+import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.config.ClusterPlan;
+import dev.faultline.protocols.kafka.config.KafkaConfig;
+import dev.faultline.protocols.kafka.config.KafkaWarnings;
+import dev.faultline.protocols.kafka.flawed.ComparingRules;
+import dev.faultline.protocols.kafka.flawed.KafkaFlaw;
+import dev.faultline.protocols.kafka.metadata.ClusterLayout;
+import dev.faultline.protocols.kafka.producer.RecordsService;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The protocol {@code kafka}. */
+public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
+  static final String NAME = "kafka";
+
+  public KafkaProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "A model of Apache Kafka 4: replicated partitions, idempotent and transactional producers, and consumer groups (after its KIPs).")
+            .services(RecordsService.NAME)
+            .tiers(ClusterPlan.BROKERS, ClusterPlan.CONTROLLERS, ClusterPlan.CONSUMERS)
+            .flaws(KafkaFlaw.values(), KafkaFlaw::flaw, KafkaFlaw::rules));
+  }
+
+  @Override
+  public KafkaConfig defaults() {
+    return KafkaConfig.DEFAULT;
+  }
+
+  @Override
+  public boolean multiplexes() {
+    return true;
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(KafkaConfig config, RunSettings run) {
+    return Stream.of(
+            KafkaWarnings.inactiveSettings(config, run).stream(),
+            InactiveSetting.unless(
+                config.broker().hasEligibleLeaderReplicas(),
+                "eligible.leader.replicas.version: 1",
+                "A07"),
+            InactiveSetting.unless(
+                config.usesTransactions(),
+                "producer.transactional.id or a group with exactlyOnce",
+                "A09"),
+            InactiveSetting.unless(
+                !ClusterPlan.CONSUMERS.among(run.nodes()).isEmpty(),
+                "at least one consumer in system.nodes",
+                "A10"))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  @Override
+  public void checkUpgrade(KafkaConfig config, KafkaConfig upgraded) {
+    if (!config.equals(upgraded)) {
+      throw new IllegalArgumentException(
+          "an upgrade of kafka keeps all settings: the promises that are checked depend on them");
+    }
+  }
+
+  @Override
+  public Deployment<?> deploy(KafkaConfig config, List<NodeId> nodes, Optional<String> flaw) {
+    return deploy(config, nodes, rules(flaw, KafkaRules::new));
+  }
+
+  @Override
+  public Optional<Deployment<?>> deployComparing(
+      KafkaConfig config, List<NodeId> nodes, Consumer<String> differs) {
+    return Optional.of(
+        deploy(
+            config,
+            nodes,
+            new ComparingRules(
+                KnownFlaw.variants(KafkaRules.class, List.of(KafkaFlaw.values()), differs))));
+  }
+
+  private static Deployment<?> deploy(KafkaConfig config, List<NodeId> nodes, KafkaRules rules) {
+    return new KafkaDeployment(new Setup(new ClusterLayout(ClusterPlan.of(config, nodes)), rules));
+  }
+}
