@@ -24,6 +24,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
       <version>${kafka.version}</version>

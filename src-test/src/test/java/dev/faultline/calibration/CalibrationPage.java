@@ -1,6 +1,5 @@
 package dev.faultline.calibration;
 
-import dev.faultline.reality.RealityBenchmark;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +24,7 @@ public final class CalibrationPage {
       work (constant in M/D/1), one balancer, a network that takes no time. ρ is the load, N the number of servers, and times are
       multiples of the mean work. *Measured* is the mean of the seeds 1 to 10 with its 95 %% confidence interval (Student's t), so
       about one interval in twenty misses by chance. After a warm-up each seed has 50 000 requests, 100 000 with several workers,
-      and 400 000 at ρ = 0.9. No figure but nginx's depends on the machine.
+      and 400 000 at ρ = 0.9. Only the figures of real systems depend on the machine.
 
       `CalibrationTest` holds each row to its tolerance; those at ρ = 0.9 run [every night](../../CONTRIBUTING.md#the-checks).
 
@@ -94,13 +93,18 @@ public final class CalibrationPage {
   public static void main(String[] arguments) throws IOException {
     Path page = Path.of(arguments[0]);
     Files.writeString(
-        page, new CalibrationPage().text(RealityBenchmark.sectionOf(Files.readString(page))));
+        page, new CalibrationPage().text(realSystems(Files.readString(page))));
     System.out.println("wrote " + arguments[0]);
   }
 
-  String text(String nginx) {
+  /** The sections about nginx and Kafka, which other benchmarks measure. */
+  static String realSystems(String page) {
+    return page.substring(page.indexOf("## Real "), page.indexOf("## One server"));
+  }
+
+  String text(String realSystems) {
     return PAGE.formatted(
-            nginx, table(Experiments.queues()), table(Experiments.balancers()), ranking())
+            realSystems, table(Experiments.queues()), table(Experiments.balancers()), ranking())
         + beyondQueues();
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.reality.RealityBenchmark;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +88,7 @@ class CalibrationTest {
     String text = Files.readString(page);
     assertThat(text)
         .as("src-test/benchmark calibrate writes it anew")
-        .isEqualTo(new CalibrationPage().text(RealityBenchmark.sectionOf(text)));
+        .isEqualTo(new CalibrationPage().text(CalibrationPage.realSystems(text)));
   }
 
   @Test

@@ -213,6 +213,10 @@ class RecoveryBoundsTest {
                 "network.latency=" + (random.nextInt(4) == 0 ? "20us" : "1ms"),
                 "faults=" + FAULTS.get(seed % FAULTS.size()),
                 "seed=" + seed));
+    if (subject.protocol().equals("kafka")) {
+      // The scenario's warm-up is longer than this run.
+      overrides.add("measure.from=0s");
+    }
     Scenario calm = load(subject, overrides);
     List<NodeId> servers = calm.prepare(PROTOCOLS).settings().nodes();
     List<String> drawn = new SettingDraws(random, servers).of(calm.system().config());

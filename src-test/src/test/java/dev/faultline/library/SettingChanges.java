@@ -1,6 +1,8 @@
 package dev.faultline.library;
 
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.kafka.config.KafkaConfig;
+import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.lang.invoke.MethodType;
@@ -61,7 +63,11 @@ final class SettingChanges {
       type =
           read instanceof Optional ? ((ParameterizedType) type).getActualTypeArguments()[0] : type;
       Optional<Record> defaults = shape.sectionDefaults(i);
-      if (defaults.isPresent() && value instanceof Record inner) {
+      if (components.get(i).isAnnotationPresent(Inline.class) && value instanceof Record inner) {
+        collect(inner, prefix, sections, to);
+      } else if (section instanceof KafkaConfig && value instanceof Map<?, ?> named) {
+        named.forEach((name, each) -> collect((Record) each, path + "." + name + ".", sections, to));
+      } else if (defaults.isPresent() && value instanceof Record inner) {
         collect(inner, path + ".", sections, to);
       } else if (defaults.isPresent()) {
         String on = "system.config." + path + "={}";

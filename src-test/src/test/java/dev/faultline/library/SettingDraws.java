@@ -7,6 +7,8 @@ import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.kafka.config.Acks;
+import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.protocols.services.config.Probe;
 import dev.faultline.protocols.services.config.ServicesConfig;
@@ -14,6 +16,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
+import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Share;
@@ -43,6 +46,9 @@ final class SettingDraws {
 
   /** Every list of services has these, drawn or not, so that drawn steps are valid with it. */
   private static final List<String> SERVICES = List.of("payment", "shipping");
+
+  /** The name of Kafka's topic and group, and the value of each of its identifiers. */
+  private static final String NAME = "events";
 
   private final SplittableRandom random;
   private final List<NodeId> servers;
@@ -84,9 +90,11 @@ final class SettingDraws {
       if (setting.getType() == Optional.class) {
         type = argument(type, 0);
       }
-      String name = path + "." + setting.getName();
+      String name = path + "." + RecordShape.key(setting);
       if (type instanceof Class<?> inner && isSection(inner)) {
-        section(inner, name, to);
+        section(inner, setting.isAnnotationPresent(Inline.class) ? path : name, to);
+      } else if (section == KafkaConfig.class && Map.class.isAssignableFrom(setting.getType())) {
+        section((Class<?>) argument(type, 1), name + "." + NAME, to);
       } else {
         to.add(name + "=" + value(type));
       }
@@ -147,7 +155,7 @@ final class SettingDraws {
     if (type == int.class || type == Integer.class || type == Capacity.class) {
       return Long.toString(count(Integer.MAX_VALUE));
     }
-    if (type == long.class) {
+    if (type == long.class || type == Long.class) {
       return Long.toString(count(Long.MAX_VALUE));
     }
     if (type == double.class || type == Double.class) {
@@ -159,7 +167,7 @@ final class SettingDraws {
     if (type == Drift.class) {
       return random.nextInt(100) + "%";
     }
-    if (type == boolean.class) {
+    if (type == boolean.class || type == Boolean.class) {
       return Boolean.toString(random.nextBoolean());
     }
     return type == Quorum.class ? quorum() : oneOf(all(type));
@@ -168,6 +176,12 @@ final class SettingDraws {
   private List<String> all(Type type) {
     if (type == NodeId.class) {
       return servers.stream().map(NodeId::name).toList();
+    }
+    if (type == String.class) {
+      return List.of(NAME);
+    }
+    if (type == Acks.class) {
+      return Stream.of(Acks.values()).map(Acks::toString).toList();
     }
     if (type == PolicyName.class) {
       return Stream.concat(all(StandardPolicy.class).stream(), all(HashingPolicy.class).stream())

@@ -51,6 +51,8 @@ class SettingWarningsTest {
           primary-backup/synchronous | flaw=A01 | flaw A01 has no effect: it needs mode: asynchronous
           primary-backup/synchronous | config.phi.threshold=4 | phi.threshold has no effect: it needs detector: phi
           raft/calm | flaw=R28 | flaw R28 has no effect: it needs reads: lease
+          kafka/calm | config.aborts=10% | aborts has no effect: it needs producer.transactional.id
+          kafka/calm | flaw=A09 | flaw A09 has no effect: it needs producer.transactional.id or a group with exactlyOnce
           """)
   void aWarningNamesWhatIsNeeded(String name, String override, String warning) {
     assertThat(warnings(load(name, "system." + override))).containsExactly(warning);

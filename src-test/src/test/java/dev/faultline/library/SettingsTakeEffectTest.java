@@ -134,7 +134,8 @@ class SettingsTakeEffectTest {
 
   static Stream<String> protocols() {
     Pattern only = Pattern.compile(System.getProperty("faultline.settings.only", ".*"));
-    return PROTOCOLS.names().stream().filter(only.asMatchPredicate());
+    // Kafka's timeouts are longer than this run, so KafkaSettingsTakeEffectTest has other ones.
+    return PROTOCOLS.names().stream().filter(name -> !name.equals("kafka")).filter(only.asMatchPredicate());
   }
 
   @ParameterizedTest
@@ -198,7 +199,7 @@ class SettingsTakeEffectTest {
     return accepted ? Optional.of("") : Optional.empty();
   }
 
-  private static boolean isInactive(Scenario scenario, Setting setting) {
+  static boolean isInactive(Scenario scenario, Setting setting) {
     return SettingWarnings.of(scenario, scenario.prepare(PROTOCOLS).settings(), PROTOCOLS).stream()
         .filter(warning -> warning.contains(" has no effect: it needs "))
         .anyMatch(warning -> covers(componentPath(warning, scenario), setting));
@@ -224,7 +225,7 @@ class SettingsTakeEffectTest {
         || new InactiveSetting(setting.path(), "").covers(path);
   }
 
-  private static List<String> with(List<String> overrides, List<String> more) {
+  static List<String> with(List<String> overrides, List<String> more) {
     return Stream.concat(overrides.stream(), more.stream()).toList();
   }
 
@@ -240,7 +241,7 @@ class SettingsTakeEffectTest {
   }
 
   /** Without checks, since a violation would end it. */
-  private static RunResult run(Scenario scenario) {
+  static RunResult run(Scenario scenario) {
     PreparedRun run = scenario.prepare(PROTOCOLS);
     return new Simulation(
             run.deployment(),

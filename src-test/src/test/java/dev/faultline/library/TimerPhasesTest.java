@@ -66,7 +66,9 @@ class TimerPhasesTest {
             "{ protocol: discovery, config: { checkEvery: 2s } }",
             "disk: { target: i1, fail: true }",
             0,
-            2));
+            2),
+        // As in Kafka, the controller may notice an expired session an eighth of its timeout late.
+        new Case("{ protocol: kafka }", "crash: { target: b1 }", 7, 10.125));
   }
 
   private static Simulation simulation(String scenario, String... overrides) {

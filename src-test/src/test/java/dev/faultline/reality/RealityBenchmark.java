@@ -74,7 +74,7 @@ public final class RealityBenchmark {
   }
 
   /** The part of the page that this benchmark writes. */
-  public static String sectionOf(String page) {
+  private static String sectionOf(String page) {
     int from = page.indexOf(HEADING);
     return page.substring(from, page.indexOf("\n## ", from) + 1);
   }

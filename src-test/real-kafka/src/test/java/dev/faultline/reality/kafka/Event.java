@@ -2,6 +2,7 @@ package dev.faultline.reality.kafka;
 
 import java.util.Collection;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** A numbered record was acknowledged or processed, at a time of {@link System#nanoTime}. */
 record Event(int number, long nanos) {
@@ -11,7 +12,11 @@ record Event(int number, long nanos) {
 
   /** The longest interval between consecutive events that ends after the given time. */
   static double longestGapSeconds(Collection<Event> events, long afterNanos) {
-    long[] times = events.stream().mapToLong(Event::nanos).sorted().toArray();
+    return longestGapSeconds(events.stream().mapToLong(Event::nanos), afterNanos);
+  }
+
+  static double longestGapSeconds(LongStream nanos, long afterNanos) {
+    long[] times = nanos.sorted().toArray();
     return IntStream.range(1, times.length)
         .filter(i -> times[i] > afterNanos)
         .mapToDouble(i -> (times[i] - times[i - 1]) / 1e9)
