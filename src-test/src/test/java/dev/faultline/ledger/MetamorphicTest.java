@@ -19,6 +19,14 @@ import tools.jackson.databind.JsonNode;
 class MetamorphicTest {
   private static final int SEEDS = Integer.getInteger("faultline.metamorphic.seeds", 1);
 
+  /** With Kafka's default timeouts, the outage would outlast the run. */
+  private static final String QUICK_KAFKA =
+      """
+      { broker: { num.partitions: 3, broker.session.timeout.ms: 1s, broker.heartbeat.interval.ms: 200,
+          request.timeout.ms: 500, controller.quorum.fetch.timeout.ms: 500 },
+        producer: { request.timeout.ms: 500, socket.connection.setup.timeout.ms: 500 } }\
+      """;
+
   static Stream<Arguments> protocolsAndSeeds() {
     return Run.PROTOCOLS.names().stream()
         .flatMap(name ->
@@ -52,6 +60,9 @@ class MetamorphicTest {
   @MethodSource("protocolsAndSeeds")
   void timeoutCalmTailAndIdleClientsChangeNoTimeOfAFault(String protocol, int seed) {
     String yaml = incident(protocol, seed, "majority", "1500ms");
+    if (protocol.equals("kafka")) {
+      yaml = yaml.replace("protocol: kafka", "protocol: kafka, config: " + QUICK_KAFKA);
+    }
     Run base = Run.of(yaml);
     List<String> times = times(base);
 

@@ -63,6 +63,9 @@ class KafkaSettingsTakeEffectTest {
   private static final Map<String, String> VALUES =
       Map.of(
           ".acks", "1",
+          ".retries", "0",
+          ".enable.idempotence", "false",
+          ".enable.auto.commit", "false",
           ".version", "0",
           ".segment.bytes", "1048576",
           ".isolation.level", "read_committed");
@@ -115,6 +118,13 @@ class KafkaSettingsTakeEffectTest {
         Situation.of("broker.log.roll.ms=500", "broker.log.retention.ms=2s"),
         Situation.of(GROUP, "topics.other={}", "broker.auto.leader.rebalance.enable=false"),
         Situation.of("topics.other={}", "groups.app.output=other"),
+        Situation.of("producer.request.timeout.ms=100"),
+        Situation.of("broker.offsets.topic.replication.factor=1", "consumer.enable.auto.commit=false", "groups.app.processing=100ms"),
+        Situation.of(
+            "broker.log.roll.ms=500",
+            "broker.log.retention.ms=2s",
+            "groups.app.processing=500ms",
+            "consumer.session.timeout.ms=6s"),
         Situation.of("broker.leader.imbalance.check.interval.seconds=3"));
   }
 

@@ -8,9 +8,12 @@ import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.trace.Fact;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +26,7 @@ final class SimulatedRun {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final int SEEDS = 20;
   private static final Duration WARM_UP = Duration.ofSeconds(20);
+  private static final Duration AFTERMATH = Duration.ofSeconds(60);
 
   /** The faults are spread over this time, a multiple of every heartbeat and commit interval. */
   private static final Duration SPREAD = Duration.ofSeconds(30);
@@ -30,9 +34,12 @@ final class SimulatedRun {
   private static final Pattern REFUSAL = Pattern.compile("\\bNOT_ENOUGH_REPLICAS\\b");
   private static final String VICTIM = "r1";
 
+  /** Is killed in both stories in which writes are refused. */
+  private static final NodeId SECOND_BROKER = NodeId.of("b2");
+
   private static final String SCENARIO =
       """
-      duration: 110s
+      duration: %dns
       system:
         protocol: kafka
         nodes: { brokers: 3, controllers: 1, consumers: 0 }
@@ -78,23 +85,29 @@ final class SimulatedRun {
   }
 
   private RunResult run(String fault, String... overrides) {
-    String yaml = SCENARIO.formatted(Load.RECORDS_PER_SECOND, seed, faultNanos, fault);
+    String yaml = SCENARIO.formatted(faultNanos + AFTERMATH.toNanos(), Load.RECORDS_PER_SECOND, seed, faultNanos, fault);
     PreparedRun run =
         new ScenarioLoader(PROTOCOLS).parse(yaml, "reality", List.of(overrides)).prepare(PROTOCOLS);
-    RunResult result =
-        new Simulation(run.deployment(), run.settings(), run.options().tracing(this::observe)).run();
+    Options options = run.options().observing((fact, node, nanos, event) -> observe(fact, node, nanos));
+    Simulation simulation = new Simulation(run.deployment(), run.settings(), options.tracing(this::noteRefusal));
+    // Tracing is slow, so it is on only while the first refusal is awaited.
+    simulation.beforeEach(nanos -> simulation.trace(refusalNanos.isEmpty() && !simulation.isUp(SECOND_BROKER)));
+    RunResult result = simulation.run();
     if (!result.violations().isEmpty()) {
       throw new IllegalStateException(result.violations().getFirst().message() + " in\n" + yaml);
     }
     return result;
   }
 
-  private void observe(TraceEntry entry) {
-    if (entry instanceof TraceEntry.Reported report && report.fact() instanceof Processed fact) {
-      processed.add(new Processing(report.node().name(), fact.partition(), entry.time()));
-    } else if (entry instanceof TraceEntry.Handled event
-        && event.node().name().equals("c1")
-        && REFUSAL.matcher(event.content()).find()) {
+  private void observe(Fact fact, NodeId node, long nanos) {
+    if (fact instanceof Processed batch) {
+      processed.add(new Processing(node.name(), batch.partition(), nanos));
+    }
+  }
+
+  /** No fact reports an error that the producer retries, so this inspects the responses. */
+  private void noteRefusal(TraceEntry entry) {
+    if (entry instanceof TraceEntry.Handled event && REFUSAL.matcher(event.content()).find()) {
       refusalNanos.add(entry.time());
     }
   }
