@@ -131,8 +131,11 @@ public final class ConsumerNode
       pollInterval.restart(config.maxPollInterval());
     }
     processor.submit(records);
-    if (busy && group.async()) {
-      commitAndResume();
+    if (group.async()) {
+      context.report(new WorkPending(true));
+      if (busy) {
+        commitAndResume();
+      }
     }
   }
 
@@ -146,7 +149,9 @@ public final class ConsumerNode
   private void allProcessed() {
     if (output != null) {
       output.finish(coordinator, membership.offsetCommit());
-    } else if (!group.async()) {
+    } else if (group.async()) {
+      context.report(new WorkPending(false));
+    } else {
       commitAndResume();
     }
   }

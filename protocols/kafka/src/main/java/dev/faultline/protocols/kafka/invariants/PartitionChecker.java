@@ -14,6 +14,7 @@ import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import java.util.ArrayList;
@@ -32,8 +33,9 @@ final class PartitionChecker {
 
   private final Findings findings;
   private final TransactionChecker transactions;
-  private final Consumer<CommittedOffset> onOffsetCommitted;
+  private final Consumer<LogRecord> onGroupRecord;
   private final boolean waitsForCommit;
+  private final boolean isOutput;
   private final boolean promisesNoDuplicates;
   private final RecordOrder order;
   private final List<LogEntry> log = new ArrayList<>();
@@ -50,22 +52,23 @@ final class PartitionChecker {
       RecordSet topicRecords,
       TransactionChecker transactions,
       Findings findings,
-      Consumer<CommittedOffset> onOffsetCommitted) {
+      Consumer<LogRecord> onGroupRecord) {
     this.partition = partition;
     this.findings = findings;
     this.transactions = transactions;
-    this.onOffsetCommitted = onOffsetCommitted;
+    this.onGroupRecord = onGroupRecord;
     this.replication = new ReplicationChecker(setup, partition, findings, this::committed);
     this.order = new RecordOrder(topicRecords);
     ProducerConfig producer = setup.config().producer();
     Optional<TopicPlan> topic = Optional.of(setup.layout().topic(partition));
+    this.isOutput = !setup.plan().inputs().contains(topic.get());
     this.waitsForCommit = producer.acks() == Acks.ALL;
     this.promisesNoDuplicates =
         setup.plan().groups().stream()
             .filter(group -> group.output().equals(topic))
             .findFirst()
             .map(GroupPlan::exactlyOnce)
-            .orElse(producer.isIdempotent() || producer.retries() == 0);
+            .orElse(Promises.writesOnce(producer));
   }
 
   boolean isIntact() {
@@ -137,8 +140,8 @@ final class PartitionChecker {
         if (arrival != RecordOrder.Arrival.IN_ORDER && promisesNoDuplicates) {
           misplaced(entry, arrival);
         }
-      } else if (record instanceof CommittedOffset offset) {
-        onOffsetCommitted.accept(offset);
+      } else if (record instanceof CommittedOffset || record instanceof GroupMetadata) {
+        onGroupRecord.accept(record);
       }
     }
   }
@@ -148,7 +151,7 @@ final class PartitionChecker {
     // KIP-360: after a failed send the remaining batches get a new epoch, and are not recognized.
     boolean excused =
         entry.batch().transactional()
-            ? !transactions.arePromised()
+            ? isOutput && !transactions.arePromised()
             : producer.epoch() > failedEpochs.getOrDefault(producer.id(), Integer.MAX_VALUE);
     String batch = "the batch at offset " + entry.baseOffset() + " of " + partition;
     if (!excused && arrival == RecordOrder.Arrival.DUPLICATE) {
