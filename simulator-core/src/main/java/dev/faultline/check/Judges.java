@@ -215,16 +215,20 @@ public final class Judges implements Verdicts {
   }
 
   private static CheckResult result(InvariantState state) {
+    long evaluations =
+        state.invariant instanceof CountingInvariant counting
+            ? counting.evaluations()
+            : state.evaluations;
     if (state.violations > 0) {
       String times = state.violations == 1 ? "broken" : "broken " + state.violations + " times";
       return new CheckResult(
-          state.invariant.name(), Verdict.VIOLATION, state.evaluations, Optional.of(times));
+          state.invariant.name(), Verdict.VIOLATION, evaluations, Optional.of(times));
     }
     if (state.judgesRest && !state.sawQuiescence) {
       return undecided(state, "the run has no recovery, or ended before it came to rest");
     }
-    return state.evaluations > 0
-        ? new CheckResult(state.invariant.name(), Verdict.PASS, state.evaluations, Optional.empty())
+    return evaluations > 0
+        ? new CheckResult(state.invariant.name(), Verdict.PASS, evaluations, Optional.empty())
         : undecided(state, "never evaluated");
   }
 

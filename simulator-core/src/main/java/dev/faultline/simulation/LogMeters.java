@@ -7,6 +7,10 @@ import java.util.Optional;
 public final class LogMeters {
   private LogMeters() {}
 
+  public static boolean isPartitionedLog(Deployment<?> system) {
+    return GuardedDeployment.as(LogMeter.Provider.class, system).isPresent();
+  }
+
   /** Returns a new meter; empty if the system is no partitioned log. */
   public static Optional<LogMeter> of(Deployment<?> system, long warmUpNanos, long durationNanos) {
     return GuardedDeployment.as(LogMeter.Provider.class, system)

@@ -9,6 +9,7 @@ import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
+import dev.faultline.simulation.LogMeters;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.trace.SilentFact;
 import java.lang.reflect.ParameterizedType;
@@ -48,9 +49,10 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   }
 
   public static Vocabulary of(Deployment<?> deployment) {
-    // A silent fact triggers no fault, and campaigns do not count it. The systems without
-    // containers still list theirs, because the scenarios of their seeds depend on this list.
-    boolean withSilent = Orchestration.of(deployment).isEmpty();
+    // A silent fact triggers no fault, and campaigns do not count it. The released systems
+    // still list theirs, because the scenarios of their seeds depend on this list.
+    boolean withSilent =
+        Orchestration.of(deployment).isEmpty() && !LogMeters.isPartitionedLog(deployment);
     return new Vocabulary(
         facts(deployment.invariants(), withSilent), messages(GuardedDeployment.typeOf(deployment)));
   }

@@ -10,6 +10,7 @@ import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Leadership;
+import dev.faultline.trace.SilentFact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -244,6 +245,9 @@ public sealed interface KafkaFact extends Fact {
       return "processed " + offsets(from, end.offset()) + " of " + partition;
     }
   }
+
+  /** Whether a client has incomplete sends, or records that wait for its processing thread. */
+  record WorkPending(boolean pending) implements SilentFact {}
 
   /** A consumer starts at the group's committed offset. */
   record Resumed(String group, TopicPartition partition, long offset) implements GroupFact {

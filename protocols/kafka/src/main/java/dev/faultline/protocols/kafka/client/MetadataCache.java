@@ -31,11 +31,14 @@ public final class MetadataCache {
   private final Timer refresh;
   private final Runnable listener;
   private final PartitionState[] partitions;
+  private boolean bootstrapped;
   private boolean updating;
   private long notBefore;
   private int fruitlessUpdates;
 
-  /** Starts with the initial metadata; the listener runs after every attempt to update it. */
+  /**
+   * Knows no leader until a broker responds; the listener runs after every attempt to update it.
+   */
   public MetadataCache(
       Context<?> context,
       Setup setup,
@@ -59,7 +62,7 @@ public final class MetadataCache {
 
   /** Returns the leader of a partition; if there is none, it asks for new metadata. */
   public Optional<NodeId> leader(TopicPartition partition) {
-    Optional<NodeId> leader = state(partition).leader();
+    Optional<NodeId> leader = bootstrapped ? state(partition).leader() : Optional.empty();
     if (leader.isEmpty()) {
       requestUpdate();
     }
@@ -108,6 +111,7 @@ public final class MetadataCache {
 
   private void received(Response response) {
     if (response instanceof MetadataResponse(MetadataImage image)) {
+      bootstrapped = true;
       for (int id = 0; id < partitions.length; id++) {
         adopt(id, image.partitions().get(id));
       }

@@ -65,6 +65,10 @@ public final class KafkaWarnings {
             plan.groups().stream().flatMap(group -> fetchTimeout(group.consumer())).distinct(),
             timeouts(config),
             warnIf(
+                plan.topics().stream().map(TopicPlan::flushMessages).distinct().count() > 1,
+                "topics",
+                "flush.messages differs between topics, internal ones included, but a simulated flush syncs the whole disk: the other topics lose fewer records than in Kafka"),
+            warnIf(
                 run.network().isLossy() && run.network().tcp().isEmpty(),
                 "producer.request.timeout.ms",
                 "without network.tcp, each lost message stalls its connection until the request times out; set network.tcp: true to have it retransmitted"))

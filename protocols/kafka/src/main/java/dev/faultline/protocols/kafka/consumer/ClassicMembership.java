@@ -3,6 +3,7 @@ package dev.faultline.protocols.kafka.consumer;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
+import dev.faultline.protocols.kafka.config.ConsumerConfig;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
@@ -93,8 +94,16 @@ final class ClassicMembership extends GroupMembership {
       return;
     }
     long next = context.nanoTime() + group.consumer().heartbeatInterval().toNanos();
+    // A consumer gives up on a coordinator that has been silent for a whole session.
+    ConsumerConfig config = group.consumer();
+    Duration timeout =
+        Collections.min(
+            List.of(
+                config.requestTimeout(),
+                config.sessionTimeout().minus(config.heartbeatInterval())));
     coordinator.call(
         new Heartbeat(sent),
+        timeout,
         () -> sent.equals(member),
         response -> {
           if (sent.equals(member) && response.error() == ErrorCode.UNKNOWN_MEMBER_ID) {

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.consumer;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -131,8 +132,11 @@ public final class ConsumerNode
       pollInterval.restart(config.maxPollInterval());
     }
     processor.submit(records);
-    if (busy && group.async()) {
-      commitAndResume();
+    if (group.async()) {
+      context.report(new WorkPending(true));
+      if (busy) {
+        commitAndResume();
+      }
     }
   }
 
@@ -146,7 +150,9 @@ public final class ConsumerNode
   private void allProcessed() {
     if (output != null) {
       output.finish(coordinator, membership.offsetCommit());
-    } else if (!group.async()) {
+    } else if (group.async()) {
+      context.report(new WorkPending(false));
+    } else {
       commitAndResume();
     }
   }

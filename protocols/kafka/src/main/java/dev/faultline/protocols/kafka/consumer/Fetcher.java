@@ -13,6 +13,7 @@ import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.rpc.Backoff;
 import dev.faultline.protocols.kafka.rpc.ClientConnection;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
@@ -246,7 +247,7 @@ final class Fetcher {
       }
       if (failed) {
         metadata.requestUpdate();
-        backoff.restart(group.consumer().retryBackoff());
+        backoff.restart(Backoff.atLeastMinimum(group.consumer().retryBackoff()));
       } else {
         fetch();
       }

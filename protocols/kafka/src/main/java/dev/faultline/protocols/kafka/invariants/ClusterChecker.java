@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.BrokerRegistered;
@@ -37,6 +38,7 @@ final class ClusterChecker {
   private final Map<String, GroupChecker> groups = new LinkedHashMap<>();
   private final Map<String, RecordSet> records = new HashMap<>();
   private final Set<NodeId> shutDownCleanly = new HashSet<>();
+  private final Map<NodeId, Boolean> working = new HashMap<>();
 
   ClusterChecker(Setup setup, Findings findings) {
     this.layout = setup.layout();
@@ -49,7 +51,7 @@ final class ClusterChecker {
               recordsOf(layout.topic(partition)),
               transactions,
               findings,
-              offset -> group(layout.groupStoredIn(partition).name()).committed(offset)));
+              (record, at) -> group(layout.groupStoredIn(partition).name()).committed(record, at)));
     }
     for (GroupPlan group : setup.plan().groups()) {
       groups.put(
@@ -89,14 +91,22 @@ final class ClusterChecker {
   }
 
   private void onLifecycle(Fact fact, NodeId node) {
-    if (fact instanceof ShutDownCleanly) {
+    if (fact instanceof WorkPending(boolean pending)) {
+      working.put(node, pending);
+    } else if (fact instanceof ShutDownCleanly) {
       shutDownCleanly.add(node);
     } else if (fact instanceof Crashed) {
+      working.remove(node);
       boolean cleanly = shutDownCleanly.remove(node);
       replicasOn(node).forEach(each -> each.stopped(node, cleanly));
     } else if (fact instanceof BrokerRegistered) {
       replicasOn(node).forEach(each -> each.registered(node));
     }
+  }
+
+  /** Returns whether a client still has work that can change the figures of the run. */
+  boolean hasPendingWork() {
+    return working.containsValue(true);
   }
 
   /** Reports what a quiescent cluster would have finished. */

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import java.util.HashSet;
+import java.util.stream.Stream;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
@@ -10,20 +12,33 @@ import dev.faultline.protocols.kafka.KafkaFact.Resumed;
 import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.history.RecordSet;
+import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
-import java.util.BitSet;
+import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Checks what one group owns, reads and commits. */
 final class GroupChecker {
   private final class Progress {
     final PartitionChecker log;
     final Map<Integer, Sighting> owners = new HashMap<>();
-    final BitSet committedOffsets = new BitSet();
+
+    /** For each offset that was committed, the generation in which the next commit replaced it. */
+    final Map<Long, Integer> replacedIn = new HashMap<>();
+
+    long committed;
+
+/** The latest generation whose owner has read the committed offset. */
+int resumedIn;
+
+    /** The generation since which each current owner has had the partition. */
+    final Map<NodeId, Integer> ownedSince = new HashMap<>();
 
     /** Every record before this offset has been processed, or deleted by retention. */
     long processed;
@@ -33,7 +48,6 @@ final class GroupChecker {
 
     Progress(PartitionChecker log) {
       this.log = log;
-      committedOffsets.set(0);
     }
 
     long next(long offset) {
@@ -49,6 +63,7 @@ final class GroupChecker {
   private final List<PartitionChecker> outputs;
   private final RecordSet outputRecords;
   private final List<Progress> partitions;
+  private final Map<Integer, Long> generationStarts = new HashMap<>(); private int generation;
 
   GroupChecker(
       GroupPlan group,
@@ -72,11 +87,16 @@ final class GroupChecker {
     if (fact instanceof Processed records) {
       processed(progress(records.partition()), records);
     } else if (fact instanceof Assigned assignment) {
-      assignment
-          .partitions()
-          .forEach(each -> assigned(each, assignment.generation(), verdicts.sighting()));
+      Set<TopicPartition> owned = Set.copyOf(assignment.partitions());
+      for (Progress each : partitions) {
+        if (owned.contains(each.log.partition)) {
+          assigned(each.log.partition, assignment.generation(), verdicts.sighting());
+        } else {
+          each.ownedSince.remove(verdicts.sighting().node());
+        }
+      }
     } else if (fact instanceof Resumed resumed) {
-      resumed(resumed);
+      resumed(resumed, verdicts.sighting().node());
     } else if (fact instanceof PositionReset reset) {
       Progress progress = progress(reset.partition());
       if (reset.from() < progress.log.replication.logStartOffset) {
@@ -87,6 +107,7 @@ final class GroupChecker {
   }
 
   private void assigned(TopicPartition partition, int generation, Sighting sighting) {
+    progress(partition).ownedSince.merge(sighting.node(), generation, Math::min);
     Sighting other = progress(partition).owners.put(generation, sighting);
     if (other != null && !other.node().equals(sighting.node()) && offsets.isIntact()) {
       findings.add(
@@ -102,16 +123,28 @@ final class GroupChecker {
     }
   }
 
-  private void resumed(Resumed resumed) {
-    if (offsets.isIntact()
-        && !progress(resumed.partition()).committedOffsets.get(Math.toIntExact(resumed.offset()))) {
+  /** A response can be delayed, but has every commit from before the owner's generation. */
+  private void resumed(Resumed resumed, NodeId owner) {
+    Progress progress = progress(resumed.partition());
+    int since = progress.ownedSince.getOrDefault(owner, 0); progress.resumedIn = Math.max(progress.resumedIn, since); boolean isCurrent =
+        resumed.offset() == progress.committed
+            || progress.replacedIn.getOrDefault(resumed.offset(), -1)
+                >= since;
+    if (offsets.isIntact() && !isCurrent) {
       findings.add(
           Property.RESUMES_AT_COMMITTED_OFFSET,
-          group.name()
-              + " never committed offset "
+          owner
+              + " resumed "
+              + resumed.partition()
+              + " at offset "
               + resumed.offset()
-              + " of "
-              + resumed.partition());
+              + ", but "
+              + group.name()
+              + " had committed "
+              + progress.committed);
+    }
+    if (group.async()) {
+      progress.processed = Math.max(progress.processed, resumed.offset());
     }
   }
 
@@ -134,13 +167,23 @@ final class GroupChecker {
     progress.processed = Math.max(progress.processed, records.end().offset());
   }
 
-  void committed(CommittedOffset offset) {
-    Progress progress = progress(offset.partition());
-    progress.committedOffsets.set(Math.toIntExact(offset.offset()));
-    checkProcessedBefore(progress, offset.offset(), " committed");
+  /** Checks a record of the offsets topic as it takes effect; it was written at {@code at}. */
+void committed(LogRecord record, long at) {
+    if (record instanceof GroupMetadata metadata) {
+      generation = metadata.generation(); generationStarts.putIfAbsent(generation, at); checkDisjoint(metadata);
+    } else if (record instanceof CommittedOffset offset) {
+      Progress progress = progress(offset.partition());
+      if (at < generationStarts.getOrDefault(progress.resumedIn, 0L)) { findings.add(Property.RESUMES_AT_COMMITTED_OFFSET, "a new owner resumed " + offset.partition() + " while a transaction was about to commit its offset"); }
+progress.replacedIn.put(progress.committed, generation);
+      progress.committed = offset.offset();
+      checkProcessedBefore(progress, offset.offset(), " committed");
+    }
   }
 
-  private void checkProcessedBefore(Progress progress, long offset, String verb) {
+  private void checkDisjoint(GroupMetadata metadata) { Set<TopicPartition> held = new HashSet<>();
+metadata.members().stream().flatMap(member -> Stream.concat(member.assigned().stream(), member.revoking().stream())).filter(partition -> !held.add(partition)).findFirst().ifPresent(partition -> findings.add(Property.ONE_OWNER_PER_GENERATION, partition + " was assigned before its previous owner had released it")); }
+
+private void checkProcessedBefore(Progress progress, long offset, String verb) {
     if (offset > progress.processed
         && !group.async()
         && progress.log.isIntact()
@@ -160,8 +203,7 @@ final class GroupChecker {
 
   void checkCaughtUp() {
     // An open transaction in the offsets topic blocks new owners, and is reported by itself.
-    if (group.async()
-        || !Promises.finishesPollsInTime(group)
+    if (!(group.async() || Promises.finishesPollsInTime(group))
         || !offsets.isIntact()
         || offsets.hasOpenTransaction()) {
       return;

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
+import dev.faultline.check.CountingInvariant;
 import dev.faultline.check.EventualInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
@@ -52,7 +54,7 @@ public final class KafkaInvariants {
           CATCHES_UP ->
           true;
       case ACKNOWLEDGED_IS_COMMITTED -> producer.acks() == Acks.ALL;
-      case NO_DUPLICATES -> producer.isIdempotent() || producer.retries() == 0;
+      case NO_DUPLICATES -> Promises.writesOnce(producer);
       case PARTITION_ORDER -> producer.isIdempotent();
       case ATOMIC_TRANSACTIONS -> hasTransactions && setup.broker().bumpsEpochPerTransaction();
       case NO_HANGING_TRANSACTION -> hasTransactions;
@@ -70,16 +72,23 @@ public final class KafkaInvariants {
     return checker;
   }
 
-  private final class Check extends NamedInvariant implements EventualInvariant {
+  private final class Check extends NamedInvariant implements EventualInvariant, CountingInvariant {
     private final Property property;
+    private long evaluations;
 
     Check(Property property) {
-      super(property.checkName(), property.reason, List.of(KafkaFact.class, Crashed.class));
+      super(
+          property.checkName(),
+          property.reason,
+          List.of(KafkaFact.class, Crashed.class, WorkPending.class));
       this.property = property;
     }
 
     @Override
     public void on(Fact fact, NodeId node, Verdicts verdicts) {
+      if (fact.getClass() == property.subject) {
+        evaluations++;
+      }
       if (feeder == null || feeder == property) {
         feeder = property;
         findings.all.clear();
@@ -88,6 +97,11 @@ public final class KafkaInvariants {
       if (!findings.all.isEmpty()) {
         report(verdicts);
       }
+    }
+
+    @Override
+    public long evaluations() {
+      return evaluations;
     }
 
     private void report(Verdicts verdicts) {
@@ -111,9 +125,10 @@ public final class KafkaInvariants {
 
     @Override
     public boolean isSatisfied() {
-      if (!judgesRest()) {
-        return true;
-      }
+      return !judgesRest() || (!checker().hasPendingWork() && hasCaughtUp());
+    }
+
+    private boolean hasCaughtUp() {
       findings.all.clear();
       checker().checkCaughtUp();
       return findings.all.isEmpty();
@@ -121,7 +136,7 @@ public final class KafkaInvariants {
 
     @Override
     public void atRest(Verdicts verdicts) {
-      if (!isSatisfied()) {
+      if (!hasCaughtUp()) {
         verdicts.violated(List.of(), "%s", findings.all.getFirst().message());
       }
     }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import java.util.function.BiConsumer;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
@@ -14,6 +15,7 @@ import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import java.util.ArrayList;
@@ -32,8 +34,9 @@ final class PartitionChecker {
 
   private final Findings findings;
   private final TransactionChecker transactions;
-  private final Consumer<CommittedOffset> onOffsetCommitted;
+  private final BiConsumer<LogRecord, Long> onGroupRecord;
   private final boolean waitsForCommit;
+  private final boolean isOutput;
   private final boolean promisesNoDuplicates;
   private final RecordOrder order;
   private final List<LogEntry> log = new ArrayList<>();
@@ -50,22 +53,23 @@ final class PartitionChecker {
       RecordSet topicRecords,
       TransactionChecker transactions,
       Findings findings,
-      Consumer<CommittedOffset> onOffsetCommitted) {
+      BiConsumer<LogRecord, Long> onGroupRecord) {
     this.partition = partition;
     this.findings = findings;
     this.transactions = transactions;
-    this.onOffsetCommitted = onOffsetCommitted;
+    this.onGroupRecord = onGroupRecord;
     this.replication = new ReplicationChecker(setup, partition, findings, this::committed);
     this.order = new RecordOrder(topicRecords);
     ProducerConfig producer = setup.config().producer();
     Optional<TopicPlan> topic = Optional.of(setup.layout().topic(partition));
+    this.isOutput = !setup.plan().inputs().contains(topic.get());
     this.waitsForCommit = producer.acks() == Acks.ALL;
     this.promisesNoDuplicates =
         setup.plan().groups().stream()
             .filter(group -> group.output().equals(topic))
             .findFirst()
             .map(GroupPlan::exactlyOnce)
-            .orElse(producer.isIdempotent() || producer.retries() == 0);
+            .orElse(Promises.writesOnce(producer));
   }
 
   boolean isIntact() {
@@ -137,8 +141,8 @@ final class PartitionChecker {
         if (arrival != RecordOrder.Arrival.IN_ORDER && promisesNoDuplicates) {
           misplaced(entry, arrival);
         }
-      } else if (record instanceof CommittedOffset offset) {
-        onOffsetCommitted.accept(offset);
+      } else if (record instanceof CommittedOffset || record instanceof GroupMetadata) {
+        onGroupRecord.accept(record, entry.baseOffset());
       }
     }
   }
@@ -148,7 +152,7 @@ final class PartitionChecker {
     // KIP-360: after a failed send the remaining batches get a new epoch, and are not recognized.
     boolean excused =
         entry.batch().transactional()
-            ? !transactions.arePromised()
+            ? isOutput && !transactions.arePromised()
             : producer.epoch() > failedEpochs.getOrDefault(producer.id(), Integer.MAX_VALUE);
     String batch = "the batch at offset " + entry.baseOffset() + " of " + partition;
     if (!excused && arrival == RecordOrder.Arrival.DUPLICATE) {

@@ -81,11 +81,15 @@ public final class Promises {
         + " replicas shut down uncleanly and the last leader loses power";
   }
 
+  static boolean writesOnce(ProducerConfig producer) {
+    return producer.isIdempotent() || producer.retries() == 0 || producer.acks() == Acks.NONE;
+  }
+
   private static String duplicates(ProducerConfig producer) {
     if (producer.isIdempotent()) {
-      return "with idempotence, retries neither duplicate nor reorder records until a send fails";
+      return "with idempotence, retries neither duplicate nor reorder records, unless a send fails or records are lost";
     }
-    return producer.retries() == 0 || producer.acks() == Acks.NONE
+    return writesOnce(producer)
         ? "without retries, no record is written twice"
         : "without idempotence, retries can duplicate and reorder records";
   }
@@ -98,8 +102,8 @@ public final class Promises {
       return "a full poll may outlast a timeout, so consumers may repeat records without end";
     }
     return group.exactlyOnce() && config.broker().bumpsEpochPerTransaction()
-        ? "each retained record has exactly one committed output, but can be processed again"
-        : "consumers process each retained record at least once";
+        ? "each record has exactly one committed output, unless records expire unread or are lost"
+        : "consumers process each record at least once, unless records expire unread or are lost";
   }
 
   /**

@@ -48,28 +48,49 @@ final class Backlog {
     this.longestStall = new PartitionSpan(partition, 0, 0);
   }
 
+  /** Exempts the wait for the next owner, because the group is still forming. */
+  void releasedWhileForming() {
+    measuredFrom = Long.MAX_VALUE;
+  }
+
   void assigned(long time) {
     measuredFrom = Math.min(measuredFrom, Math.max(warmUp, time));
   }
 
-  void add(LogEntry entry, long time) {
+  /** Notes that records have been waiting since their append, which may precede their commit. */
+  void waitsSince(long appendedAt) {
     if (waiting.isEmpty()) {
-      stalledSince = time;
+      stalledSince = Math.max(stalledSince, appendedAt);
     }
+  }
+
+  void add(LogEntry entry, long time) {
     waiting.addLast(entry);
     lag.change(entry.batch().size(), time);
   }
 
-  /** Removes batches that were aborted or truncated. */
-  void discard(Predicate<LogEntry> isGone, long time) {
+  /** Removes the batches from an offset on that were aborted or truncated. */
+  void discard(long from, Predicate<LogEntry> isGone, long time) {
     noteStall(time);
-    long records = waiting.stream().filter(isGone).mapToLong(entry -> entry.batch().size()).sum();
-    if (!waiting.isEmpty() && isGone.test(waiting.getFirst())) {
-      records -= consumedOfFirst;
-      consumedOfFirst = 0;
+    Deque<LogEntry> kept = new ArrayDeque<>();
+    while (!waiting.isEmpty() && waiting.getLast().baseOffset() >= from) {
+      LogEntry entry = waiting.removeLast();
+      if (!isGone.test(entry)) {
+        kept.addFirst(entry);
+      } else if (waiting.isEmpty()) {
+        lag.change(consumedOfFirst - entry.batch().size(), time);
+        consumedOfFirst = 0;
+      } else {
+        lag.change(-entry.batch().size(), time);
+      }
     }
-    waiting.removeIf(isGone);
-    lag.change(-records, time);
+    waiting.addAll(kept);
+  }
+
+  /** Counts the wait of records that are still uncommitted when the run ends. */
+  void neverCommitted(long appendedAt, long end) {
+    waitsSince(appendedAt);
+    extendStall(end);
   }
 
   void processed(long from, LogPosition end, long time) {
@@ -107,8 +128,14 @@ final class Backlog {
   }
 
   private void noteStall(long time) {
+    if (!waiting.isEmpty()) {
+      extendStall(time);
+    }
+  }
+
+  private void extendStall(long time) {
     long from = Math.max(stalledSince, measuredFrom);
-    if (!waiting.isEmpty() && time - from > longestStall.to() - longestStall.from()) {
+    if (time - from > longestStall.to() - longestStall.from()) {
       longestStall = new PartitionSpan(partition, from, time);
     }
   }

@@ -22,17 +22,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the assignments, rebalances and backlogs of one group. */
 final class GroupMeter {
+  /** Members that join within this time of the first one form the group together. */
+  private static final long FORMING_NANOS = 1_000_000_000;
+
   private final GroupPlan group;
   private final LagSeries lag;
   private final Map<TopicPartition, Backlog> backlogs = new LinkedHashMap<>();
-  private final Map<NodeId, List<TopicPartition>> assignments = new HashMap<>();
-  private final Map<TopicPartition, Integer> owners = new HashMap<>();
+  private final Map<TopicPartition, NodeId> owners = new HashMap<>();
   private final Map<TopicPartition, Long> unassignedSince = new TreeMap<>();
   private final List<PartitionSpan> unassigned = new ArrayList<>();
   private final List<Rebalance> rebalances = new ArrayList<>();
@@ -56,27 +59,48 @@ final class GroupMeter {
       case Resumed resumed -> backlog(resumed.partition()).advanceTo(resumed.offset(), time);
       case PositionReset reset -> backlog(reset.partition()).advanceTo(reset.to(), time);
       case Assigned assigned -> assign(node, assigned.partitions(), time);
-      case RebalanceStarted started ->
-          ongoing =
-              Objects.requireNonNullElse(ongoing, new Rebalance(time, time, started.reason()));
+      case RebalanceStarted started -> beginRebalance(started.reason(), time);
       case RebalanceCompleted completed -> endRebalance(time);
       case PollIntervalExceeded exceeded -> {}
       case MemberSessionExpired expired -> {}
     }
   }
 
-  void assign(NodeId node, List<TopicPartition> partitions, long time) {
-    for (TopicPartition partition : partitions) {
-      owners.merge(partition, 1, Integer::sum);
-      backlog(partition).assigned(time);
-      endUnassigned(partition, time);
-    }
-    for (TopicPartition partition : assignments.getOrDefault(node, List.of())) {
-      if (owners.merge(partition, -1, Integer::sum) == 0) {
+  private void assign(NodeId node, List<TopicPartition> partitions, long time) {
+    for (TopicPartition partition : release(node, Set.copyOf(partitions))) {
+      if (ongoing != null && rebalances.isEmpty()) {
+        backlog(partition).releasedWhileForming();
+      } else {
         unassignedSince.put(partition, time);
       }
     }
-    assignments.put(node, partitions);
+    for (TopicPartition partition : partitions) {
+      owners.put(partition, node);
+      backlog(partition).assigned(time);
+      endUnassigned(partition, time);
+    }
+  }
+
+  void stopped(NodeId node, long time) {
+    release(node, Set.of()).forEach(partition -> unassignedSince.put(partition, time));
+  }
+
+  private List<TopicPartition> release(NodeId node, Set<TopicPartition> kept) {
+    List<TopicPartition> released =
+        backlogs.keySet().stream()
+            .filter(each -> node.equals(owners.get(each)) && !kept.contains(each))
+            .toList();
+    released.forEach(owners::remove);
+    return released;
+  }
+
+  /** Under KIP-848 the first member gets all partitions at once, before the others have joined. */
+  private void beginRebalance(String reason, long time) {
+    if (ongoing == null) {
+      boolean isForming =
+          rebalances.size() == 1 && time - rebalances.getFirst().from() < FORMING_NANOS;
+      ongoing = isForming ? rebalances.removeFirst() : new Rebalance(time, time, reason);
+    }
   }
 
   private void endUnassigned(TopicPartition partition, long time) {

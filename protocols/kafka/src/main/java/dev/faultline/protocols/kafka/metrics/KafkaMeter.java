@@ -59,7 +59,7 @@ public final class KafkaMeter implements LogMeter {
     } else if (fact instanceof Crashed) {
       endTransaction(node, TransactionOutcome.UNKNOWN);
       partitions.forEach(partition -> partition.stopped(node, time));
-      groups.values().forEach(group -> group.assign(node, List.of(), time));
+      groups.values().forEach(group -> group.stopped(node, time));
     }
   }
 
@@ -77,6 +77,7 @@ public final class KafkaMeter implements LogMeter {
 
   @Override
   public LogFigures figures(long end) {
+    partitions.forEach(partition -> partition.runEnded(end));
     return new LogFigures(
         Promises.of(layout.plan()),
         layout.plan().topics().stream()

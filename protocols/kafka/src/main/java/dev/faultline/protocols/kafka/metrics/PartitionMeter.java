@@ -20,13 +20,17 @@ import dev.faultline.protocols.kafka.metadata.PartitionState;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Follows the leader, the ISR and the committed log of one partition. */
 final class PartitionMeter {
+  private record Append(LogPosition end, long time) {}
+
   final TopicPartition partition;
 
   /** The records that wait for each group that consumes the partition. */
@@ -36,6 +40,7 @@ final class PartitionMeter {
   private final NodeTable<LogPosition> ends = new NodeTable<>();
   private final List<ReplicationState> states = new ArrayList<>();
   private final OpenTransactions open = new OpenTransactions();
+  private final Deque<Append> uncommitted = new ArrayDeque<>();
   private PartitionState state;
   private LogPosition committed = LogPosition.START;
 
@@ -54,7 +59,7 @@ final class PartitionMeter {
 
   void on(ReplicationFact fact, NodeId node, long time) {
     switch (fact) {
-      case Appended appended -> appended(node, appended.entry());
+      case Appended appended -> appended(node, appended.entry(), time);
       case Replicated replicated -> ends.put(node, replicated.end());
       case Committed commit -> committed(commit.end(), time);
       case Truncated truncated -> ends.put(node, truncated.end());
@@ -70,12 +75,15 @@ final class PartitionMeter {
     }
   }
 
-  private void appended(NodeId leader, LogEntry entry) {
+  private void appended(NodeId leader, LogEntry entry, long time) {
     tree.add(entry);
     LogPosition end = entry.end();
     ends.put(leader, end);
     if (entry.leaderEpoch() == leaderEpoch) {
       leaderLog = end;
+      if (entry.batch().marker() == null) {
+        uncommitted.addLast(new Append(end, time));
+      }
     }
   }
 
@@ -85,8 +93,8 @@ final class PartitionMeter {
       leaderLog = ends.getOrDefault(leader, LogPosition.START);
       runningLeader = Optional.of(leader);
       committed = tree.commonPrefix(committed, leaderLog);
-      backlogs.forEach(
-          backlog -> backlog.discard(entry -> entry.endOffset() > committed.offset(), time));
+      backlogs.forEach(backlog -> backlog.discard(committed.offset(), entry -> true, time));
+      uncommitted.removeIf(append -> !tree.contains(leaderLog, append.end()));
       record(time);
     }
   }
@@ -101,13 +109,21 @@ final class PartitionMeter {
 
   private void offer(LogEntry entry, long time) {
     List<LogEntry> decided = open.add(entry);
+    boolean isKnown =
+        !uncommitted.isEmpty() && uncommitted.getFirst().end().offset() <= entry.endOffset();
+    long appendedAt = isKnown ? uncommitted.removeFirst().time() : time;
     for (Backlog backlog : backlogs) {
       if (entry.batch().marker() == null) {
+        backlog.waitsSince(appendedAt);
         backlog.add(entry, time);
       } else if (backlog.readsCommitted
           && OpenTransactions.isAbortMarker(entry)
           && !decided.isEmpty()) {
-        backlog.discard(decided::contains, time);
+        long producer = entry.batch().producer().id();
+        backlog.discard(
+            decided.getFirst().baseOffset(),
+            each -> each.batch().producer().id() == producer,
+            time);
       }
     }
   }
@@ -116,6 +132,12 @@ final class PartitionMeter {
     if (runningLeader.equals(Optional.of(node))) {
       runningLeader = Optional.empty();
       record(time);
+    }
+  }
+
+  void runEnded(long end) {
+    if (!uncommitted.isEmpty()) {
+      backlogs.forEach(backlog -> backlog.neverCommitted(uncommitted.getFirst().time(), end));
     }
   }
 

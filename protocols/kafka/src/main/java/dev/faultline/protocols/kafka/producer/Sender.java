@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.producer;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
@@ -101,6 +102,9 @@ public final class Sender {
     PartitionQueue queue = queues.computeIfAbsent(partition, this::newQueue);
     ProducerBatch batch = queue.append(record, callback, context.nanoTime());
     if (batch.records.size() == 1) {
+      if (batches.isEmpty()) {
+        context.report(new WorkPending(true));
+      }
       batches.addLast(batch);
       if (!expiry.isRunning()) {
         expiry.restart(config.deliveryTimeout());
@@ -326,6 +330,9 @@ public final class Sender {
     batch.queue.remove(batch);
     while (!batches.isEmpty() && batches.getFirst().done) {
       batches.removeFirst();
+    }
+    if (batches.isEmpty()) {
+      context.report(new WorkPending(false));
     }
     route(batch.queue);
     for (Consumer<Delivery> callback : batch.callbacks) {

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kafka.replica;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.kafka.rpc.Backoff;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
 import dev.faultline.protocols.kafka.rpc.Request.Fetch;
 import dev.faultline.protocols.kafka.rpc.Request.FetchIsolation;
@@ -12,6 +13,7 @@ import dev.faultline.protocols.kafka.rpc.Response.FetchResult;
 import dev.faultline.protocols.kafka.rpc.Response.Fetched;
 import dev.faultline.protocols.kafka.rpc.Timeouts;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +69,11 @@ final class DelayedFetch {
       complete();
       return;
     }
-    timeout = timeouts.start(fetch.params().maxWait(), this::complete);
+    timeout =
+        timeouts.start(
+            Backoff.atLeastMinimum(
+                fetch.params().minBytes() == 0 ? Duration.ZERO : fetch.params().maxWait()),
+            this::complete);
     for (PartitionLeader leader : leaders) {
       Objects.requireNonNull(leader).fetches.add(this);
     }
@@ -124,7 +130,7 @@ final class DelayedFetch {
               leader.readableEnd(fetch.params().isolation())
                   - fetch.positions().get(i).from().offset());
     }
-    return records * recordBytes >= fetch.params().minBytes();
+    return records * recordBytes >= Math.max(1, fetch.params().minBytes());
   }
 
   private void complete() {

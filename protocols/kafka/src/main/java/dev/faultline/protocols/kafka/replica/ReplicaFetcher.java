@@ -7,6 +7,7 @@ import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.protocols.kafka.rpc.Backoff;
 import dev.faultline.protocols.kafka.rpc.ClientConnection;
 import dev.faultline.protocols.kafka.rpc.Request.Fetch;
 import dev.faultline.protocols.kafka.rpc.Request.FetchIsolation;
@@ -146,6 +147,7 @@ final class ReplicaFetcher {
   }
 
   private void delay(Followed followed) {
-    followed.notBefore = context.nanoTime() + config.replicaFetchBackoff().toNanos();
+    followed.notBefore =
+        context.nanoTime() + Backoff.atLeastMinimum(config.replicaFetchBackoff()).toNanos();
   }
 }

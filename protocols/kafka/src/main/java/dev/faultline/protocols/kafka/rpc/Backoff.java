@@ -16,6 +16,10 @@ public record Backoff(Duration initial, Duration max) {
     return new Backoff(config.retryBackoff(), config.retryBackoffMax());
   }
 
+  public static Duration atLeastMinimum(Duration wait) {
+    return wait.toNanos() < MIN_NANOS ? Duration.ofNanos(MIN_NANOS) : wait;
+  }
+
   /** Returns the wait after a failure that this many others preceded. */
   public long nanos(int earlierFailures, RandomGenerator random) {
     if (max.compareTo(initial) <= 0) {
