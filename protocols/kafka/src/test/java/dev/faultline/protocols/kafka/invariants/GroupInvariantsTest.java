@@ -1,0 +1,110 @@
+package dev.faultline.protocols.kafka.invariants;
+
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.B1;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.B2;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.B3;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.GROUP;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.OFFSETS;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.P0;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.R1;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.R2;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.batch;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.marker;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.transactional;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
+import dev.faultline.protocols.kafka.KafkaFact.Resumed;
+import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
+import dev.faultline.protocols.kafka.config.IsolationLevel;
+import dev.faultline.random.Distribution;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GroupInvariantsTest extends InvariantFixture {
+
+  @Test
+  void readAboveTheHighWatermark() {
+    script.append(batch(0)).process(0, 1);
+    assertThat(violations()).containsExactly(Property.READS_ARE_COMMITTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyReadUncommittedMaySeeOpenOrAbortedTransactions(boolean aborted) {
+    settings.producer("transactional.id", "tx");
+    script.write(transactional(0), aborted ? marker(false) : transactional(1)).process(0, 1);
+    assertThat(violations()).isEmpty();
+
+    settings.consumer("isolation.level", IsolationLevel.READ_COMMITTED);
+    assertThat(violations()).containsExactly(Property.READS_ARE_COMMITTED);
+  }
+
+  @Test
+  void ownerChangesOnlyWithTheGeneration() {
+    script.assign(R1, 1).assign(R1, 1).assign(R2, 2);
+    assertThat(violations()).isEmpty();
+
+    script.assign(R1, 2);
+    assertThat(violations()).containsExactly(Property.ONE_OWNER_PER_GENERATION);
+  }
+
+  @Test
+  void uncleanElectionOfTheCoordinatorExcusesTwoOwners() {
+    settings.broker("unclean.leader.election.enable", true);
+    script.in(OFFSETS).isr(B3, B1).in(P0).assign(R1, 1).commitOffset(0);
+    script.in(OFFSETS).isr(B2).takeOver().in(P0).assign(R2, 1);
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void skippedRecord() {
+    script.write(batch(0), batch(1)).process(1, 2);
+    assertThat(violations()).containsExactly(Property.AT_LEAST_ONCE);
+  }
+
+  @Test
+  void earlyCommitIsExcusedByAsynchronousProcessing() {
+    script.write(batch(0, 1)).process(0, 1).commitOffset(2);
+    assertThat(violations()).containsExactly(Property.AT_LEAST_ONCE);
+
+    settings.group("async", true);
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void retentionExcusesASkip() {
+    script
+        .write(batch(0), batch(1))
+        .report(B1, new SegmentsDeleted(P0, 1))
+        .report(R1, new PositionReset(GROUP, P0, 0, 1))
+        .process(1, 2);
+    assertThat(violationsAtRest()).isEmpty();
+  }
+
+  @Test
+  void resetWithoutDeletionExcusesNoSkip() {
+    script.write(batch(0), batch(1)).report(R1, new PositionReset(GROUP, P0, 0, 1)).process(1, 2);
+    assertThat(violations()).containsExactly(Property.AT_LEAST_ONCE);
+  }
+
+  @Test
+  void consumerResumesOnlyAtACommittedOffset() {
+    script.write(batch(0, 1)).process(0, 2).commitOffset(1).report(R2, new Resumed(GROUP, P0, 1));
+    assertThat(violations()).isEmpty();
+
+    script.report(R2, new Resumed(GROUP, P0, 2));
+    assertThat(violations()).containsExactly(Property.RESUMES_AT_COMMITTED_OFFSET);
+  }
+
+  @Test
+  void backlogIsExcusedIfAPollOutlastsItsInterval() {
+    script.write(batch(0, 1)).process(0, 1);
+    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+
+    settings.group("processing", new Distribution.Constant(Duration.ofSeconds(1)));
+    assertThat(violationsAtRest()).isEmpty();
+  }
+}

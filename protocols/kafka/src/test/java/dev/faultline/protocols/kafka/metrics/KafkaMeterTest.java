@@ -1,0 +1,194 @@
+package dev.faultline.protocols.kafka.metrics;
+
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.B1;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.B2;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.B3;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.C1;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.GROUP;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.P0;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.P1;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.PRODUCER;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.R1;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.R2;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.batch;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.marker;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.transactional;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.partitioned.LogFigures;
+import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.partitioned.LogFigures.LagSample;
+import dev.faultline.partitioned.LogFigures.PartitionSpan;
+import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.protocols.kafka.KafkaFact.Resumed;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
+import dev.faultline.protocols.kafka.config.IsolationLevel;
+import dev.faultline.protocols.kafka.fixtures.FactScript;
+import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KafkaMeterTest {
+  private static final long END = 1000;
+  private final SetupBuilder settings = new SetupBuilder();
+  private final FactScript script = new FactScript();
+  private long warmUp;
+
+  @Test
+  void lostCountsAcknowledgedRecordsThatTheLastLeaderLacks() {
+    script.write(batch(0)).acknowledge().append(batch(1, 2)).acknowledge().append(batch(3));
+    assertThat(topic().lost()).isZero();
+
+    script.isr(B2, B3).takeOver();
+    assertThat(topic().acknowledged()).isEqualTo(3);
+    assertThat(topic().lost()).isEqualTo(2);
+  }
+
+  @Test
+  void duplicatedCountsEachCopyAfterTheFirst() {
+    script.write(batch(0, 1), batch(0, 1), batch(0, 1)).acknowledge();
+    assertThat(topic().duplicated()).isEqualTo(4);
+    assertThat(topic().reordered()).isZero();
+    assertThat(topic().lost()).isZero();
+  }
+
+  @Test
+  void reorderedComparesRecordsOfOneProducerAndPartition() {
+    script.write(batch(3), batch(1, 2), batch(new ProducerEpoch(8, 0), 0)).in(P1).write(batch(0));
+    assertThat(topic().reordered()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COMMITTED, true, 0, 0",
+    "COMMITTED, false, 2, 0",
+    "ABORTED, true, 0, 2",
+    "ABORTED, false, 0, 0",
+    "UNKNOWN, true, 0, 0",
+    "UNKNOWN, false, 0, 0"
+  })
+  void markerIsComparedWithWhatTheProducerKnows(
+      TransactionOutcome outcome, boolean commit, long lost, long abortedVisible) {
+    script
+        .write(transactional(0, 1))
+        .acknowledge()
+        .report(C1, new TransactionEnded(PRODUCER, outcome));
+    assertThat(topic().lost()).isZero();
+
+    script.write(marker(commit));
+    assertThat(topic().lost()).isEqualTo(lost);
+    assertThat(topic().abortedVisible()).isEqualTo(abortedVisible);
+  }
+
+  @Test
+  void leaderlessLastsFromTheCrashUntilTheSuccessorTakesOver() {
+    script
+        .at(100)
+        .crash(B1)
+        .at(200)
+        .isr(B2, B3)
+        .at(250)
+        .takeOver()
+        .at(300)
+        .crash(B3)
+        .at(900)
+        .crash(B2);
+    assertThat(figures().partitions().getFirst().leaderless(END))
+        .containsExactly(span(100, 250), span(900, END));
+  }
+
+  @Test
+  void lagCountsCommittedRecordsOfAllPartitions() {
+    script.at(10).write(batch(0, 1, 2)).process(0, 1).append(batch(3));
+    script.at(20).in(P1).write(batch(4, 5)).at(30).process(0, 2);
+    assertThat(group().peakLag()).isEqualTo(new LagSample(20, 4));
+    assertThat(group().lag().getLast().records()).isEqualTo(2);
+  }
+
+  @Test
+  void warmUpCountsForRecordsButNotForLagOrStall() {
+    warmUp = 100;
+    script.assign(R1, 1).write(batch(0, 1, 2)).at(90).process(0, 2).at(130).process(2, 3);
+    assertThat(group().processed()).isEqualTo(3);
+    assertThat(group().peakLag().records()).isEqualTo(1);
+    assertThat(group().longestStall()).contains(span(100, 130));
+  }
+
+  @Test
+  void stallExcludesIdleTimeAndTheWaitForTheFirstAssignment() {
+    script.write(batch(0)).at(300).assign(R1, 1).at(310).process(0, 1);
+    script.at(600).write(batch(1, 2)).at(620).process(1, 2).at(700).process(2, 3);
+    assertThat(group().longestStall()).contains(span(620, 700));
+  }
+
+  @Test
+  void openStallEndsWithTheRun() {
+    script.assign(R1, 1).at(400).write(batch(0));
+    assertThat(group().longestStall()).contains(span(400, END));
+  }
+
+  @Test
+  void skippedExcludesRecordsThatWaitOrAreProcessedLate() {
+    script.write(batch(0, 1, 2, 3)).process(0, 1).report(R2, new Resumed(GROUP, P0, 3));
+    assertThat(group().skipped()).isEqualTo(2);
+
+    script.process(1, 2);
+    assertThat(group().skipped()).isEqualTo(1);
+  }
+
+  @Test
+  void readCommittedDoesNotSkipAbortedRecords() {
+    settings.consumer("isolation.level", IsolationLevel.READ_COMMITTED);
+    script.write(transactional(0), marker(false), batch(1)).process(2, 3);
+    assertThat(group().skipped()).isZero();
+    assertThat(group().lag().getLast().records()).isZero();
+  }
+
+  @Test
+  void reprocessedCountsEachRepetition() {
+    script.write(batch(0, 1, 2, 3)).process(0, 2).process(0, 2).process(1, 4);
+    assertThat(group().processed()).isEqualTo(4);
+    assertThat(group().reprocessed()).isEqualTo(3);
+  }
+
+  @Test
+  void newRecordAtATruncatedOffsetIsNotReprocessed() {
+    script
+        .isr(B1, B2)
+        .write(batch(0))
+        .process(0, 1)
+        .isr(B3)
+        .takeOver()
+        .write(batch(1))
+        .process(0, 1);
+    assertThat(group().processed()).isEqualTo(2);
+    assertThat(group().reprocessed()).isZero();
+  }
+
+  @Test
+  void partitionIsUnassignedFromTheCrashOfItsOwner() {
+    script.at(50).assign(R1, 1).at(100).crash(R1).at(400).assign(R2, 2);
+    assertThat(group().unassigned()).containsExactly(span(100, 400));
+  }
+
+  private static PartitionSpan span(long from, long to) {
+    return new PartitionSpan(P0.name(), from, to);
+  }
+
+  private TopicFigures topic() {
+    return figures().topics().getFirst();
+  }
+
+  private GroupFigures group() {
+    return figures().groups().getFirst();
+  }
+
+  private LogFigures figures() {
+    KafkaMeter meter = new KafkaMeter(settings.build().layout(), warmUp, END);
+    script.sightings().forEach(seen -> meter.on(seen.fact(), seen.node(), seen.time()));
+    return meter.figures(END);
+  }
+}

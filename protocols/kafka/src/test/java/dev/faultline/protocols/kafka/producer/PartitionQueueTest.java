@@ -1,0 +1,84 @@
+package dev.faultline.protocols.kafka.producer;
+
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.P0;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.PRODUCER;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.batch;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.log.LogRecord.Data;
+import dev.faultline.protocols.kafka.log.RecordBatch;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Follows KIP-98 and KIP-360. A batch holds two records. */
+class PartitionQueueTest {
+  private final PartitionQueue queue = new PartitionQueue(P0, ProducerConfig.DEFAULT, 2);
+
+  @Test
+  void batchClosesWhenItIsFullOrSent() {
+    append(0);
+    append(1);
+    append(2);
+    assertThat(dispatch()).isEqualTo(batch(0, 1));
+    assertThat(dispatch()).isEqualTo(batch(2));
+    append(3);
+    assertThat(dispatch()).isEqualTo(batch(3));
+  }
+
+  @Test
+  void sixthBatchWaitsForTheFirst() {
+    List<ProducerBatch> sent = send(5);
+    append(5);
+    queue.remove(sent.get(1));
+    assertThat(queue.next()).isNull();
+
+    queue.remove(sent.getFirst());
+    assertThat(dispatch()).isEqualTo(batch(5));
+  }
+
+  @Test
+  void retriesKeepTheirSequenceAndGoOneAtATime() {
+    List<ProducerBatch> sent = send(2);
+    append(2);
+    sent.forEach(each -> each.inFlight = false);
+    assertThat(dispatch()).isEqualTo(batch(0));
+    assertThat(queue.next()).isNull();
+
+    queue.remove(sent.getFirst());
+    assertThat(dispatch()).isEqualTo(batch(1));
+  }
+
+  @Test
+  void gapRenumbersTheRestInANewEpochOnceNothingIsInFlight() {
+    List<ProducerBatch> sent = send(2);
+    append(2);
+    queue.remove(sent.getFirst());
+    queue.noteSequenceGap();
+    assertThat(queue.next()).isNull();
+
+    sent.getLast().inFlight = false;
+    assertThat(dispatch())
+        .isEqualTo(new RecordBatch(PRODUCER.bumped(), 0, false, batch(1).records()));
+    assertThat(dispatch())
+        .isEqualTo(new RecordBatch(PRODUCER.bumped(), 1, false, batch(2).records()));
+  }
+
+  private List<ProducerBatch> send(int batches) {
+    List<ProducerBatch> sent = new ArrayList<>();
+    for (int i = 0; i < batches; i++) {
+      sent.add(append(i));
+      dispatch();
+    }
+    return sent;
+  }
+
+  private ProducerBatch append(int number) {
+    return queue.append(new Data(PRODUCER.id(), number), delivery -> {}, 0);
+  }
+
+  private RecordBatch dispatch() {
+    return queue.dispatch(queue.next(), PRODUCER);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.faultline.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.EventualInvariant;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Verdicts;
+import dev.faultline.check.Violation;
+import dev.faultline.fixtures.Runs;
+import dev.faultline.fixtures.Stage;
+import dev.faultline.history.Outcome;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class EventualInvariantTest {
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private static final class WorkFinishes implements EventualInvariant {
+    private boolean finished;
+
+    @Override
+    public String name() {
+      return "stage/work-finishes";
+    }
+
+    @Override
+    public List<Class<? extends Fact>> observes() {
+      return List.of(Stage.Seen.class);
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, Verdicts verdicts) {
+      finished = true;
+    }
+
+    @Override
+    public boolean judgesRest() {
+      return true;
+    }
+
+    @Override
+    public boolean isSatisfied() {
+      return finished;
+    }
+
+    @Override
+    public void atRest(Verdicts verdicts) {
+      if (!finished) {
+        verdicts.violated(List.of(), "unfinished work");
+      }
+    }
+  }
+
+  private static RunResult runWithWorkOf(Duration length) {
+    return new Stage()
+        .recovering(2, LIMIT)
+        .serving((context, operation, done) -> done.accept(new Outcome.Ok<>("done")))
+        .opening((id, context) ->
+            context.timer("work", () -> context.report(new Stage.Seen("done"))).restart(length))
+        .judgedBy(new WorkFinishes())
+        .play(
+            new Runs()
+                .lasting(Duration.ofSeconds(1))
+                .workload(Runs.kv(2, Optional.of(new Rate(50))))
+                .recovering())
+        .run();
+  }
+
+  @Test
+  void runEndsSoonAfterItIsSatisfied() {
+    RunResult result = runWithWorkOf(Duration.ofSeconds(5));
+
+    assertThat(result.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(Duration.ofNanos(result.end()))
+        .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(10));
+  }
+
+  @Test
+  void isViolatedIfStillUnsatisfiedAtTheLimit() {
+    RunResult result = runWithWorkOf(Duration.ofDays(1));
+
+    assertThat(result.violations())
+        .extracting(Violation::message)
+        .singleElement()
+        .asString()
+        .startsWith("unfinished work");
+    assertThat(Duration.ofNanos(result.end())).isGreaterThanOrEqualTo(LIMIT);
+  }
+}
