@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.consumer;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;

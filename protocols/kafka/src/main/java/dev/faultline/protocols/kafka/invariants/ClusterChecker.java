@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.BrokerRegistered;
@@ -50,7 +51,7 @@ final class ClusterChecker {
               recordsOf(layout.topic(partition)),
               transactions,
               findings,
-              record -> group(layout.groupStoredIn(partition).name()).committed(record)));
+              (record, at) -> group(layout.groupStoredIn(partition).name()).committed(record, at)));
     }
     for (GroupPlan group : setup.plan().groups()) {
       groups.put(

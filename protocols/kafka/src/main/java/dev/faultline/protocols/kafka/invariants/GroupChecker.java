@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import java.util.HashSet;
+import java.util.stream.Stream;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
@@ -32,6 +34,9 @@ final class GroupChecker {
 
     long committed;
 
+/** The latest generation whose owner has read the committed offset. */
+int resumedIn;
+
     /** The generation since which each current owner has had the partition. */
     final Map<NodeId, Integer> ownedSince = new HashMap<>();
 
@@ -58,7 +63,7 @@ final class GroupChecker {
   private final List<PartitionChecker> outputs;
   private final RecordSet outputRecords;
   private final List<Progress> partitions;
-  private int generation;
+  private final Map<Integer, Long> generationStarts = new HashMap<>(); private int generation;
 
   GroupChecker(
       GroupPlan group,
@@ -121,10 +126,10 @@ final class GroupChecker {
   /** A response can be delayed, but has every commit from before the owner's generation. */
   private void resumed(Resumed resumed, NodeId owner) {
     Progress progress = progress(resumed.partition());
-    boolean isCurrent =
+    int since = progress.ownedSince.getOrDefault(owner, 0); progress.resumedIn = Math.max(progress.resumedIn, since); boolean isCurrent =
         resumed.offset() == progress.committed
             || progress.replacedIn.getOrDefault(resumed.offset(), -1)
-                >= progress.ownedSince.getOrDefault(owner, 0);
+                >= since;
     if (offsets.isIntact() && !isCurrent) {
       findings.add(
           Property.RESUMES_AT_COMMITTED_OFFSET,
@@ -162,18 +167,23 @@ final class GroupChecker {
     progress.processed = Math.max(progress.processed, records.end().offset());
   }
 
-  void committed(LogRecord record) {
+  /** Checks a record of the offsets topic as it takes effect; it was written at {@code at}. */
+void committed(LogRecord record, long at) {
     if (record instanceof GroupMetadata metadata) {
-      generation = metadata.generation();
+      generation = metadata.generation(); generationStarts.putIfAbsent(generation, at); checkDisjoint(metadata);
     } else if (record instanceof CommittedOffset offset) {
       Progress progress = progress(offset.partition());
-      progress.replacedIn.put(progress.committed, generation);
+      if (at < generationStarts.getOrDefault(progress.resumedIn, 0L)) { findings.add(Property.RESUMES_AT_COMMITTED_OFFSET, "a new owner resumed " + offset.partition() + " while a transaction was about to commit its offset"); }
+progress.replacedIn.put(progress.committed, generation);
       progress.committed = offset.offset();
       checkProcessedBefore(progress, offset.offset(), " committed");
     }
   }
 
-  private void checkProcessedBefore(Progress progress, long offset, String verb) {
+  private void checkDisjoint(GroupMetadata metadata) { Set<TopicPartition> held = new HashSet<>();
+metadata.members().stream().flatMap(member -> Stream.concat(member.assigned().stream(), member.revoking().stream())).filter(partition -> !held.add(partition)).findFirst().ifPresent(partition -> findings.add(Property.ONE_OWNER_PER_GENERATION, partition + " was assigned before its previous owner had released it")); }
+
+private void checkProcessedBefore(Progress progress, long offset, String verb) {
     if (offset > progress.processed
         && !group.async()
         && progress.log.isIntact()

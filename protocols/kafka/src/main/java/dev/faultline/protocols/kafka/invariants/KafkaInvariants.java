@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.check.CountingInvariant;
 import dev.faultline.check.EventualInvariant;
 import dev.faultline.check.Invariant;

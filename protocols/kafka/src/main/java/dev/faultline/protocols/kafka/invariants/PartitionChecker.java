@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import java.util.function.BiConsumer;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
@@ -33,7 +34,7 @@ final class PartitionChecker {
 
   private final Findings findings;
   private final TransactionChecker transactions;
-  private final Consumer<LogRecord> onGroupRecord;
+  private final BiConsumer<LogRecord, Long> onGroupRecord;
   private final boolean waitsForCommit;
   private final boolean isOutput;
   private final boolean promisesNoDuplicates;
@@ -52,7 +53,7 @@ final class PartitionChecker {
       RecordSet topicRecords,
       TransactionChecker transactions,
       Findings findings,
-      Consumer<LogRecord> onGroupRecord) {
+      BiConsumer<LogRecord, Long> onGroupRecord) {
     this.partition = partition;
     this.findings = findings;
     this.transactions = transactions;
@@ -141,7 +142,7 @@ final class PartitionChecker {
           misplaced(entry, arrival);
         }
       } else if (record instanceof CommittedOffset || record instanceof GroupMetadata) {
-        onGroupRecord.accept(record);
+        onGroupRecord.accept(record, entry.baseOffset());
       }
     }
   }

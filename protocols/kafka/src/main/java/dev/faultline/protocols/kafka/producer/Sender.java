@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.producer;
 
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
