@@ -92,8 +92,7 @@ public final class CalibrationPage {
   /** Writes the page to the file that is named. */
   public static void main(String[] arguments) throws IOException {
     Path page = Path.of(arguments[0]);
-    Files.writeString(
-        page, new CalibrationPage().text(realSystems(Files.readString(page))));
+    Files.writeString(page, new CalibrationPage().text(realSystems(Files.readString(page))));
     System.out.println("wrote " + arguments[0]);
   }
 

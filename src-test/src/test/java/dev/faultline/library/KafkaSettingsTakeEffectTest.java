@@ -119,7 +119,10 @@ class KafkaSettingsTakeEffectTest {
         Situation.of(GROUP, "topics.other={}", "broker.auto.leader.rebalance.enable=false"),
         Situation.of("topics.other={}", "groups.app.output=other"),
         Situation.of("producer.request.timeout.ms=100"),
-        Situation.of("broker.offsets.topic.replication.factor=1", "consumer.enable.auto.commit=false", "groups.app.processing=100ms"),
+        Situation.of(
+            "broker.offsets.topic.replication.factor=1",
+            "consumer.enable.auto.commit=false",
+            "groups.app.processing=100ms"),
         Situation.of(
             "broker.log.roll.ms=500",
             "broker.log.retention.ms=2s",
@@ -164,13 +167,12 @@ class KafkaSettingsTakeEffectTest {
 
   @Test
   void eachBoundRefusesAValue() {
-    BOUNDS.forEach(
-        (path, value) ->
-            assertThatThrownBy(() ->
-                    CLUSTER.load(
-                        "system.config.producer.transactional.id=tx",
-                        "system.config." + path + "=" + value))
-                .hasMessageContaining(path.substring("broker.".length())));
+    BOUNDS.forEach((path, value) ->
+        assertThatThrownBy(() ->
+                CLUSTER.load(
+                    "system.config.producer.transactional.id=tx",
+                    "system.config." + path + "=" + value))
+            .hasMessageContaining(path.substring("broker.".length())));
   }
 
   private static List<Setting> settings() {

@@ -66,7 +66,8 @@ final class SettingChanges {
       if (components.get(i).isAnnotationPresent(Inline.class) && value instanceof Record inner) {
         collect(inner, prefix, sections, to);
       } else if (section instanceof KafkaConfig && value instanceof Map<?, ?> named) {
-        named.forEach((name, each) -> collect((Record) each, path + "." + name + ".", sections, to));
+        named.forEach(
+            (name, each) -> collect((Record) each, path + "." + name + ".", sections, to));
       } else if (defaults.isPresent() && value instanceof Record inner) {
         collect(inner, path + ".", sections, to);
       } else if (defaults.isPresent()) {

@@ -33,7 +33,8 @@ public final class KafkaBenchmark {
     ComparisonTable.printHeader(AppInfoParser.getVersion());
     for (Story story : Story.values()) {
       if (wanted.isEmpty() || wanted.contains(story.title())) {
-        List<Figures> real = simulatedOnly ? List.of() : RealRun.of(story, folder.resolve(story.title()));
+        List<Figures> real =
+            simulatedOnly ? List.of() : RealRun.of(story, folder.resolve(story.title()));
         ComparisonTable.print(story, real, SimulatedRun.of(story));
       }
     }

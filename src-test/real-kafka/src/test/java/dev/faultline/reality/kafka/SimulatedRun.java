@@ -85,13 +85,18 @@ final class SimulatedRun {
   }
 
   private RunResult run(String fault, String... overrides) {
-    String yaml = SCENARIO.formatted(faultNanos + AFTERMATH.toNanos(), Load.RECORDS_PER_SECOND, seed, faultNanos, fault);
+    String yaml =
+        SCENARIO.formatted(
+            faultNanos + AFTERMATH.toNanos(), Load.RECORDS_PER_SECOND, seed, faultNanos, fault);
     PreparedRun run =
         new ScenarioLoader(PROTOCOLS).parse(yaml, "reality", List.of(overrides)).prepare(PROTOCOLS);
-    Options options = run.options().observing((fact, node, nanos, event) -> observe(fact, node, nanos));
-    Simulation simulation = new Simulation(run.deployment(), run.settings(), options.tracing(this::noteRefusal));
+    Options options =
+        run.options().observing((fact, node, nanos, event) -> observe(fact, node, nanos));
+    Simulation simulation =
+        new Simulation(run.deployment(), run.settings(), options.tracing(this::noteRefusal));
     // Tracing is slow, so it is on only while the first refusal is awaited.
-    simulation.beforeEach(nanos -> simulation.trace(refusalNanos.isEmpty() && !simulation.isUp(SECOND_BROKER)));
+    simulation.beforeEach(
+        nanos -> simulation.trace(refusalNanos.isEmpty() && !simulation.isUp(SECOND_BROKER)));
     RunResult result = simulation.run();
     if (!result.violations().isEmpty()) {
       throw new IllegalStateException(result.violations().getFirst().message() + " in\n" + yaml);
@@ -114,8 +119,10 @@ final class SimulatedRun {
 
   private Figures writes(RunResult result) {
     TopicFigures topic = result.log().orElseThrow().figures().topics().getFirst();
-    var sends = result.history().stream().filter(each -> each.intended() < result.duration()).toList();
-    var acknowledged = sends.stream().filter(each -> each.outcome() instanceof Outcome.Ok<?>).toList();
+    var sends =
+        result.history().stream().filter(each -> each.intended() < result.duration()).toList();
+    var acknowledged =
+        sends.stream().filter(each -> each.outcome() instanceof Outcome.Ok<?>).toList();
     return Figures.NONE
         .with(Figure.LOST, (double) topic.lost())
         .with(Figure.DUPLICATES, (double) topic.duplicated())
@@ -151,7 +158,11 @@ final class SimulatedRun {
     // The victim returns in the recovery phase, which a real trial does not have.
     processed.removeIf(each -> each.nanos() > result.duration());
     TopicPartition orphan =
-        processed.stream().filter(each -> each.consumer().equals(VICTIM)).toList().getLast().partition();
+        processed.stream()
+            .filter(each -> each.consumer().equals(VICTIM))
+            .toList()
+            .getLast()
+            .partition();
     GroupFigures group = result.log().orElseThrow().figures().groups().getFirst();
     return Figures.NONE
         .with(Figure.SKIPPED, (double) group.skipped())
@@ -164,7 +175,9 @@ final class SimulatedRun {
 
   private double longestPause(Predicate<TopicPartition> partition) {
     return Event.longestGapSeconds(
-        processed.stream().filter(each -> partition.test(each.partition())).mapToLong(Processing::nanos),
+        processed.stream()
+            .filter(each -> partition.test(each.partition()))
+            .mapToLong(Processing::nanos),
         faultNanos);
   }
 }
