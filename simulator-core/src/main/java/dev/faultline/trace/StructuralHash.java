@@ -83,9 +83,16 @@ public final class StructuralHash {
   private static long ofAll(Collection<?> values) {
     long hash = values.size();
     // The elements are mostly records of one class, whose hasher is then looked up once.
-Class<?> type = null; RecordHasher hasher = null;
-for (Object value : values) { if (value != null && value.getClass() != type) { type = value.getClass(); hasher = value instanceof Record && type != Foreign.class ? RecordHasher.of(type) : null; }
-hash = Hash.combine(hash, hasher == null || value == null ? ofValue(value) : hasher.hash(value)); }
+    Class<?> type = null;
+    RecordHasher hasher = null;
+    for (Object value : values) {
+      if (value != null && value.getClass() != type) {
+        type = value.getClass();
+        hasher = value instanceof Record && type != Foreign.class ? RecordHasher.of(type) : null;
+      }
+      hash =
+          Hash.combine(hash, hasher == null || value == null ? ofValue(value) : hasher.hash(value));
+    }
     return hash;
   }
 

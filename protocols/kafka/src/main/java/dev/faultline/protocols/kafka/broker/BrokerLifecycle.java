@@ -22,7 +22,8 @@ final class BrokerLifecycle {
   private final Context<?> context;
   private final Duration interval;
   private final ControllerChannel controller;
-  private final Timer timer; private final Timer retry;
+  private final Timer timer;
+  private final Timer retry;
   private long incarnation;
   private long cleanShutdownEpoch = UNREGISTERED;
   private long epoch = UNREGISTERED;
@@ -33,7 +34,8 @@ final class BrokerLifecycle {
     this.context = context;
     this.interval = interval;
     this.controller = controller;
-    this.timer = context.timer("broker heartbeat", this::contactController); this.retry = context.timer("controller retry", this::send);
+    this.timer = context.timer("broker heartbeat", this::contactController);
+    this.retry = context.timer("controller retry", this::send);
   }
 
   /** Starts as the incarnation that the initial metadata has registered. */
@@ -76,9 +78,13 @@ final class BrokerLifecycle {
   }
 
   private void contactController() {
-    timer.restart(interval); retry.cancel(); send(); }
+    timer.restart(interval);
+    retry.cancel();
+    send();
+  }
 
-private void send() { MetadataImage known = Objects.requireNonNull(image);
+  private void send() {
+    MetadataImage known = Objects.requireNonNull(image);
     controller.send(
         isRegistered()
             ? new BrokerHeartbeat(epoch, known.version(), onShutdownGranted != null)
@@ -88,7 +94,8 @@ private void send() { MetadataImage known = Objects.requireNonNull(image);
   }
 
   private void received(Response response) {
-    if (ControllerChannel.missedController(response) ) { retry.restart(RETRY_BACKOFF);
+    if (ControllerChannel.missedController(response)) {
+      retry.restart(RETRY_BACKOFF);
     } else if (onShutdownGranted != null && response.equals(new BrokerHeartbeatResponse(true))) {
       onShutdownGranted.run();
     }

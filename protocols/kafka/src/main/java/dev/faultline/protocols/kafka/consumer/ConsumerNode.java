@@ -1,6 +1,5 @@
 package dev.faultline.protocols.kafka.consumer;
 
-import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -9,6 +8,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.kafka.KafkaFact.PollIntervalExceeded;
 import dev.faultline.protocols.kafka.KafkaFact.Processed;
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.KafkaRules;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;

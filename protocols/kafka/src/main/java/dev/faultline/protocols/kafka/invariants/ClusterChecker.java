@@ -1,6 +1,5 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.BrokerRegistered;
@@ -11,6 +10,7 @@ import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
 import dev.faultline.protocols.kafka.KafkaFact.ShutDownCleanly;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import java.util.HashSet;
-import java.util.stream.Stream;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
@@ -19,9 +17,11 @@ import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks what one group owns, reads and commits. */
 final class GroupChecker {
@@ -34,8 +34,8 @@ final class GroupChecker {
 
     long committed;
 
-/** The latest generation whose owner has read the committed offset. */
-int resumedIn;
+    /** The latest generation whose owner has read the committed offset. */
+    int resumedIn;
 
     /** The generation since which each current owner has had the partition. */
     final Map<NodeId, Integer> ownedSince = new HashMap<>();
@@ -63,7 +63,8 @@ int resumedIn;
   private final List<PartitionChecker> outputs;
   private final RecordSet outputRecords;
   private final List<Progress> partitions;
-  private final Map<Integer, Long> generationStarts = new HashMap<>(); private int generation;
+  private final Map<Integer, Long> generationStarts = new HashMap<>();
+  private int generation;
 
   GroupChecker(
       GroupPlan group,
@@ -126,10 +127,11 @@ int resumedIn;
   /** A response can be delayed, but has every commit from before the owner's generation. */
   private void resumed(Resumed resumed, NodeId owner) {
     Progress progress = progress(resumed.partition());
-    int since = progress.ownedSince.getOrDefault(owner, 0); progress.resumedIn = Math.max(progress.resumedIn, since); boolean isCurrent =
+    int since = progress.ownedSince.getOrDefault(owner, 0);
+    progress.resumedIn = Math.max(progress.resumedIn, since);
+    boolean isCurrent =
         resumed.offset() == progress.committed
-            || progress.replacedIn.getOrDefault(resumed.offset(), -1)
-                >= since;
+            || progress.replacedIn.getOrDefault(resumed.offset(), -1) >= since;
     if (offsets.isIntact() && !isCurrent) {
       findings.add(
           Property.RESUMES_AT_COMMITTED_OFFSET,
@@ -168,22 +170,39 @@ int resumedIn;
   }
 
   /** Checks a record of the offsets topic as it takes effect; it was written at {@code at}. */
-void committed(LogRecord record, long at) {
+  void committed(LogRecord record, long at) {
     if (record instanceof GroupMetadata metadata) {
-      generation = metadata.generation(); generationStarts.putIfAbsent(generation, at); checkDisjoint(metadata);
+      generation = metadata.generation();
+      generationStarts.putIfAbsent(generation, at);
+      checkDisjoint(metadata);
     } else if (record instanceof CommittedOffset offset) {
       Progress progress = progress(offset.partition());
-      if (at < generationStarts.getOrDefault(progress.resumedIn, 0L)) { findings.add(Property.RESUMES_AT_COMMITTED_OFFSET, "a new owner resumed " + offset.partition() + " while a transaction was about to commit its offset"); }
-progress.replacedIn.put(progress.committed, generation);
+      if (at < generationStarts.getOrDefault(progress.resumedIn, 0L)) {
+        findings.add(
+            Property.RESUMES_AT_COMMITTED_OFFSET,
+            "a new owner resumed "
+                + offset.partition()
+                + " while a transaction was about to commit its offset");
+      }
+      progress.replacedIn.put(progress.committed, generation);
       progress.committed = offset.offset();
       checkProcessedBefore(progress, offset.offset(), " committed");
     }
   }
 
-  private void checkDisjoint(GroupMetadata metadata) { Set<TopicPartition> held = new HashSet<>();
-metadata.members().stream().flatMap(member -> Stream.concat(member.assigned().stream(), member.revoking().stream())).filter(partition -> !held.add(partition)).findFirst().ifPresent(partition -> findings.add(Property.ONE_OWNER_PER_GENERATION, partition + " was assigned before its previous owner had released it")); }
+  private void checkDisjoint(GroupMetadata metadata) {
+    Set<TopicPartition> held = new HashSet<>();
+    metadata.members().stream()
+        .flatMap(member -> Stream.concat(member.assigned().stream(), member.revoking().stream()))
+        .filter(partition -> !held.add(partition))
+        .findFirst()
+        .ifPresent(partition ->
+            findings.add(
+                Property.ONE_OWNER_PER_GENERATION,
+                partition + " was assigned before its previous owner had released it"));
+  }
 
-private void checkProcessedBefore(Progress progress, long offset, String verb) {
+  private void checkProcessedBefore(Progress progress, long offset, String verb) {
     if (offset > progress.processed
         && !group.async()
         && progress.log.isIntact()

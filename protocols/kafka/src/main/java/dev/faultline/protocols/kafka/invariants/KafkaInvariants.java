@@ -1,12 +1,12 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.check.CountingInvariant;
 import dev.faultline.check.EventualInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact;
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.ClusterPlan;

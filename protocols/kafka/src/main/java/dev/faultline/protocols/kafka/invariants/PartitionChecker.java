@@ -1,6 +1,5 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import java.util.function.BiConsumer;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
@@ -25,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** Checks the committed records of one partition against what their producers were promised. */
 final class PartitionChecker {

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.kafka.producer;
 
-import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
+import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
 import dev.faultline.protocols.kafka.client.MetadataCache;
