@@ -122,9 +122,12 @@ final class RunMetrics {
   Readings read(Cluster cluster, Network network, List<FaultSpan> faults, long end) {
     counter.flush();
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
-    cluster
-        .servers()
-        .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
+    // The workers of a log's consumers serve no requests, so their load is reported as lag.
+    if (log.isEmpty()) {
+      cluster
+          .servers()
+          .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
+    }
     long firstActed =
         faults.stream()
             .filter(fault -> fault.skipped().isEmpty())
