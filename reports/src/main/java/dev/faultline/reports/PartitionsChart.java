@@ -24,10 +24,8 @@ record PartitionsChart(LogAnalysis log, LogPlots plots) {
   private static final int COUNT_HEIGHT = 80;
 
   ChartWithHeight chart(RunResult result, String scenario, NodeNames names) {
-    String finding =
-        LogMeasure.LEADERLESS.description() + " is " + LogText.words(log, LogMeasure.LEADERLESS);
     ChartLayout layout =
-        new ChartLayout(result, scenario, finding, plots.annotations(result, names));
+        new ChartLayout(result, scenario, finding(), plots.annotations(result, names));
     LogSelection selection = new LogSelection(log);
     List<ChartLayout.Panel> panels = new ArrayList<>();
     if (selection.omitsPartitions()) {
@@ -48,6 +46,14 @@ record PartitionsChart(LogAnalysis log, LogPlots plots) {
             ChartLayout.area("under-replicated", color(Health.UNDER_REPLICATED)),
             ChartLayout.area("below min ISR", color(Health.BELOW_MIN_ISR)),
             ChartLayout.area("no leader", color(Health.NO_LEADER))));
+  }
+
+  /** A loss comes first: an isolated leader loses records without any time being leaderless. */
+  private String finding() {
+    long lost = log.amount(LogMeasure.LOST);
+    return lost > 0
+        ? LogText.words(log, LogMeasure.LOST) + (lost == 1 ? " acknowledged record lost" : " acknowledged records lost")
+        : LogMeasure.LEADERLESS.description() + " is " + LogText.words(log, LogMeasure.LEADERLESS);
   }
 
   private XYPlot plot(List<PartitionLane> lanes) {

@@ -58,7 +58,7 @@ assertThat(run("power-loss", BROKER + "log.flush.interval.messages=1").count(LOS
 assertThat(run("power-loss", "faults=[{at: 20s, for: 5s, kill: {target: brokers}}]").count(LOST)).isZero();
 }
 
-/** The leader is cut off for 20 s, and may need a request timeout to hear of its successor. */
+/** The leader is cut off for 20 s, and hears of its successor up to 10 s later. */
 @Test void isolatedLeaderLosesWhatItAloneAcknowledged() {
 assertThat(run("acks-one").count(LOST)).isBetween(360L, 660L);
 assertThat(run("acks-one", PRODUCER + "acks=all").count(LOST)).isZero();

@@ -23,14 +23,13 @@ assertThat(run("retries-duplicate").count(DUPLICATED)).isPositive();
 assertThat(run("retries-duplicate", PRODUCER + "enable.idempotence=true").count(DUPLICATED)).isZero();
 }
 
-/** A connection keeps order, so a batch is overtaken only if a broker refuses it. */
+/** Without idempotence, Kafka puts each failed batch at the front of its queue. */
 @ParameterizedTest @CsvSource({"false, 5, true, true", "false, 1, true, false", "true, 5, false, false"})
 void retriesReorderOnlyWithSeveralInFlight(boolean idempotent, int inFlight, boolean duplicates, boolean reorders) {
 LibraryRun run = run("retries-duplicate", "workload.rate=200/s", "network.latency=10ms",
 "faults=[{every: 5s, from: 10s, drop: {to: c1, message: ProduceResponse}},"
-+ " {every: 5s, from: 12s, drop: {from: c1, message: Produce}},"
-+ " {every: 4s, from: 11s, for: 1s, stop: {target: [b2, b3]}}]",
-PRODUCER + "request.timeout.ms=500ms", PRODUCER + "retry.backoff.ms=1", PRODUCER + "retry.backoff.max.ms=1", PRODUCER + "enable.idempotence=" + idempotent, PRODUCER + "max.in.flight.requests.per.connection=" + inFlight);
++ " {every: 5s, from: 12s, drop: {from: c1, message: Produce}}]",
+PRODUCER + "request.timeout.ms=500ms", PRODUCER + "enable.idempotence=" + idempotent, PRODUCER + "max.in.flight.requests.per.connection=" + inFlight);
 assertThat(run.count(DUPLICATED) > 0).as("duplicates").isEqualTo(duplicates);
 assertThat(run.count(REORDERED) > 0).as("reorders").isEqualTo(reorders);
 assertThat(run.count(LOST)).isZero();
