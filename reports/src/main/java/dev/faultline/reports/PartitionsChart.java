@@ -52,7 +52,8 @@ record PartitionsChart(LogAnalysis log, LogPlots plots) {
   private String finding() {
     long lost = log.amount(LogMeasure.LOST);
     return lost > 0
-        ? LogText.words(log, LogMeasure.LOST) + (lost == 1 ? " acknowledged record lost" : " acknowledged records lost")
+        ? LogText.words(log, LogMeasure.LOST)
+            + (lost == 1 ? " acknowledged record lost" : " acknowledged records lost")
         : LogMeasure.LEADERLESS.description() + " is " + LogText.words(log, LogMeasure.LEADERLESS);
   }
 
