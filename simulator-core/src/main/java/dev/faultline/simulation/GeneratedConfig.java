@@ -13,6 +13,9 @@ public interface GeneratedConfig {
   /** Returns the timeout to which campaigns scale latencies, faults, load and duration. */
   Duration timeScale();
 
+  /** Returns the longest time per message at which periodic traffic alone overloads no server. */
+  Duration maxServiceTime();
+
   /**
    * Draws a record of the same class that is valid for these servers. It keeps the names that a
    * scenario's faults may refer to.

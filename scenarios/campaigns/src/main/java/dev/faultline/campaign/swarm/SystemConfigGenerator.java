@@ -182,7 +182,11 @@ record SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
   private SystemSection withServiceTime(SystemSection base, Luck luck) {
     DefaultFuzzRanges usual = DefaultFuzzRanges.of(base.config());
     Possible<Duration> possible =
-        fuzz.serviceTime().orElseGet(() -> usual.serviceTime(clientTimeout(base)));
+        fuzz.serviceTime()
+            .orElseGet(() ->
+                base.config() instanceof GeneratedConfig generated
+                    ? new Possible.Between<>(Duration.ZERO, generated.maxServiceTime())
+                    : usual.serviceTime(clientTimeout(base)));
     Duration time = ValueRangeSampler.draw(possible, luck);
     Optional<Distribution> service =
         time.isZero()

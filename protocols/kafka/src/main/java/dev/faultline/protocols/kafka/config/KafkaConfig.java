@@ -66,6 +66,12 @@ public record KafkaConfig(
     return broker.brokerSessionTimeout();
   }
 
+  /** In a drawn cluster, a server can get a hundred polls and heartbeats in one broker session. */
+  @Override
+  public Duration maxServiceTime() {
+    return timeScale().dividedBy(500);
+  }
+
   @Override
   public KafkaConfig draw(List<NodeId> servers, Luck luck) {
     return new KafkaConfigGenerator(this, servers, luck).draw();

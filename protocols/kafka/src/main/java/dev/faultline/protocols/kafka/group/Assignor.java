@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -41,7 +40,7 @@ record Assignor(AssignmentStrategy strategy, List<TopicPartition> partitions) {
         current.stream().<List<TopicPartition>>map(ArrayList::new).toList();
     List<List<TopicPartition>> largestFirst =
         next.stream().sorted(Comparator.comparingInt(owned -> -owned.size())).toList();
-    SortedSet<TopicPartition> free = new TreeSet<>(partitions);
+    TreeSet<TopicPartition> free = new TreeSet<>(partitions);
     for (int i = 0; i < next.size(); i++) {
       List<TopicPartition> owned = largestFirst.get(i);
       owned.subList(Math.min(owned.size(), quota(i, next.size())), owned.size()).clear();

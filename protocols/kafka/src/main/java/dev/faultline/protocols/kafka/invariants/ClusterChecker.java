@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.BrokerRegistered;
 import dev.faultline.protocols.kafka.KafkaFact.CommitRequested;
 import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
@@ -12,6 +13,7 @@ import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.Setup;
+import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.protocols.kafka.history.RecordSet;
@@ -71,6 +73,11 @@ final class ClusterChecker {
     if (fact instanceof ReplicationFact replication) {
       PartitionChecker partition = partition(replication.partition());
       partition.replication.on(replication, node, verdicts);
+      if (fact instanceof BecameLeader leader
+          && leader.epoch() > 0
+          && layout.topic(leader.partition()).name().equals(ClusterPlan.TRANSACTIONS_TOPIC)) {
+        transactions.coordinatorChanged();
+      }
       if (!partition.isIntact()) {
         transactions.committedRecordsLost();
       }

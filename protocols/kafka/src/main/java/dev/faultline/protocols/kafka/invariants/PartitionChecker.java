@@ -185,7 +185,7 @@ final class PartitionChecker {
 
   void checkCaughtUp() {
     replication.checkCaughtUp();
-    if (transactions.arePromised() && hasOpenTransaction()) {
+    if (transactions.mustEnd() && hasOpenTransaction()) {
       findings.add(
           Property.CATCHES_UP,
           "the transaction at offset " + open.firstOffset() + " of " + partition + " never ended");

@@ -13,6 +13,7 @@ final class TransactionChecker {
   private final Set<ProducerEpoch> commitRequested = new HashSet<>();
   private final Map<ProducerEpoch, Boolean> committed = new HashMap<>();
   private boolean promised;
+  private boolean mayHang;
 
   /** In transaction version 1 a delayed request can end the next transaction (KIP-890). */
   TransactionChecker(BrokerConfig config, Findings findings) {
@@ -27,6 +28,16 @@ final class TransactionChecker {
   /** Ends the promise: the lost records may have been markers, offsets or decisions. */
   void committedRecordsLost() {
     promised = false;
+    mayHang = true;
+  }
+
+  /** In version 1, a deposed coordinator can still verify a write whose transaction has ended. */
+  void coordinatorChanged() {
+    mayHang |= !promised;
+  }
+
+  boolean mustEnd() {
+    return !mayHang;
   }
 
   void commitRequested(ProducerEpoch transaction) {

@@ -53,7 +53,8 @@ final class PartitionQueue {
     if (hasSequenceGap && sent.stream().anyMatch(batch -> batch.inFlight)) {
       return null;
     }
-    for (ProducerBatch batch : sent) {
+    // Without idempotence Kafka requeues each failed batch at the front, so the newest goes first.
+    for (ProducerBatch batch : producer.isNone() ? sent.reversed() : sent) {
       if (!batch.inFlight) {
         // An idempotent producer retries one batch at a time, in order.
         return producer.isNone() || batch.equals(sent.getFirst()) ? batch : null;
