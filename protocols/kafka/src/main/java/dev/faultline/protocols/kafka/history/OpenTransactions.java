@@ -39,6 +39,6 @@ public final class OpenTransactions {
   }
 
   public static boolean isAbortMarker(LogEntry entry) {
-    return entry.batch().marker() instanceof Marker marker && !marker.commit();
+    Marker marker = entry.batch().marker(); return marker != null && !marker.commit();
   }
 }

@@ -14,7 +14,10 @@ public final class RecordOrder {
   }
 
   private final RecordSet seen;
-  private final Map<Long, Data> latest = new HashMap<>();
+  private final Map<Long, Integer> highestBySource = new HashMap<>();
+
+// A batch has one source, so the map is consulted only when the source changes.
+private long source; private int highest = -1;
 
   /** Adds the records to a set, which the partitions of a topic share. */
   public RecordOrder(RecordSet seen) {
@@ -25,9 +28,5 @@ public final class RecordOrder {
     if (!seen.add(record)) {
       return Arrival.DUPLICATE;
     }
-    Data newest =
-        latest.merge(
-            record.source(), record, (one, other) -> one.number() > other.number() ? one : other);
-    return newest.number() > record.number() ? Arrival.REORDERED : Arrival.IN_ORDER;
-  }
-}
+if (record.source() != source) { highestBySource.put(source, highest); source = record.source(); highest = highestBySource.getOrDefault(source, -1); }
+highest = Math.max(highest, record.number()); return highest > record.number() ? Arrival.REORDERED : Arrival.IN_ORDER; } }

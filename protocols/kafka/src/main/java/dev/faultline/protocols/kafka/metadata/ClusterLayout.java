@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.metadata;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
@@ -42,12 +44,12 @@ public final class ClusterLayout {
     byTopic.put(topic.name(), List.copyOf(partitions.subList(first, partitions.size())));
   }
 
-  /** Rotates the followers in each round, so that several brokers replace one that fails. */
+  /** Rotates the followers in each round, so that several brokers replace one that fails. If the brokers divide evenly into one zone for each replica, taken in turn, each zone gets a replica. */
   private List<NodeId> place(int id, int replicationFactor) {
     List<NodeId> brokers = new ArrayList<>(plan.brokers());
     Collections.rotate(brokers, -id);
     Collections.rotate(brokers.subList(1, brokers.size()), -(id / brokers.size()));
-    return List.copyOf(brokers.subList(0, replicationFactor));
+    int zones = brokers.size() % replicationFactor == 0 ? replicationFactor : brokers.size(); Set<Integer> used = new HashSet<>(); return brokers.stream().filter(broker -> used.add(plan.brokers().indexOf(broker) % zones)).limit(replicationFactor).toList();
   }
 
   public ClusterPlan plan() {

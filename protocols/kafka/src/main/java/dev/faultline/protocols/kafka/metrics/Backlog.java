@@ -23,6 +23,10 @@ final class Backlog {
   private final String partition;
   private final LagSeries lag;
   private final long warmUp;
+
+/** The time from which the wait for a first owner counts as a stall. */
+private final long formedBy;
+
   private final Deque<LogEntry> waiting = new ArrayDeque<>();
 
   /**
@@ -37,10 +41,10 @@ final class Backlog {
   private long consumedOfFirst;
 
   private long stalledSince;
-  private long measuredFrom = Long.MAX_VALUE;
+  private long measuredFrom;
   private PartitionSpan longestStall;
 
-  Backlog(String partition, boolean readsCommitted, LagSeries lag, long warmUp) {
+  Backlog(String partition, boolean readsCommitted, LagSeries lag, long warmUp, long formedBy) { this.formedBy = Math.max(warmUp, formedBy); this.measuredFrom = this.formedBy;
     this.partition = partition;
     this.readsCommitted = readsCommitted;
     this.lag = lag;
@@ -50,7 +54,7 @@ final class Backlog {
 
   /** Exempts the wait for the next owner, because the group is still forming. */
   void releasedWhileForming() {
-    measuredFrom = Long.MAX_VALUE;
+    measuredFrom = formedBy;
   }
 
   void assigned(long time) {
@@ -140,11 +144,9 @@ final class Backlog {
     }
   }
 
-  /** Returns the longest stall; a partition that never got an owner has stalled all along. */
+  
   PartitionSpan longestStall(long end) {
-    if (measuredFrom == Long.MAX_VALUE) {
-      measuredFrom = warmUp;
-    }
+    
     noteStall(end);
     return longestStall;
   }

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import dev.faultline.protocols.kafka.config.BrokerConfig;
+import dev.faultline.protocols.kafka.config.RebalanceProtocol;
+import java.time.Duration;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.partitioned.LogFigures.Rebalance;
@@ -41,12 +44,14 @@ final class GroupMeter {
   private final List<Rebalance> rebalances = new ArrayList<>();
   private @Nullable Rebalance ongoing;
 
-  GroupMeter(GroupPlan group, List<PartitionMeter> partitions, long warmUp, long duration) {
+  GroupMeter(GroupPlan group, BrokerConfig broker, List<PartitionMeter> partitions, long warmUp, long duration) {
     this.group = group;
     this.lag = new LagSeries(warmUp, duration);
-    for (PartitionMeter each : partitions) {
+    // Without faults, a group forms in two initial delays or, under KIP-848, two heartbeats.
+Duration step = group.consumer().rebalanceProtocol() == RebalanceProtocol.CONSUMER ? broker.groupConsumerHeartbeatInterval() : broker.groupInitialRebalanceDelay(); long formedBy = 2 * step.toNanos() + FORMING_NANOS;
+for (PartitionMeter each : partitions) {
       Backlog backlog =
-          new Backlog(each.partition.name(), group.consumer().readsCommitted(), lag, warmUp);
+          new Backlog(each.partition.name(), group.consumer().readsCommitted(), lag, warmUp, formedBy);
       backlogs.put(each.partition, backlog);
       each.backlogs.add(backlog);
     }

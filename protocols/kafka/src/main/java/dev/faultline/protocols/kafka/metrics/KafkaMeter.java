@@ -40,7 +40,7 @@ public final class KafkaMeter implements LogMeter {
     for (GroupPlan group : layout.plan().groups()) {
       groups.put(
           group.name(),
-          new GroupMeter(group, partitionsOf(group.topic()), warmUpNanos, durationNanos));
+          new GroupMeter(group, layout.plan().config().broker(), partitionsOf(group.topic()), warmUpNanos, durationNanos));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.faultline.protocols.kafka.rpc.Request.Produce;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /** The incoming connections of a server. Each delivers its requests once and in order. */
@@ -55,7 +56,7 @@ public final class SocketServer {
 
   private final class Channel {
     private final NodeId peer;
-    private final Map<Integer, RequestFrame> queued = new HashMap<>();
+    private final PriorityQueue<RequestFrame> queued = new PriorityQueue<>((one, other) -> Integer.compare(one.correlationId(), other.correlationId()));
     private int next;
 
     /**
@@ -72,15 +73,13 @@ public final class SocketServer {
       if (frame.correlationId() == next && !muted && queued.isEmpty()) {
         execute(frame);
       } else if (frame.correlationId() >= next) {
-        queued.put(frame.correlationId(), frame);
+        queued.add(frame);
         drain();
       }
     }
 
     private void drain() {
-      while (!muted && queued.containsKey(next)) {
-        execute(queued.remove(next));
-      }
+      while (!muted && !queued.isEmpty() && queued.element().correlationId() <= next) { RequestFrame frame = queued.remove(); if (frame.correlationId() == next) { execute(frame); } }
     }
 
     private void execute(RequestFrame frame) {
