@@ -107,7 +107,7 @@ public final class Judges implements Verdicts {
   }
 
   /** Returns whether all invariants of the quiescent state can tell that it has been reached. */
-  public boolean detectQuiescence() {
+  public boolean canDetectQuiescence() {
     return states.stream()
         .allMatch(state -> !state.judgesRest || state.invariant instanceof EventualInvariant);
   }

@@ -108,8 +108,7 @@ public record LogFigures(
    * @param lag the highest number of committed records that waited, for each short interval
    * @param peakLag the highest lag after the warm-up
    * @param longestStall the longest time after the warm-up in which records of a partition waited
-   *     and the group did not advance in it; the usual time to form the group does not
-   *     count
+   *     and the group did not advance in it; the usual time to form the group does not count
    * @param unassigned the times in which a partition had no running owner, after its first one
    * @param rebalances from each change of membership until the assignment was complete again
    */

@@ -83,7 +83,7 @@ final class RecoveryPhase {
 
   private void awaitQuiescence(long limit) {
     long begin = simulation.engine().now();
-    if (!judges.detectQuiescence()) {
+    if (!judges.canDetectQuiescence()) {
       simulation.runUntil(Duration.ofNanos(begin + limit));
       return;
     }

@@ -39,6 +39,7 @@ public final class OpenTransactions {
   }
 
   public static boolean isAbortMarker(LogEntry entry) {
-    Marker marker = entry.batch().marker(); return marker != null && !marker.commit();
+    Marker marker = entry.batch().marker();
+    return marker != null && !marker.commit();
   }
 }

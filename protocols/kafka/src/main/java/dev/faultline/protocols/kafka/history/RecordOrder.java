@@ -16,8 +16,9 @@ public final class RecordOrder {
   private final RecordSet seen;
   private final Map<Long, Integer> highestBySource = new HashMap<>();
 
-// A batch has one source, so the map is consulted only when the source changes.
-private long source; private int highest = -1;
+  // A batch has one source, so the map is consulted only when the source changes.
+  private long source;
+  private int highest = -1;
 
   /** Adds the records to a set, which the partitions of a topic share. */
   public RecordOrder(RecordSet seen) {
@@ -28,5 +29,12 @@ private long source; private int highest = -1;
     if (!seen.add(record)) {
       return Arrival.DUPLICATE;
     }
-if (record.source() != source) { highestBySource.put(source, highest); source = record.source(); highest = highestBySource.getOrDefault(source, -1); }
-highest = Math.max(highest, record.number()); return highest > record.number() ? Arrival.REORDERED : Arrival.IN_ORDER; } }
+    if (record.source() != source) {
+      highestBySource.put(source, highest);
+      source = record.source();
+      highest = highestBySource.getOrDefault(source, -1);
+    }
+    highest = Math.max(highest, record.number());
+    return highest > record.number() ? Arrival.REORDERED : Arrival.IN_ORDER;
+  }
+}

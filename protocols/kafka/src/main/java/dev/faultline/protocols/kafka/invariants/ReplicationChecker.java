@@ -267,11 +267,18 @@ final class ReplicationChecker {
 
   /** Reports a replica that is out of sync; coordinators keep appending, so theirs may trail. */
   void checkCaughtUp() {
+    // After a loss, a leader can bring back records below its old high watermark without a commit.
+    LogPosition goal =
+        state
+            .leader()
+            .filter(any -> hasLostCommitted)
+            .map(leader -> replica(leader).end)
+            .orElse(committed);
     for (ReplicaState replica : replicas) {
       if (!replica.registered
           || state.leader().isEmpty()
           || !state.isr().contains(replica.broker)
-          || !(topic.isInternal() || replica.end.equals(committed))) {
+          || !(topic.isInternal() || replica.end.equals(goal))) {
         findings.add(
             Property.CATCHES_UP,
             "the replica of "

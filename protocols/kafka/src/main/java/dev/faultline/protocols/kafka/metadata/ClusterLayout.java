@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.metadata;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
@@ -9,8 +7,10 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The partitions of a cluster and the brokers that store them, which are fixed for a run. */
 public final class ClusterLayout {
@@ -44,12 +44,20 @@ public final class ClusterLayout {
     byTopic.put(topic.name(), List.copyOf(partitions.subList(first, partitions.size())));
   }
 
-  /** Rotates the followers in each round, so that several brokers replace one that fails. If the brokers divide evenly into one zone for each replica, taken in turn, each zone gets a replica. */
+  /**
+   * Rotates the followers in each round, so that several brokers replace one that fails. If the
+   * brokers divide evenly into one zone for each replica, taken in turn, each zone gets a replica.
+   */
   private List<NodeId> place(int id, int replicationFactor) {
     List<NodeId> brokers = new ArrayList<>(plan.brokers());
     Collections.rotate(brokers, -id);
     Collections.rotate(brokers.subList(1, brokers.size()), -(id / brokers.size()));
-    int zones = brokers.size() % replicationFactor == 0 ? replicationFactor : brokers.size(); Set<Integer> used = new HashSet<>(); return brokers.stream().filter(broker -> used.add(plan.brokers().indexOf(broker) % zones)).limit(replicationFactor).toList();
+    int zones = brokers.size() % replicationFactor == 0 ? replicationFactor : brokers.size();
+    Set<Integer> used = new HashSet<>();
+    return brokers.stream()
+        .filter(broker -> used.add(plan.brokers().indexOf(broker) % zones))
+        .limit(replicationFactor)
+        .toList();
   }
 
   public ClusterPlan plan() {

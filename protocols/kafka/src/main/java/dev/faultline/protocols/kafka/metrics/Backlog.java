@@ -24,8 +24,8 @@ final class Backlog {
   private final LagSeries lag;
   private final long warmUp;
 
-/** The time from which the wait for a first owner counts as a stall. */
-private final long formedBy;
+  /** The time from which the wait for a first owner counts as a stall. */
+  private final long formedBy;
 
   private final Deque<LogEntry> waiting = new ArrayDeque<>();
 
@@ -44,7 +44,9 @@ private final long formedBy;
   private long measuredFrom;
   private PartitionSpan longestStall;
 
-  Backlog(String partition, boolean readsCommitted, LagSeries lag, long warmUp, long formedBy) { this.formedBy = Math.max(warmUp, formedBy); this.measuredFrom = this.formedBy;
+  Backlog(String partition, boolean readsCommitted, LagSeries lag, long warmUp, long formedBy) {
+    this.formedBy = Math.max(warmUp, formedBy);
+    this.measuredFrom = this.formedBy;
     this.partition = partition;
     this.readsCommitted = readsCommitted;
     this.lag = lag;
@@ -144,9 +146,8 @@ private final long formedBy;
     }
   }
 
-  
   PartitionSpan longestStall(long end) {
-    
+
     noteStall(end);
     return longestStall;
   }

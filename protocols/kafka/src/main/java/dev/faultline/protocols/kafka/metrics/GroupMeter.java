@@ -1,8 +1,5 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.protocols.kafka.config.BrokerConfig;
-import dev.faultline.protocols.kafka.config.RebalanceProtocol;
-import java.time.Duration;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.partitioned.LogFigures.Rebalance;
@@ -15,9 +12,12 @@ import dev.faultline.protocols.kafka.KafkaFact.Processed;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceCompleted;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceStarted;
 import dev.faultline.protocols.kafka.KafkaFact.Resumed;
+import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.config.GroupPlan;
+import dev.faultline.protocols.kafka.config.RebalanceProtocol;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,14 +44,24 @@ final class GroupMeter {
   private final List<Rebalance> rebalances = new ArrayList<>();
   private @Nullable Rebalance ongoing;
 
-  GroupMeter(GroupPlan group, BrokerConfig broker, List<PartitionMeter> partitions, long warmUp, long duration) {
+  GroupMeter(
+      GroupPlan group,
+      BrokerConfig broker,
+      List<PartitionMeter> partitions,
+      long warmUp,
+      long duration) {
     this.group = group;
     this.lag = new LagSeries(warmUp, duration);
     // Without faults, a group forms in two initial delays or, under KIP-848, two heartbeats.
-Duration step = group.consumer().rebalanceProtocol() == RebalanceProtocol.CONSUMER ? broker.groupConsumerHeartbeatInterval() : broker.groupInitialRebalanceDelay(); long formedBy = 2 * step.toNanos() + FORMING_NANOS;
-for (PartitionMeter each : partitions) {
+    Duration step =
+        group.consumer().rebalanceProtocol() == RebalanceProtocol.CONSUMER
+            ? broker.groupConsumerHeartbeatInterval()
+            : broker.groupInitialRebalanceDelay();
+    long formedBy = 2 * step.toNanos() + FORMING_NANOS;
+    for (PartitionMeter each : partitions) {
       Backlog backlog =
-          new Backlog(each.partition.name(), group.consumer().readsCommitted(), lag, warmUp, formedBy);
+          new Backlog(
+              each.partition.name(), group.consumer().readsCommitted(), lag, warmUp, formedBy);
       backlogs.put(each.partition, backlog);
       each.backlogs.add(backlog);
     }

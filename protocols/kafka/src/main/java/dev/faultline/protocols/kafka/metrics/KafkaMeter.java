@@ -40,7 +40,12 @@ public final class KafkaMeter implements LogMeter {
     for (GroupPlan group : layout.plan().groups()) {
       groups.put(
           group.name(),
-          new GroupMeter(group, layout.plan().config().broker(), partitionsOf(group.topic()), warmUpNanos, durationNanos));
+          new GroupMeter(
+              group,
+              layout.plan().config().broker(),
+              partitionsOf(group.topic()),
+              warmUpNanos,
+              durationNanos));
     }
   }
 

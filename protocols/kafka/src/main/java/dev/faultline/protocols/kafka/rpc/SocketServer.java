@@ -56,7 +56,9 @@ public final class SocketServer {
 
   private final class Channel {
     private final NodeId peer;
-    private final PriorityQueue<RequestFrame> queued = new PriorityQueue<>((one, other) -> Integer.compare(one.correlationId(), other.correlationId()));
+    private final PriorityQueue<RequestFrame> queued =
+        new PriorityQueue<>(
+            (one, other) -> Integer.compare(one.correlationId(), other.correlationId()));
     private int next;
 
     /**
@@ -79,7 +81,12 @@ public final class SocketServer {
     }
 
     private void drain() {
-      while (!muted && !queued.isEmpty() && queued.element().correlationId() <= next) { RequestFrame frame = queued.remove(); if (frame.correlationId() == next) { execute(frame); } }
+      while (!muted && !queued.isEmpty() && queued.element().correlationId() <= next) {
+        RequestFrame frame = queued.remove();
+        if (frame.correlationId() == next) {
+          execute(frame);
+        }
+      }
     }
 
     private void execute(RequestFrame frame) {

@@ -137,7 +137,10 @@ final class KafkaDeployment implements DeclaredDeployment<KafkaMessage>, LogMete
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return Stream.concat(KafkaWarnings.misfits(plan, run).stream(), ReplicaPlacementCheck.of(setup.layout(), run.placement().sites()).stream()).toList();
+    return Stream.concat(
+            KafkaWarnings.misfits(plan, run).stream(),
+            ReplicaPlacementCheck.of(setup.layout(), run.placement().sites()).stream())
+        .toList();
   }
 
   @Override

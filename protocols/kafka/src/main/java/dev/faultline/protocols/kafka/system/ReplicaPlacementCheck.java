@@ -14,14 +14,26 @@ final class ReplicaPlacementCheck {
   private ReplicaPlacementCheck() {}
 
   static Optional<Misfit> of(ClusterLayout layout, List<Placement.Site> sites) {
-    List<Placement.Site> withBrokers = sites.stream().filter(site -> !Collections.disjoint(site.servers(), layout.plan().brokers())).toList();
+    List<Placement.Site> withBrokers =
+        sites.stream()
+            .filter(site -> !Collections.disjoint(site.servers(), layout.plan().brokers()))
+            .toList();
     for (Placement.Site site : withBrokers) {
       long peers = withBrokers.stream().filter(other -> other.extent() == site.extent()).count();
       for (TopicPartition partition : layout.partitions()) {
         List<NodeId> replicas = layout.replicas(partition);
         long inSite = replicas.stream().filter(site.servers()::contains).count();
         if (inSite > Math.ceilDiv(replicas.size(), peers)) {
-          return Optional.of(new Misfit("topics", partition + " has " + inSite + " replicas in " + site.name() + ", which broker.rack would avoid; replicas are spread evenly only if as many zones as replicas take the brokers in turn, the same number each", false));
+          return Optional.of(
+              new Misfit(
+                  "topics",
+                  partition
+                      + " has "
+                      + inSite
+                      + " replicas in "
+                      + site.name()
+                      + ", which broker.rack would avoid; replicas are spread evenly only if as many zones as replicas take the brokers in turn, the same number each",
+                  false));
         }
       }
     }
