@@ -106,6 +106,10 @@ final class TcpSocket implements Receiver {
   }
 
   void send(Segment segment) {
+    if (segment.message() instanceof Handshake) {
+      retransmitNow();
+      peer.retransmitNow();
+    }
     unreceived.add(segment);
     if (isBroken) {
       discard();

@@ -56,6 +56,18 @@ class BrokerOutcomesTest {
         .isBetween(7.0, 11.0);
   }
 
+  /** After 60 s of backoff, TCP would retransmit to the restarted broker only 40 s later. */
+  @Test
+  void newConnectionDoesNotWaitForTheRetransmissionsOfTheOld() {
+    LibraryRun run =
+        run(
+            "leader-dies",
+            "duration=130s",
+            BROKER + "default.replication.factor=1",
+            "faults=[{at: 15s, for: 60s, crash: {target: b1}}]");
+    assertThat(run.slowestSendSeconds()).isBetween(59.0, 64.0);
+  }
+
   @Test
   void writesAreRefusedBelowTheMinimum() {
     LibraryRun run = run("two-brokers-down", PRODUCER + "retries=0");

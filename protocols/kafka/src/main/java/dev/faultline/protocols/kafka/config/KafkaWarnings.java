@@ -65,6 +65,13 @@ public final class KafkaWarnings {
             plan.groups().stream().flatMap(group -> fetchTimeout(group.consumer())).distinct(),
             timeouts(config),
             warnIf(
+                plan.groups().stream()
+                    .anyMatch(group ->
+                        group.topic().replicationFactor()
+                            > config.broker().offsetsTopicReplicationFactor()),
+                "broker.offsets.topic.replication.factor",
+                "it is below that of a consumed topic, so a group can lose its coordinator and its offsets in a failure that the topic survives"),
+            warnIf(
                 plan.topics().stream().map(TopicPlan::flushMessages).distinct().count() > 1,
                 "topics",
                 "flush.messages differs between topics, internal ones included, but a simulated flush syncs the whole disk: the other topics lose fewer records than in Kafka"),

@@ -223,7 +223,7 @@ final class GroupChecker {
   void checkCaughtUp() {
     // An open transaction in the offsets topic blocks new owners, and is reported by itself.
     if (!(group.async() || Promises.finishesPollsInTime(group))
-        || !offsets.isIntact()
+        || (group.exactlyOnce() && !offsets.isIntact())
         || offsets.hasOpenTransaction()) {
       return;
     }
