@@ -6,6 +6,7 @@ import static dev.faultline.protocols.kafka.fixtures.Fixtures.B3;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.GROUP;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.OFFSETS;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.P0;
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.PRODUCER;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.R1;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.R2;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.batch;
@@ -17,8 +18,15 @@ import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
 import dev.faultline.protocols.kafka.KafkaFact.Resumed;
 import dev.faultline.protocols.kafka.KafkaFact.SegmentsDeleted;
 import dev.faultline.protocols.kafka.config.IsolationLevel;
+import dev.faultline.protocols.kafka.fixtures.FactScript;
+import dev.faultline.protocols.kafka.log.GroupMember;
+import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
+import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
+import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import dev.faultline.protocols.kafka.log.RecordBatch;
 import dev.faultline.random.Distribution;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,5 +114,50 @@ class GroupInvariantsTest extends InvariantFixture {
 
     settings.group("processing", new Distribution.Constant(Duration.ofSeconds(1)));
     assertThat(violationsAtRest()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1})
+  void onlyAnEarlierOwnerMayResumeAtAReplacedOffset(long stale) {
+    storeGeneration(1)
+        .assign(R1, 1)
+        .write(batch(0, 1))
+        .process(0, 2)
+        .commitOffset(1)
+        .commitOffset(2);
+    storeGeneration(2).assign(R2, 2).report(R1, new Resumed(GROUP, P0, stale));
+    assertThat(violations()).isEmpty();
+
+    script.report(R2, new Resumed(GROUP, P0, stale));
+    assertThat(violations()).containsExactly(Property.RESUMES_AT_COMMITTED_OFFSET);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resumeUnderAPendingTransactionIsWrongIfItCommits(boolean commit) {
+    storeGeneration(1).assign(R1, 1).write(batch(0)).process(0, 1);
+    script.in(OFFSETS).write(RecordBatch.internal(PRODUCER, List.of(new CommittedOffset(P0, 1))));
+    storeGeneration(2).assign(R2, 2).report(R2, new Resumed(GROUP, P0, 0));
+    script.in(OFFSETS).write(marker(commit));
+    assertThat(violations().contains(Property.RESUMES_AT_COMMITTED_OFFSET)).isEqualTo(commit);
+  }
+
+  @Test
+  void assignmentWhileThePreviousOwnerIsRevoking() {
+    GroupMember revoking = GroupMember.joining(1, R1).advancedTo(1, List.of(P0)).keeping(List.of());
+    GroupMember joining = GroupMember.joining(2, R2);
+    storeGeneration(2, revoking, joining);
+    assertThat(violations()).isEmpty();
+
+    storeGeneration(2, revoking, joining.advancedTo(2, List.of(P0)));
+    assertThat(violations()).containsExactly(Property.ONE_OWNER_PER_GENERATION);
+  }
+
+  private FactScript storeGeneration(int generation, GroupMember... members) {
+    GroupMetadata metadata = new GroupMetadata(generation, List.of(members));
+    return script
+        .in(OFFSETS)
+        .write(RecordBatch.internal(ProducerEpoch.NONE, List.of(metadata)))
+        .in(P0);
   }
 }

@@ -41,6 +41,16 @@ abstract class InvariantFixture {
     return violations;
   }
 
+  final <T> T replayed(Property property, Class<T> type) {
+    List<Invariant> invariants = KafkaInvariants.of(settings.build());
+    replay(invariants);
+    return type.cast(
+        invariants.stream()
+            .filter(each -> each.name().equals(property.checkName()))
+            .findFirst()
+            .orElseThrow());
+  }
+
   private Set<Property> replay(List<Invariant> invariants) {
     Set<Property> violations = EnumSet.noneOf(Property.class);
     for (Sighting seen : script.sightings()) {

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import static dev.faultline.protocols.kafka.fixtures.Fixtures.B2;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.C1;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.P0;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.P1;
@@ -11,6 +12,7 @@ import static dev.faultline.protocols.kafka.fixtures.Fixtures.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.CommitRequested;
 import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
@@ -112,6 +114,33 @@ class ProducerInvariantsTest extends InvariantFixture {
 
     script.write(marker(false));
     assertThat(violationsAtRest()).isEmpty();
+  }
+
+  @Test
+  void versionOneTransactionMayHangOnlyAfterACoordinatorChange() {
+    settings.broker("transaction.version", 1);
+    begin().process(0, 1);
+    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+
+    script.report(B2, new BecameLeader(settings.build().layout().partitions().getLast(), 1));
+    assertThat(violationsAtRest()).isEmpty();
+
+    settings.broker("transaction.version", 2);
+    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+  }
+
+  @Test
+  void versionOneExcusesNoDuplicateOfAProducer() {
+    settings.broker("transaction.version", 1);
+    begin().write(transactional(0), marker(true));
+    assertThat(violations()).containsExactly(Property.NO_DUPLICATES);
+  }
+
+  @Test
+  void acksZeroWritesNoDuplicate() {
+    settings.producer("acks", Acks.NONE);
+    script.write(batch(0), batch(0));
+    assertThat(violations()).containsExactly(Property.NO_DUPLICATES);
   }
 
   private FactScript begin() {

@@ -20,6 +20,9 @@ import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.LagSample;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.protocols.kafka.KafkaFact.Assigned;
+import dev.faultline.protocols.kafka.KafkaFact.RebalanceCompleted;
+import dev.faultline.protocols.kafka.KafkaFact.RebalanceStarted;
 import dev.faultline.protocols.kafka.KafkaFact.Resumed;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
@@ -27,6 +30,7 @@ import dev.faultline.protocols.kafka.config.IsolationLevel;
 import dev.faultline.protocols.kafka.fixtures.FactScript;
 import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -172,6 +176,49 @@ class KafkaMeterTest {
   void partitionIsUnassignedFromTheCrashOfItsOwner() {
     script.at(50).assign(R1, 1).at(100).crash(R1).at(400).assign(R2, 2);
     assertThat(group().unassigned()).containsExactly(span(100, 400));
+  }
+
+  @Test
+  void stallStartsAtTheAppend() {
+    script.assign(R1, 1).at(100).append(batch(0));
+    assertThat(group().longestStall()).contains(span(100, END));
+
+    script.at(600).replicate(B2).replicate(B3).commit().at(610).process(0, 1);
+    assertThat(group().longestStall()).contains(span(100, 610));
+  }
+
+  @Test
+  void truncatedAppendStartsNoStall() {
+    script.assign(R1, 1).at(100).append(batch(0)).isr(B2, B3).takeOver();
+    script.at(600).write(batch(1)).at(610).process(0, 1);
+    assertThat(group().longestStall()).contains(span(600, 610));
+  }
+
+  @Test
+  void abortKeepsTheRecordsOfOtherProducersWaiting() {
+    settings.consumer("isolation.level", IsolationLevel.READ_COMMITTED);
+    script.write(
+        transactional(0), batch(new ProducerEpoch(8, 0), 0, 1), transactional(1), marker(false));
+    assertThat(group().lag().getLast().records()).isEqualTo(2);
+  }
+
+  @Test
+  void handoverInAFormingGroupIsNotMeasured() {
+    script.report(B3, new RebalanceStarted(GROUP, "r1 joined")).assign(R1, 1);
+    script.report(B3, new RebalanceCompleted(GROUP, 1));
+    script.at(10).report(B3, new RebalanceStarted(GROUP, "r2 joined"));
+    script.at(100).report(R1, new Assigned(GROUP, 1, List.of())).write(batch(0));
+    script.at(500).assign(R2, 2).report(B3, new RebalanceCompleted(GROUP, 2)).at(510).process(0, 1);
+    assertThat(group().rebalances()).hasSize(1);
+    assertThat(group().unassigned()).isEmpty();
+    assertThat(group().longestStall()).contains(span(500, 510));
+  }
+
+  @Test
+  void evictedOwnerHidesNoGapOfItsSuccessor() {
+    script.assign(R1, 1).at(100).assign(R2, 2).at(200).crash(R2).at(300).assign(R2, 3);
+    script.at(400).report(R1, new Assigned(GROUP, 1, List.of()));
+    assertThat(group().unassigned()).containsExactly(span(200, 300));
   }
 
   private static PartitionSpan span(long from, long to) {
