@@ -37,6 +37,7 @@ final class GroupMeter {
 
   private final GroupPlan group;
   private final LagSeries lag;
+  private final long formedBy;
   private final Map<TopicPartition, Backlog> backlogs = new LinkedHashMap<>();
   private final Map<TopicPartition, NodeId> owners = new HashMap<>();
   private final Map<TopicPartition, Long> unassignedSince = new TreeMap<>();
@@ -57,7 +58,7 @@ final class GroupMeter {
         group.consumer().rebalanceProtocol() == RebalanceProtocol.CONSUMER
             ? broker.groupConsumerHeartbeatInterval()
             : broker.groupInitialRebalanceDelay();
-    long formedBy = 2 * step.toNanos() + FORMING_NANOS;
+    this.formedBy = 2 * step.toNanos() + FORMING_NANOS;
     for (PartitionMeter each : partitions) {
       Backlog backlog =
           new Backlog(
@@ -85,6 +86,7 @@ final class GroupMeter {
     for (TopicPartition partition : release(node, Set.copyOf(partitions))) {
       if (ongoing != null && rebalances.isEmpty()) {
         backlog(partition).releasedWhileForming();
+        unassignedSince.put(partition, Math.max(time, formedBy));
       } else {
         unassignedSince.put(partition, time);
       }
@@ -120,7 +122,7 @@ final class GroupMeter {
 
   private void endUnassigned(TopicPartition partition, long time) {
     Long since = unassignedSince.remove(partition);
-    if (since != null) {
+    if (since != null && since <= time) {
       unassigned.add(new PartitionSpan(partition.name(), since, time));
     }
   }
