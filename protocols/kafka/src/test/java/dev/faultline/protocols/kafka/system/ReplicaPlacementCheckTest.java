@@ -1,6 +1,5 @@
 package dev.faultline.protocols.kafka.system;
 
-import dev.faultline.protocols.kafka.system.ReplicaPlacementCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.network.Domain;
