@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The violations that the current fact has shown. */
 final class Findings {
-  /** A violation, with the earlier fact that the current one contradicts, if it is known. */
-  record Finding(Property property, @Nullable Sighting earlier, String message) {}
+  /**
+   * A violation, with the fact that is contradicted, and its cause unless that is the current fact.
+   */
+  record Finding(
+      Property property, @Nullable Sighting earlier, @Nullable Sighting cause, String message) {}
 
   final List<Finding> all = new ArrayList<>();
 
@@ -17,6 +20,11 @@ final class Findings {
   }
 
   void add(Property property, @Nullable Sighting earlier, String message) {
-    all.add(new Finding(property, earlier, message));
+    add(property, earlier, null, message);
+  }
+
+  void add(
+      Property property, @Nullable Sighting earlier, @Nullable Sighting cause, String message) {
+    all.add(new Finding(property, earlier, cause, message));
   }
 }

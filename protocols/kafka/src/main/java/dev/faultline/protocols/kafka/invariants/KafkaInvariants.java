@@ -1,9 +1,11 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import dev.faultline.check.Claim;
 import dev.faultline.check.CountingInvariant;
 import dev.faultline.check.EventualInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
@@ -15,7 +17,10 @@ import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,18 +109,25 @@ public final class KafkaInvariants {
       return evaluations;
     }
 
+    @Override
+    public Optional<Claim> claim(Fact fact, NodeId node) {
+      return KafkaClaims.of(property, fact, node);
+    }
+
     private void report(Verdicts verdicts) {
       findings.all.stream()
           .filter(finding -> finding.property() == property)
           .findFirst()
-          .ifPresent(finding ->
-              verdicts.violated(
-                  Stream.concat(
-                          Stream.ofNullable(finding.earlier()), Stream.of(verdicts.sighting()))
-                      .distinct()
-                      .toList(),
-                  "%s",
-                  finding.message()));
+          .ifPresent(
+              finding -> verdicts.violated(evidence(finding, verdicts), "%s", finding.message()));
+    }
+
+    private List<Sighting> evidence(Findings.Finding finding, Verdicts verdicts) {
+      Sighting cause = Objects.requireNonNullElseGet(finding.cause(), verdicts::sighting);
+      return Stream.concat(Stream.ofNullable(finding.earlier()), Stream.of(cause))
+          .distinct()
+          .sorted(Comparator.comparingLong(Sighting::event))
+          .toList();
     }
 
     @Override

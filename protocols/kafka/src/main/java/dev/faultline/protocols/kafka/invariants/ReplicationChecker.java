@@ -34,6 +34,7 @@ final class ReplicationChecker {
     final NodeId broker;
     LogPosition end = LogPosition.START;
     boolean registered = true;
+    @Nullable Sighting lastRecovery;
 
     // What has happened since the replica last joined the ISR.
     boolean shutDownUncleanly;
@@ -84,7 +85,7 @@ final class ReplicationChecker {
       case Committed commit -> committed(commit, verdicts.sighting());
       case PartitionChanged change -> changed(change.state());
       case BecameLeader leader -> elected(replica(node), leader.epoch(), verdicts.sighting());
-      case LogRecovered recovery -> recovered(replica(node), recovery);
+      case LogRecovered recovery -> recovered(replica(node), recovery, verdicts.sighting());
       case SegmentsDeleted deletion ->
           logStartOffset = Math.max(logStartOffset, deletion.logStartOffset());
       case Truncated truncation -> {
@@ -127,7 +128,8 @@ final class ReplicationChecker {
     replica.end = end;
   }
 
-  private void recovered(ReplicaState replica, LogRecovered recovery) {
+  private void recovered(ReplicaState replica, LogRecovered recovery, Sighting sighting) {
+    replica.lastRecovery = sighting;
     boolean hadToFlush =
         topic.flushMessages() == 1
             && !recovery.blankDisk()
@@ -247,6 +249,7 @@ final class ReplicationChecker {
         findings.add(
             Property.CANDIDATE_COMPLETENESS,
             lastCommit,
+            replica.lostRecords ? replica.lastRecovery : null,
             replica.broker
                 + (state.isLedBy(replica.broker) ? " was elected for " : " can be elected for ")
                 + partition

@@ -1,0 +1,46 @@
+package dev.faultline.protocols.kafka.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
+import dev.faultline.protocols.kafka.KafkaFact.Committed;
+import dev.faultline.protocols.kafka.KafkaFact.LogRecovered;
+import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
+import dev.faultline.protocols.kafka.KafkaFact.Truncated;
+import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.metadata.TopicPartition;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.Optional;
+
+/** Says what a fact asserts about a partition, for the explanation of a violation. */
+final class KafkaClaims {
+  private KafkaClaims() {}
+
+  static Optional<Claim> of(Property property, Fact fact, NodeId node) {
+    if (property.subject != Committed.class && property.subject != BecameLeader.class) {
+      // These concern what was committed, so two commits do not contradict each other.
+      return fact instanceof Committed commit
+          ? about(commit.partition(), "committed")
+          : Optional.empty();
+    }
+    return switch (fact) {
+      case Committed commit -> upTo(commit.partition(), commit.end());
+      case Truncated truncation -> upTo(truncation.partition(), truncation.end());
+      case LogRecovered recovery -> upTo(recovery.partition(), recovery.end());
+      case BecameLeader leader -> about(leader.partition(), "the log of " + node);
+      case PartitionChanged change ->
+          about(
+              change.partition(),
+              change.state().leader().map(id -> "the log of " + id).orElse("no leader"));
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Claim> upTo(TopicPartition partition, LogPosition end) {
+    return about(partition, "the log up to offset " + end.offset());
+  }
+
+  private static Optional<Claim> about(TopicPartition partition, String value) {
+    return Optional.of(new Claim(partition.name(), value));
+  }
+}
