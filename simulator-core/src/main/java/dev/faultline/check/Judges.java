@@ -4,9 +4,12 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The invariant checker: dispatches facts to invariants and collects their violations. */
@@ -40,11 +43,38 @@ public final class Judges implements Verdicts {
     }
   }
 
+  /**
+   * Passes each fact to a shared checker once, and to its invariants only if it shows a violation.
+   */
+  private final class SharedDispatcher extends NamedInvariant {
+    private final SharedChecker checker;
+    private final List<InvariantState> members = new ArrayList<>();
+
+    SharedDispatcher(SharedInvariant first) {
+      super(first.name(), "", first.checker().observes());
+      this.checker = first.checker();
+    }
+
+    @Override
+    public void on(Fact reported, NodeId reporter, Verdicts verdicts) {
+      if (checker.check(reported, reporter, verdicts)) {
+        for (InvariantState member : members) {
+          current = member;
+          member.invariant.on(reported, reporter, verdicts);
+        }
+      }
+    }
+  }
+
   /** The maximum number of violations kept for one invariant. */
   private static final int KEPT_PER_INVARIANT = 10;
 
   private final List<InvariantState> states = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
+  private final Map<SharedChecker, SharedDispatcher> shared = new LinkedHashMap<>();
+
+  /** What facts are passed to: the invariants, with one dispatcher for all that share a checker. */
+  private final List<InvariantState> receivers = new ArrayList<>();
 
   /** The invariants that observe each fact class. */
   private final ClassTable<InvariantState[]> routes = new ClassTable<>(this::findObservers);
@@ -62,7 +92,39 @@ public final class Judges implements Verdicts {
   private String suffix = "";
 
   public Judges(List<Invariant> invariants) {
-    invariants.forEach(invariant -> states.add(new InvariantState(invariant)));
+    for (Invariant invariant : invariants) {
+      InvariantState state = new InvariantState(invariant);
+      states.add(state);
+      if (state.invariant instanceof SharedInvariant member) {
+        dispatcherOf(member).members.add(state);
+      } else {
+        receivers.add(state);
+      }
+    }
+  }
+
+  /**
+   * Runs the system's shared checkers even if none of their invariants is selected, so that the
+   * selection does not decide when the run ends. Call it before the first fact.
+   */
+  public void detectQuiescenceWith(Supplier<List<Invariant>> all) {
+    if (shared.isEmpty()) {
+      for (Invariant invariant : all.get()) {
+        if (invariant instanceof SharedInvariant member) {
+          dispatcherOf(member);
+        }
+      }
+    }
+  }
+
+  private SharedDispatcher dispatcherOf(SharedInvariant member) {
+    return shared.computeIfAbsent(
+        member.checker(),
+        checker -> {
+          SharedDispatcher dispatcher = new SharedDispatcher(member);
+          receivers.add(new InvariantState(dispatcher));
+          return dispatcher;
+        });
   }
 
   /** The classes of message and fact that any invariant {@linkplain Invariant#watches watches}. */
@@ -103,20 +165,18 @@ public final class Judges implements Verdicts {
 
   /** Returns whether any invariant checks the quiescent state. */
   public boolean wantRest() {
-    return states.stream().anyMatch(state -> state.judgesRest);
+    return !shared.isEmpty() || states.stream().anyMatch(state -> state.judgesRest);
   }
 
   /** Returns whether all invariants of the quiescent state can tell that it has been reached. */
   public boolean canDetectQuiescence() {
     return states.stream()
-        .allMatch(state -> !state.judgesRest || state.invariant instanceof EventualInvariant);
+        .allMatch(state -> !state.judgesRest || state.invariant instanceof SharedInvariant);
   }
 
-  /** Returns whether every {@link EventualInvariant} is satisfied. */
-  public boolean areSatisfied() {
-    return states.stream()
-        .allMatch(state ->
-            !(state.invariant instanceof EventualInvariant eventual) || eventual.isSatisfied());
+  /** Returns whether every {@link SharedChecker} finds the system quiescent. */
+  public boolean isQuiescent() {
+    return shared.keySet().stream().allMatch(SharedChecker::isQuiescent);
   }
 
   /** Runs the invariants that check the quiescent state, in order. */
@@ -133,7 +193,7 @@ public final class Judges implements Verdicts {
     event = number;
     quiescent = true;
     for (InvariantState state : states) {
-      if (state.judgesRest) {
+      if (state.judgesRest || state.invariant instanceof SharedInvariant) {
         current = state;
         state.sawQuiescence = true;
         try {
@@ -152,7 +212,7 @@ public final class Judges implements Verdicts {
 
   private InvariantState[] findObservers(Class<?> type) {
     List<InvariantState> observers = new ArrayList<>();
-    for (InvariantState state : states) {
+    for (InvariantState state : receivers) {
       if (state.observes(type)) {
         observers.add(state);
       }
@@ -216,8 +276,8 @@ public final class Judges implements Verdicts {
 
   private static CheckResult result(InvariantState state) {
     long evaluations =
-        state.invariant instanceof CountingInvariant counting
-            ? counting.evaluations()
+        state.invariant instanceof SharedInvariant member
+            ? member.evaluations()
             : state.evaluations;
     if (state.violations > 0) {
       String times = state.violations == 1 ? "broken" : "broken " + state.violations + " times";
@@ -227,8 +287,12 @@ public final class Judges implements Verdicts {
     if (state.judgesRest && !state.sawQuiescence) {
       return undecided(state, "the run has no recovery, or ended before it came to rest");
     }
+    Optional<String> waiver =
+        state.invariant instanceof SharedInvariant member
+            ? member.waivedAfter().map(SharedInvariant.WAIVED::concat)
+            : Optional.empty();
     return evaluations > 0
-        ? new CheckResult(state.invariant.name(), Verdict.PASS, evaluations, Optional.empty())
+        ? new CheckResult(state.invariant.name(), Verdict.PASS, evaluations, waiver)
         : undecided(state, "never evaluated");
   }
 

@@ -87,7 +87,7 @@ final class RecoveryPhase {
       simulation.runUntil(Duration.ofNanos(begin + limit));
       return;
     }
-    for (long waited = 0; waited < limit && !simulation.isStopped() && !judges.areSatisfied(); ) {
+    for (long waited = 0; waited < limit && !simulation.isStopped() && !judges.isQuiescent(); ) {
       waited = Math.min(limit, waited + Math.max(MIN_POLL_NANOS, waited / 8));
       simulation.runUntil(Duration.ofNanos(begin + waited));
     }

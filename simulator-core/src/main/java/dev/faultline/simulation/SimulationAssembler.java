@@ -74,6 +74,10 @@ final class SimulationAssembler {
     this.settings = settings;
     this.listener = listener;
     this.judges = new Judges(options.invariants().orElseGet(deployment::invariants));
+    if (LogMeters.isPartitionedLog(deployment)) {
+      // Losses and duplicates are only known once retries and consumers have finished.
+      judges.detectQuiescenceWith(deployment::invariants);
+    }
     this.pooled =
         settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
             && !GuardedDeployment.multiplexes(deployment);

@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
+import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.record.ResultJson;
@@ -22,8 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Formats the terminal summary of a run, the most important parts first. */
@@ -264,20 +267,26 @@ public final class Summary {
   /** Lists each violated or undecided check by name, and counts the passed ones by name prefix. */
   private void checks() {
     Map<String, Integer> held = new TreeMap<>();
+    Map<String, Integer> waived = new TreeMap<>();
+    Set<String> waivers = new TreeSet<>();
     List<String> lines = new ArrayList<>();
     for (CheckResult check : result.checks()) {
       switch (check.verdict()) {
-        case PASS -> held.merge(group(check.name()), 1, Integer::sum);
+        case PASS -> {
+          Optional<String> waiver =
+              check.why().filter(why -> why.startsWith(SharedInvariant.WAIVED));
+          waiver.ifPresent(waivers::add);
+          (waiver.isPresent() ? waived : held).merge(group(check.name()), 1, Integer::sum);
+        }
         case VIOLATION -> lines.add("broken     " + check.name());
         case UNDECIDED -> lines.add("undecided  " + check.name());
       }
     }
     if (!held.isEmpty()) {
-      lines.add(
-          "held       "
-              + held.entrySet().stream()
-                  .map(entry -> entry.getKey() + times(entry.getValue()))
-                  .collect(Collectors.joining(", ")));
+      lines.add("held       " + counted(held));
+    }
+    if (!waived.isEmpty()) {
+      lines.add("in part    " + counted(waived) + ": " + String.join("; ", waivers));
     }
     if (lines.isEmpty()) {
       lines.add("none");
@@ -285,6 +294,12 @@ public final class Summary {
     rows.row("checks", lines);
     rows.row(
         "worst span", WorstSloGateMeasurement.of(result).stream().map(Summary::worstSpan).toList());
+  }
+
+  private static String counted(Map<String, Integer> groups) {
+    return groups.entrySet().stream()
+        .map(entry -> entry.getKey() + times(entry.getValue()))
+        .collect(Collectors.joining(", "));
   }
 
   private static String worstSpan(WorstSloGateMeasurement figure) {

@@ -17,6 +17,9 @@ import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.protocols.kafka.history.RecordSet;
+import dev.faultline.protocols.kafka.log.LogRecord;
+import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
+import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.trace.Crashed;
@@ -34,10 +37,13 @@ import java.util.stream.Stream;
 
 /** Passes the facts of a run to the checkers of its partitions, transactions and groups. */
 final class ClusterChecker {
+
+  private record Group(GroupPlan plan, OwnershipChecker ownership, ProgressChecker progress) {}
+
   private final ClusterLayout layout;
   private final TransactionChecker transactions;
   private final List<PartitionChecker> partitions = new ArrayList<>();
-  private final Map<String, GroupChecker> groups = new LinkedHashMap<>();
+  private final Map<String, Group> groups = new LinkedHashMap<>();
   private final Map<String, RecordSet> records = new HashMap<>();
   private final Set<NodeId> shutDownCleanly = new HashSet<>();
   private final Map<NodeId, Boolean> working = new HashMap<>();
@@ -53,19 +59,33 @@ final class ClusterChecker {
               recordsOf(layout.topic(partition)),
               transactions,
               findings,
-              (record, at) -> group(layout.groupStoredIn(partition).name()).committed(record, at)));
+              (record, at) ->
+                  committed(group(layout.groupStoredIn(partition).name()), record, at)));
     }
     for (GroupPlan group : setup.plan().groups()) {
-      groups.put(
-          group.name(),
-          new GroupChecker(
+      PartitionChecker offsets = partition(layout.offsetsPartition(group));
+      ProgressChecker progress =
+          new ProgressChecker(
               group,
               partitionsOf(group.topic()),
-              partition(layout.offsetsPartition(group)),
+              offsets,
               group.output().map(this::partitionsOf).orElse(List.of()),
               group.output().map(this::recordsOf).orElseGet(RecordSet::new),
               transactions,
-              findings));
+              findings);
+      groups.put(
+          group.name(),
+          new Group(group, new OwnershipChecker(group.name(), offsets, findings), progress));
+    }
+  }
+
+  /** Checks a record of the offsets topic as it takes effect; it was written at {@code at}. */
+  private static void committed(Group group, LogRecord record, long at) {
+    if (record instanceof GroupMetadata metadata) {
+      group.ownership().stored(metadata, at);
+    } else if (record instanceof CommittedOffset offset) {
+      group.ownership().committed(offset, at);
+      group.progress().committed(offset);
     }
   }
 
@@ -84,7 +104,9 @@ final class ClusterChecker {
     } else if (fact instanceof Acknowledged ack) {
       partition(ack.partition()).acknowledged(ack);
     } else if (fact instanceof GroupFact ofGroup) {
-      group(ofGroup.group()).on(ofGroup, verdicts);
+      Group group = group(ofGroup.group());
+      group.ownership().on(ofGroup, verdicts);
+      group.progress().on(ofGroup);
     } else if (fact instanceof SendFailed failure) {
       partition(failure.partition()).sendFailed(failure.producer());
     } else if (fact instanceof CommitRequested request) {
@@ -104,6 +126,7 @@ final class ClusterChecker {
       shutDownCleanly.add(node);
     } else if (fact instanceof Crashed) {
       working.remove(node);
+      groups.values().forEach(group -> group.ownership().stopped(node));
       boolean cleanly = shutDownCleanly.remove(node);
       replicasOn(node).forEach(each -> each.stopped(node, cleanly));
     } else if (fact instanceof BrokerRegistered) {
@@ -119,7 +142,19 @@ final class ClusterChecker {
   /** Reports what a quiescent cluster would have finished. */
   void checkCaughtUp() {
     partitions.forEach(PartitionChecker::checkCaughtUp);
-    groups.values().forEach(GroupChecker::checkCaughtUp);
+    for (Group group : groups.values()) {
+      // An asynchronous group queues repeated records without bound, so no time limit is safe.
+      if (!(group.plan().async()
+          && group.plan().members().stream()
+              .anyMatch(member -> working.getOrDefault(member, false)))) {
+        group.progress().checkCaughtUp();
+      }
+    }
+  }
+
+  /** Returns the partitions that lost committed records as the settings allow. */
+  Stream<TopicPartition> partitionsWithLoss() {
+    return partitions.stream().filter(each -> !each.isIntact()).map(each -> each.partition);
   }
 
   private Stream<ReplicationChecker> replicasOn(NodeId node) {
@@ -140,7 +175,7 @@ final class ClusterChecker {
     return records.computeIfAbsent(topic.name(), first -> new RecordSet());
   }
 
-  private GroupChecker group(String name) {
+  private Group group(String name) {
     return Objects.requireNonNull(groups.get(name));
   }
 }

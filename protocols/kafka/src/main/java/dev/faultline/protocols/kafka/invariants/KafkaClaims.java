@@ -7,17 +7,20 @@ import dev.faultline.protocols.kafka.KafkaFact.LogRecovered;
 import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
 import dev.faultline.protocols.kafka.KafkaFact.Truncated;
 import dev.faultline.protocols.kafka.log.LogPosition;
+import dev.faultline.protocols.kafka.metadata.PartitionState;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Says what a fact asserts about a partition, for the explanation of a violation. */
 final class KafkaClaims {
   private KafkaClaims() {}
 
   static Optional<Claim> of(Property property, Fact fact, NodeId node) {
-    if (property.subject != Committed.class && property.subject != BecameLeader.class) {
+    if (!concernsReplicas(property)) {
       // These concern what was committed, so two commits do not contradict each other.
       return fact instanceof Committed commit
           ? about(commit.partition(), "committed")
@@ -28,12 +31,24 @@ final class KafkaClaims {
       case Truncated truncation -> upTo(truncation.partition(), truncation.end());
       case LogRecovered recovery -> upTo(recovery.partition(), recovery.end());
       case BecameLeader leader -> about(leader.partition(), "the log of " + node);
-      case PartitionChanged change ->
-          about(
-              change.partition(),
-              change.state().leader().map(id -> "the log of " + id).orElse("no leader"));
+      case PartitionChanged change -> about(change.partition(), trustedLog(change.state()));
       default -> Optional.empty();
     };
+  }
+
+  private static boolean concernsReplicas(Property property) {
+    return switch (property) {
+      case ONE_LEADER_PER_EPOCH, CANDIDATE_COMPLETENESS, COMMITTED_IS_REPLICATED, CATCHES_UP ->
+          true;
+      default -> false;
+    };
+  }
+
+  private static String trustedLog(PartitionState state) {
+    List<NodeId> trusted = state.leader().map(List::of).orElse(state.elr());
+    return trusted.isEmpty()
+        ? "no leader"
+        : trusted.stream().map(NodeId::name).collect(Collectors.joining(" or ", "the log of ", ""));
   }
 
   private static Optional<Claim> upTo(TopicPartition partition, LogPosition end) {

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.CountingInvariant;
-import dev.faultline.check.EventualInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.SharedChecker;
+import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact;
@@ -14,10 +14,11 @@ import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,13 +27,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The invariants of one run. They all need the same reconstruction of the logs, so they share one
- * checker: the first invariant that gets facts feeds it, and each reports its own findings.
+ * checker, and each reports its own findings.
  */
-public final class KafkaInvariants {
+public final class KafkaInvariants implements SharedChecker {
+
+  private static final List<Class<? extends Fact>> OBSERVED =
+      List.of(KafkaFact.class, Crashed.class, WorkPending.class);
+
   private final Setup setup;
   private final Findings findings = new Findings();
-  private @Nullable ClusterChecker checker;
-  private @Nullable Property feeder;
+  private final ClassTable<long[]> factCounts = new ClassTable<>(type -> new long[1]);
+  private @Nullable ClusterChecker cluster;
 
   private KafkaInvariants(Setup setup) {
     this.setup = setup;
@@ -50,7 +55,7 @@ public final class KafkaInvariants {
   private boolean applies(Property property) {
     ProducerConfig producer = setup.config().producer();
     List<GroupPlan> groups = setup.plan().groups();
-    boolean hasTransactions = !setup.layout().partitions(ClusterPlan.TRANSACTIONS_TOPIC).isEmpty();
+    boolean hasTransactions = setup.config().usesTransactions();
     return switch (property) {
       case ONE_LEADER_PER_EPOCH,
           LOG_MATCHING,
@@ -70,64 +75,80 @@ public final class KafkaInvariants {
   }
 
   /** The checker is created on demand, because invariants are often created just to be listed. */
-  private ClusterChecker checker() {
-    if (checker == null) {
-      checker = new ClusterChecker(setup, findings);
+  private ClusterChecker cluster() {
+    if (cluster == null) {
+      cluster = new ClusterChecker(setup, findings);
     }
-    return checker;
+    return cluster;
   }
 
-  private final class Check extends NamedInvariant implements EventualInvariant, CountingInvariant {
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return OBSERVED;
+  }
+
+  @Override
+  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
+    factCounts.get(fact.getClass())[0]++;
+    findings.all.clear();
+    cluster().on(fact, node, verdicts);
+    return !findings.all.isEmpty();
+  }
+
+  @Override
+  public boolean isQuiescent() {
+    return !cluster().hasPendingWork() && hasCaughtUp();
+  }
+
+  private boolean hasCaughtUp() {
+    findings.all.clear();
+    cluster().checkCaughtUp();
+    return findings.all.isEmpty();
+  }
+
+  /** Returns whether a loss in this topic exempts some records or members from the property. */
+  private boolean isWaivedByLossIn(TopicPlan topic, Property property) {
+    boolean storesOffsets = topic.name().equals(ClusterPlan.OFFSETS_TOPIC);
+    boolean hasPipeline = setup.plan().groups().stream().anyMatch(GroupPlan::exactlyOnce);
+    return switch (property) {
+      case ONE_LEADER_PER_EPOCH, LOG_MATCHING, CANDIDATE_COMPLETENESS, COMMITTED_IS_REPLICATED ->
+          false;
+      case ACKNOWLEDGED_IS_COMMITTED, READS_ARE_COMMITTED -> !topic.isInternal();
+      case NO_DUPLICATES, PARTITION_ORDER, CATCHES_UP -> !topic.isInternal() || hasPipeline;
+      case ONE_OWNER_PER_GENERATION, RESUMES_AT_COMMITTED_OFFSET -> storesOffsets;
+      case AT_LEAST_ONCE -> !topic.isInternal() || storesOffsets || hasPipeline;
+      case ATOMIC_TRANSACTIONS, NO_HANGING_TRANSACTION -> true;
+    };
+  }
+
+  private final class Check extends NamedInvariant implements SharedInvariant {
+
     private final Property property;
-    private long evaluations;
 
     Check(Property property) {
-      super(
-          property.checkName(),
-          property.reason,
-          List.of(KafkaFact.class, Crashed.class, WorkPending.class));
+      super(property.checkName(), property.reason, OBSERVED);
       this.property = property;
     }
 
     @Override
+    public SharedChecker checker() {
+      return KafkaInvariants.this;
+    }
+
+    @Override
     public void on(Fact fact, NodeId node, Verdicts verdicts) {
-      if (fact.getClass() == property.subject) {
-        evaluations++;
-      }
-      if (feeder == null || feeder == property) {
-        feeder = property;
-        findings.all.clear();
-        checker().on(fact, node, verdicts);
-      }
-      if (!findings.all.isEmpty()) {
-        report(verdicts);
-      }
-    }
-
-    @Override
-    public long evaluations() {
-      return evaluations;
-    }
-
-    @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
-      return KafkaClaims.of(property, fact, node);
-    }
-
-    private void report(Verdicts verdicts) {
-      findings.all.stream()
-          .filter(finding -> finding.property() == property)
-          .findFirst()
+      findings
+          .first(property)
           .ifPresent(
               finding -> verdicts.violated(evidence(finding, verdicts), "%s", finding.message()));
     }
 
-    private List<Sighting> evidence(Findings.Finding finding, Verdicts verdicts) {
+    private static List<Sighting> evidence(Findings.Finding finding, Verdicts verdicts) {
       Sighting cause = Objects.requireNonNullElseGet(finding.cause(), verdicts::sighting);
-      return Stream.concat(Stream.ofNullable(finding.earlier()), Stream.of(cause))
-          .distinct()
-          .sorted(Comparator.comparingLong(Sighting::event))
-          .toList();
+      return inOrder(
+          Stream.concat(finding.earlier().stream(), Stream.of(cause))
+              .distinct()
+              .toArray(Sighting[]::new));
     }
 
     @Override
@@ -136,21 +157,31 @@ public final class KafkaInvariants {
     }
 
     @Override
-    public boolean isSatisfied() {
-      return !judgesRest() || (!checker().hasPendingWork() && hasCaughtUp());
-    }
-
-    private boolean hasCaughtUp() {
-      findings.all.clear();
-      checker().checkCaughtUp();
-      return findings.all.isEmpty();
+    public void atRest(Verdicts verdicts) {
+      if (!hasCaughtUp()) {
+        findings
+            .first(property)
+            .ifPresent(finding -> verdicts.violated(List.of(), "%s", finding.message()));
+      }
     }
 
     @Override
-    public void atRest(Verdicts verdicts) {
-      if (!hasCaughtUp()) {
-        verdicts.violated(List.of(), "%s", findings.all.getFirst().message());
-      }
+    public long evaluations() {
+      return factCounts.get(property.subject)[0];
+    }
+
+    @Override
+    public Optional<String> waivedAfter() {
+      return cluster()
+          .partitionsWithLoss()
+          .filter(partition -> isWaivedByLossIn(setup.layout().topic(partition), property))
+          .findFirst()
+          .map(partition -> partition + " lost committed records");
+    }
+
+    @Override
+    public Optional<Claim> claim(Fact fact, NodeId node) {
+      return KafkaClaims.of(property, fact, node);
     }
   }
 }

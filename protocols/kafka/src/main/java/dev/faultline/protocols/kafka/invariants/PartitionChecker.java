@@ -187,7 +187,7 @@ final class PartitionChecker {
     replication.checkCaughtUp();
     if (transactions.mustEnd() && hasOpenTransaction()) {
       findings.add(
-          Property.CATCHES_UP,
+          Property.NO_HANGING_TRANSACTION,
           "the transaction at offset " + open.firstOffset() + " of " + partition + " never ended");
     }
   }

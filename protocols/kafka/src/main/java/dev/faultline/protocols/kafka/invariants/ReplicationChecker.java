@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,9 @@ final class ReplicationChecker {
     LogPosition end = LogPosition.START;
     boolean registered = true;
     @Nullable Sighting lastRecovery;
+
+    /** Its latest removal from the ISR. */
+    @Nullable Sighting leftIsr;
 
     // What has happened since the replica last joined the ISR.
     boolean shutDownUncleanly;
@@ -83,7 +87,7 @@ final class ReplicationChecker {
       case Appended appended -> appended(replica(node), appended.entry());
       case Replicated replicated -> extend(replica(node), replicated.end());
       case Committed commit -> committed(commit, verdicts.sighting());
-      case PartitionChanged change -> changed(change.state());
+      case PartitionChanged change -> changed(change.state(), verdicts.sighting());
       case BecameLeader leader -> elected(replica(node), leader.epoch(), verdicts.sighting());
       case LogRecovered recovery -> recovered(replica(node), recovery, verdicts.sighting());
       case SegmentsDeleted deletion ->
@@ -145,7 +149,7 @@ final class ReplicationChecker {
     }
   }
 
-  private void changed(PartitionState next) {
+  private void changed(PartitionState next, Sighting sighting) {
     if (next.partitionEpoch() <= state.partitionEpoch()) {
       return;
     }
@@ -157,6 +161,9 @@ final class ReplicationChecker {
       boolean joins =
           next.isr().contains(replica.broker)
               && (!state.isr().contains(replica.broker) || state.leader().isEmpty());
+      if (state.isr().contains(replica.broker) && !next.isr().contains(replica.broker)) {
+        replica.leftIsr = sighting;
+      }
       if (joins && replica.registered) {
         replica.shutDownUncleanly = false;
         replica.lostRecords = false;
@@ -248,7 +255,8 @@ final class ReplicationChecker {
           && !(replica.lostRecords && isLastInIsr(replica))) {
         findings.add(
             Property.CANDIDATE_COMPLETENESS,
-            lastCommit,
+            Stream.concat(Stream.ofNullable(replica.leftIsr), Stream.ofNullable(lastCommit))
+                .toList(),
             replica.lostRecords ? replica.lastRecovery : null,
             replica.broker
                 + (state.isLedBy(replica.broker) ? " was elected for " : " can be elected for ")

@@ -6,8 +6,6 @@ import static dev.faultline.protocols.kafka.fixtures.Fixtures.R1;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.CountingInvariant;
-import dev.faultline.check.EventualInvariant;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -18,10 +16,10 @@ class EndOfRunTest extends InvariantFixture {
   @Test
   void propertyIsNotEvaluatedByUnrelatedFacts() {
     script.write(batch(0)).acknowledge();
-    assertThat(replayed(Property.AT_LEAST_ONCE, CountingInvariant.class).evaluations()).isZero();
+    assertThat(result(Property.AT_LEAST_ONCE).evaluations()).isZero();
 
     script.process(0, 1);
-    assertThat(replayed(Property.AT_LEAST_ONCE, CountingInvariant.class).evaluations()).isOne();
+    assertThat(result(Property.AT_LEAST_ONCE).evaluations()).isOne();
   }
 
   @Test
@@ -45,13 +43,23 @@ class EndOfRunTest extends InvariantFixture {
     TopicPartition output = settings.withOutput().build().layout().partitions().get(2);
     ProducerEpoch source = new ProducerEpoch(P0.id(), 0);
     script.write(batch(0, 1)).process(0, 2).in(output).write(batch(source, 0));
-    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly(Property.AT_LEAST_ONCE);
 
     script.write(batch(source, 1));
     assertThat(violationsAtRest()).isEmpty();
   }
 
+  @Test
+  void asynchronousGroupThatIsStillProcessingHasNotFailedToCatchUp() {
+    settings.group("async", true);
+    script.write(batch(0)).report(R1, new WorkPending(true));
+    assertThat(violationsAtRest()).isEmpty();
+
+    script.report(R1, new WorkPending(false));
+    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+  }
+
   private boolean isQuiescent() {
-    return replayed(Property.CATCHES_UP, EventualInvariant.class).isSatisfied();
+    return replay().isQuiescent();
   }
 }

@@ -65,6 +65,9 @@ class GroupInvariantsTest extends InvariantFixture {
     script.in(OFFSETS).isr(B3, B1).in(P0).assign(R1, 1).commitOffset(0);
     script.in(OFFSETS).isr(B2).takeOver().in(P0).assign(R2, 1);
     assertThat(violations()).isEmpty();
+    assertThat(result(Property.ONE_OWNER_PER_GENERATION).why())
+        .contains("waived after __consumer_offsets-0 lost committed records");
+    assertThat(result(Property.LOG_MATCHING).why()).isEmpty();
   }
 
   @Test
@@ -151,6 +154,13 @@ class GroupInvariantsTest extends InvariantFixture {
 
     storeGeneration(2, revoking, joining.advancedTo(2, List.of(P0)));
     assertThat(violations()).containsExactly(Property.ONE_OWNER_PER_GENERATION);
+  }
+
+  @Test
+  void restartedOwnerMayNotResumeAtAnOffsetThatItsPredecessorReplaced() {
+    storeGeneration(1).assign(R1, 1).write(batch(0, 1)).process(0, 2).commitOffset(2).crash(R1);
+    storeGeneration(2).assign(R1, 2).report(R1, new Resumed(GROUP, P0, 0));
+    assertThat(violations()).containsExactly(Property.RESUMES_AT_COMMITTED_OFFSET);
   }
 
   private FactScript storeGeneration(int generation, GroupMember... members) {

@@ -1,8 +1,10 @@
 package dev.faultline.simulation;
 
+import dev.faultline.simulation.RunResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.EventualInvariant;
+import dev.faultline.check.SharedChecker;
+import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.Violation;
@@ -17,10 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class EventualInvariantTest {
+class SharedCheckerTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private static final class WorkFinishes implements EventualInvariant {
+  private static final class WorkFinishes implements SharedInvariant, SharedChecker {
     private boolean finished;
 
     @Override
@@ -34,8 +36,24 @@ class EventualInvariantTest {
     }
 
     @Override
-    public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
       finished = true;
+      return false;
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, Verdicts verdicts) {
+      throw new AssertionError("the checker found no violation");
+    }
+
+    @Override
+    public SharedChecker checker() {
+      return this;
+    }
+
+    @Override
+    public long evaluations() {
+      return finished ? 1 : 0;
     }
 
     @Override
@@ -44,7 +62,7 @@ class EventualInvariantTest {
     }
 
     @Override
-    public boolean isSatisfied() {
+    public boolean isQuiescent() {
       return finished;
     }
 

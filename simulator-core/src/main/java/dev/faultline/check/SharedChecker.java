@@ -1,0 +1,23 @@
+package dev.faultline.check;
+
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/**
+ * Keeps the state that several {@linkplain SharedInvariant invariants} need, and checks them all in
+ * one pass over each fact.
+ */
+public interface SharedChecker {
+
+  List<Class<? extends Fact>> observes();
+
+  /** Returns whether the fact violates any of the invariants, which are then asked to report it. */
+  boolean check(Fact fact, NodeId node, Verdicts verdicts);
+
+  /**
+   * Returns whether nothing is left to wait for after the faults. The run then ends, so a generous
+   * time limit costs nothing.
+   */
+  boolean isQuiescent();
+}

@@ -1,0 +1,24 @@
+package dev.faultline.check;
+
+import java.util.Optional;
+
+/**
+ * An invariant that reports what a {@link SharedChecker} found. {@link #on} is called only for
+ * facts in which the checker found a violation. {@link #atRest} is called in every run that waits
+ * for quiescence; {@link #judgesRest} only says whether any other run is undecided.
+ */
+public interface SharedInvariant extends Invariant {
+
+  /** Begins {@link CheckResult#why} of an invariant that passed but was not checked in full. */
+  String WAIVED = "waived after ";
+
+  SharedChecker checker();
+
+  /** Returns how many facts tested this invariant; without any it is undecided. */
+  long evaluations();
+
+  /** Returns the event, if any, after which the system no longer promised all of the invariant. */
+  default Optional<String> waivedAfter() {
+    return Optional.empty();
+  }
+}
