@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: kafka-consumer-killed
 about: >-
-  What if a consumer is killed? Its partitions stand still for the session timeout of 45 s, and up to 5 s of their
+  What if a consumer is killed? Its partitions stall for the session timeout of 45 s, and up to 5 s of their
   records are processed again.
 seed: 1
 duration: 80s

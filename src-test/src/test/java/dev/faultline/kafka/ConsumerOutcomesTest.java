@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How long consumer groups stand still, and what they repeat or skip. */
+/** How long consumer groups stall, and what they repeat or skip. */
 class ConsumerOutcomesTest {
   /** The session ends after 42 to 45 s, and the survivor hears of it within a heartbeat of 3 s. */
   @Test

@@ -27,17 +27,17 @@ final class ComparisonTable {
             figure.title,
             real.map(each -> cell(each, trials.size())).orElse(""),
             simulated.map(each -> cell(each, seeds.size())).orElse(""),
-            real.filter(base -> base.median() > 0)
-                .flatMap(base -> simulated.map(each -> number(each.median() / base.median())))
+            real.filter(base -> base.value() > 0)
+                .flatMap(base -> simulated.map(each -> number(each.value() / base.value())))
                 .orElse(""));
       }
     }
   }
 
   private static String cell(Summary summary, int trials) {
-    String range = " (" + number(summary.min()) + " to " + number(summary.max()) + ")";
-    return number(summary.median())
-        + (summary.min() < summary.max() ? range : "")
+    String range = " (" + number(summary.low()) + " to " + number(summary.high()) + ")";
+    return number(summary.value())
+        + (summary.low() < summary.high() ? range : "")
         + (summary.trials() < trials ? " in " + summary.trials() + " of " + trials : "");
   }
 

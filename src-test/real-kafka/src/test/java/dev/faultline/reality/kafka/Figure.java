@@ -6,6 +6,10 @@ enum Figure {
   DUPLICATES("duplicates in the log"),
   FAILED("sends that failed"),
   ACK_GAP("longest gap between acknowledgements, s"),
+  SHORT_ACK_GAP("longest gap if below 0.5 s, s"),
+  LONG_ACK_GAP("longest gap otherwise, s"),
+  LONG_ACK_GAP_SHARE("share of trials with a long gap"),
+  MEAN_ACK_GAP("mean of the longest gap, s"),
   ACKS_WHILE_DOWN("records acknowledged with two brokers down"),
   FIRST_REFUSAL("time to the first NOT_ENOUGH_REPLICAS, s"),
   SKIPPED("records never processed"),
@@ -17,5 +21,10 @@ enum Figure {
 
   Figure(String title) {
     this.title = title;
+  }
+
+  /** Whether the trials are summarized by their mean instead of their median. */
+  boolean isMean() {
+    return this == LONG_ACK_GAP_SHARE || this == MEAN_ACK_GAP;
   }
 }

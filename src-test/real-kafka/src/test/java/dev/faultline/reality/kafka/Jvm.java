@@ -7,10 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /** A child JVM with this class path. It exits when its parent does, even after SIGKILL. */
 public final class Jvm implements AutoCloseable {
+  /** Held here because a logger that is garbage collected loses its level. */
+  private static final Logger FETCHER_LOG = Logger.getLogger("kafka.server.ReplicaFetcherThread");
+
   private final Process process;
 
   /** Starts a main class and appends its standard error to a log. */
@@ -27,6 +33,7 @@ public final class Jvm implements AutoCloseable {
   /** The child's entry point: takes the main class and its arguments. */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     useOneLineLogs();
+    logRefusedFetches();
     Thread.ofPlatform().daemon().start(Jvm::haltWithParent);
     Class.forName(arguments[0])
         .getMethod("main", String[].class)
@@ -35,6 +42,14 @@ public final class Jvm implements AutoCloseable {
 
   static void useOneLineLogs() {
     System.setProperty("java.util.logging.SimpleFormatter.format", "%1$tT.%1$tL %4$s %5$s%6$s%n");
+  }
+
+  /** A follower says only at debug level why it backs off. */
+  private static void logRefusedFetches() {
+    FETCHER_LOG.setLevel(Level.FINE);
+    for (Handler handler : Logger.getLogger("").getHandlers()) {
+      handler.setLevel(Level.FINE);
+    }
   }
 
   /** The parent never writes to standard input, so the read returns when the parent is gone. */

@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 /** One trial of a story on a real cluster, with its own topic and clients. */
 final class RealRun {
   private static final Logger LOG = Logger.getLogger(RealRun.class.getName());
-  private static final int TRIALS = 5;
   private static final int LEADER = 1;
   private static final Duration BROKER_HEARTBEAT = Duration.ofSeconds(2);
   private static final Duration AUTO_COMMIT = Duration.ofSeconds(5);
@@ -29,25 +28,25 @@ final class RealRun {
   }
 
   private final Cluster cluster;
+  private final Story story;
   private final int trial;
   private final String topic;
 
-  private RealRun(Cluster cluster, int trial) {
+  private RealRun(Cluster cluster, Story story, int trial) {
     this.cluster = cluster;
+    this.story = story;
     this.trial = trial;
     topic = "trial-" + trial;
   }
 
-  /** Runs all trials on a new cluster, concurrently if they leave the brokers alone. */
+  /** Runs all trials on a new cluster. */
   static List<Figures> of(Story story, Path folder) throws Exception {
-    boolean concurrent =
-        story == Story.CONSUMER_KILLED_CLASSIC || story == Story.CONSUMER_KILLED_KIP_848;
-    ExecutorService threads = Executors.newFixedThreadPool(concurrent ? TRIALS : 1);
+    ExecutorService threads = Executors.newFixedThreadPool(story.isConcurrent() ? story.realTrials() : 1);
     try (Cluster cluster = new Cluster(folder)) {
       cluster.start();
       List<Future<Figures>> trials =
-          IntStream.range(0, TRIALS)
-              .mapToObj(trial -> threads.submit(() -> new RealRun(cluster, trial).play(story)))
+          IntStream.range(0, story.realTrials())
+              .mapToObj(trial -> threads.submit(() -> new RealRun(cluster, story, trial).play()))
               .toList();
       List<Figures> results = new ArrayList<>();
       for (Future<Figures> trial : trials) {
@@ -60,10 +59,10 @@ final class RealRun {
     }
   }
 
-  private Figures play(Story story) throws Exception {
+  private Figures play() throws Exception {
     return switch (story) {
       case LEADER_KILLED -> produceDuring(load -> restartLeader(load, "KILL"));
-      case LEADER_RESTARTED -> produceDuring(load -> restartLeader(load, "TERM"));
+      case LEADER_RESTARTED -> produceDuring(load -> restartLeader(load, "TERM")).withGapByMode();
       case LEADER_FROZEN -> produceDuring(load -> freezeLeader());
       case FOLLOWERS_KILLED -> produceDuring(load -> killTwo(load, 2, 3));
       case LEADER_AND_FOLLOWER_KILLED -> produceDuring(load -> killTwo(load, LEADER, 2));
@@ -72,9 +71,9 @@ final class RealRun {
     };
   }
 
-  /** Waits two periods and a fraction that spreads the trials evenly over the period. */
+  /** Waits one period and a fraction that spreads the trials evenly over the period. */
   private void warmUp(Duration period) throws InterruptedException {
-    Thread.sleep(Math.round(period.toMillis() * (2 + (trial + 0.5) / TRIALS)));
+    Thread.sleep(Math.round(period.toMillis() * (1 + (trial + 0.5) / story.realTrials())));
     LOG.info("injecting the fault of " + topic);
   }
 

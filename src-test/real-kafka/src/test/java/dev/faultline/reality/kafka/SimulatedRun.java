@@ -24,17 +24,19 @@ import java.util.stream.IntStream;
 /** One trial of a story on the simulator, with the setup and the figures of {@link RealRun}. */
 final class SimulatedRun {
   private static final Protocols PROTOCOLS = Protocols.installed();
-  private static final int SEEDS = 20;
   private static final Duration WARM_UP = Duration.ofSeconds(20);
   private static final Duration AFTERMATH = Duration.ofSeconds(60);
 
   /** The faults are spread over this time, a multiple of every heartbeat and commit interval. */
   private static final Duration SPREAD = Duration.ofSeconds(30);
 
+  /** The number of fault times. It is prime, so that they differ in phase for every interval. */
+  private static final int PHASES = 23;
+
   private static final Pattern REFUSAL = Pattern.compile("\\bNOT_ENOUGH_REPLICAS\\b");
   private static final String VICTIM = "r1";
 
-  /** Is killed in both stories in which writes are refused. */
+  /** A broker that is killed in both stories in which writes are refused. */
   private static final NodeId SECOND_BROKER = NodeId.of("b2");
 
   private static final String SCENARIO =
@@ -61,12 +63,11 @@ final class SimulatedRun {
 
   private SimulatedRun(int seed) {
     this.seed = seed;
-    // The divisor is coprime to the periods, so that no two faults have the same phase.
-    faultNanos = WARM_UP.toNanos() + SPREAD.toNanos() * seed / 23;
+    faultNanos = WARM_UP.toNanos() + SPREAD.toNanos() * (seed % PHASES) / PHASES;
   }
 
   static List<Figures> of(Story story) {
-    return IntStream.rangeClosed(1, SEEDS)
+    return IntStream.rangeClosed(1, story.seeds())
         .mapToObj(seed -> new SimulatedRun(seed).play(story))
         .toList();
   }
@@ -75,7 +76,7 @@ final class SimulatedRun {
     String outage = "for: " + Story.OUTAGE.toSeconds() + "s, ";
     return switch (story) {
       case LEADER_KILLED -> writes(run("for: 15s, kill: { target: b1 }"));
-      case LEADER_RESTARTED -> writes(run("for: 10s, stop: { target: b1 }"));
+      case LEADER_RESTARTED -> writes(run("for: 10s, stop: { target: b1 }")).withGapByMode();
       case LEADER_FROZEN -> writes(run(outage + "pause: { target: b1 }"));
       case FOLLOWERS_KILLED -> refusedWrites(run(outage + "kill: { target: [b2, b3] }"));
       case LEADER_AND_FOLLOWER_KILLED -> refusedWrites(run(outage + "kill: { target: [b1, b2] }"));

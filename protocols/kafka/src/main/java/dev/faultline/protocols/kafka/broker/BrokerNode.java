@@ -80,7 +80,9 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
             new NetworkClient.Settings(reconnect, setup.broker().requestTimeout()),
             (peer, isReady) -> {});
     this.server = new SocketServer(context, this::handle);
-    this.controller = new ControllerChannel(context, setup, network, this::apply);
+    MetadataPublisher publisher =
+        new MetadataPublisher(context, setup.layout(), setup.config().leaderChange(), this::apply);
+    this.controller = new ControllerChannel(context, setup, network, publisher::publish);
     this.lifecycle =
         new BrokerLifecycle(context, setup.broker().brokerHeartbeatInterval(), controller);
     this.replicas = new ReplicaManager(context, setup, network, controller::propose);

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.config;
 
+import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
 import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.values.About;
@@ -26,9 +27,14 @@ public record KafkaConfig(
         SortedMap<String, GroupConfig> groups,
     @About("The size of each record.") int recordBytes,
     @About("How often the operating system syncs dirty pages.") Duration writeback,
+    @About("The time that a broker needs to apply a change of leaders.") Distribution leaderChange,
     @About("How long a transactional producer keeps a transaction open.") Duration commitInterval,
     @About("The share of transactions that producers abort on purpose; at most 50%.") Share aborts)
     implements GeneratedConfig {
+
+  /** From the logs of real brokers; see docs/reference/calibration.md. */
+  private static final Distribution MEASURED_LEADER_CHANGE =
+      new Distribution.Lognormal(Duration.ofMillis(11), Duration.ofMillis(51));
 
   public static final KafkaConfig DEFAULT =
       new KafkaConfig(
@@ -39,12 +45,15 @@ public record KafkaConfig(
           /* groups= */ new TreeMap<>(),
           /* recordBytes= */ 100,
           /* writeback= */ Duration.ofSeconds(30),
+          /* leaderChange= */ MEASURED_LEADER_CHANGE,
           /* commitInterval= */ Duration.ofMillis(100),
           /* aborts= */ Share.NONE);
 
   public KafkaConfig {
     Require.between("recordBytes", recordBytes, 1, Limits.RECORD_BYTES);
     Limits.interval("writeback", writeback);
+    // The time allowed for recovery follows from the timeouts, so they must cover this time too.
+    Limits.medianAtMost("leaderChange", leaderChange, "broker.session.timeout.ms", broker.brokerSessionTimeout());
     Limits.interval("commitInterval", commitInterval);
     if (aborts.value() > 0.5) {
       throw new IllegalArgumentException("aborts: expected at most 50%, got " + aborts);

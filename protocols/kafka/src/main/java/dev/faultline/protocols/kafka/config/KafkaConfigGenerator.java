@@ -54,6 +54,7 @@ final class KafkaConfigGenerator {
         groups,
         RECORD_BYTES,
         time("writeback", 0.3, 10),
+        new Distribution.Exponential(time("leaderChange", 0.001, 0.05)),
         time("commitInterval", 0.02, 0.5),
         transactional ? new Share(pick("aborts", List.of(0.0, 0.1, 0.3))) : Share.NONE);
   }

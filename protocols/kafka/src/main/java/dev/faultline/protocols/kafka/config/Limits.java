@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.config;
 
+import dev.faultline.random.Distribution;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.Set;
@@ -15,6 +16,9 @@ final class Limits {
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration LONGEST_ATTEMPT = Duration.ofMillis(Integer.MAX_VALUE);
   private static final String NAME = "(?!\\.{1,2}$)[A-Za-z0-9._-]{1,249}";
+
+  /** The random bits that a sampler reads as the quantile 0.5. */
+  private static final long MEDIAN_BITS = 1L << 63;
 
   private Limits() {}
 
@@ -33,6 +37,11 @@ final class Limits {
 
   static void atMost(String key, Duration value, String boundKey, Duration bound) {
     require(value.compareTo(bound) <= 0, key, "at most " + named(boundKey, bound), value);
+  }
+
+  static void medianAtMost(String key, Distribution time, String boundKey, Duration bound) {
+    Duration median = Duration.ofNanos(time.sampler().sample(MEDIAN_BITS));
+    require(median.compareTo(bound) <= 0, key, "a median of at most " + named(boundKey, bound), median);
   }
 
   static void above(String key, Duration value, String boundKey, Duration bound) {

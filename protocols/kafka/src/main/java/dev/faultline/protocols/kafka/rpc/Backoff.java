@@ -9,7 +9,7 @@ public record Backoff(Duration initial, Duration max) {
   private static final double JITTER = 0.2;
   private static final int MAX_DOUBLINGS = 40;
 
-  /** A retry takes time even without a backoff, or virtual time could stand still. */
+  /** A retry takes time even without a backoff, or virtual time could stall. */
   private static final long MIN_NANOS = 100_000;
 
   public static Backoff ofRetries(ClientConfig config) {
