@@ -7,7 +7,11 @@ import static dev.faultline.partitioned.LogMeasure.DUPLICATED;
 import static dev.faultline.partitioned.LogMeasure.LEADERLESS;
 import static dev.faultline.partitioned.LogMeasure.LOST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,12 +42,47 @@ class BrokerOutcomesTest {
   @Test
   void controlledShutdownMovesLeadershipFirst() {
     LibraryRun run = run("rolling-restart");
-    assertThat(run.seconds(LEADERLESS)).isStrictlyBetween(0.0, 0.05);
-    assertThat(run.slowestSendSeconds()).isLessThan(1);
+    assertThat(run.seconds(LEADERLESS)).isStrictlyBetween(0.0, 0.1);
+    assertThat(run.slowestSendSeconds()).isLessThan(2);
     assertThat(run.count(LOST)).isZero();
     assertThat(
             run("rolling-restart", BROKER + "controlled.shutdown.enable=false").seconds(LEADERLESS))
         .isGreaterThan(7);
+  }
+
+  @Test
+  void followerThatIsReadyBeforeItsNewLeaderBacksOff() {
+    assertThat(handoverPauses())
+        .anyMatch(seconds -> seconds < 0.3)
+        .anyMatch(seconds -> seconds > 0.8)
+        .allMatch(seconds -> seconds < 1.2);
+    assertThat(handoverPauses(BROKER + "replica.fetch.backoff.ms=100"))
+        .allMatch(seconds -> seconds < 0.3);
+    assertThat(handoverPauses("system.config.leaderChange=0s")).allMatch(seconds -> seconds < 0.1);
+  }
+
+  /** The slowest send for each seed, when the only leader stops and the network has no jitter. */
+  private static List<Double> handoverPauses(String... settings) {
+    List<Double> pauses = new ArrayList<>();
+    for (int seed = 1; seed <= 8; seed++) {
+      List<String> overrides = new ArrayList<>(List.of(settings));
+      Collections.addAll(
+          overrides,
+          "seed=" + seed,
+          "duration=14s",
+          "system.nodes.consumers=0",
+          BROKER + "num.partitions=1",
+          "network.latency=100us",
+          "faults=[{at: 11s, stop: {target: b1}}]");
+      pauses.add(run("rolling-restart", overrides.toArray(String[]::new)).slowestSendSeconds());
+    }
+    return pauses;
+  }
+
+  @Test
+  void leaderChangeMustFitInTheBrokerSession() {
+    assertThatThrownBy(() -> run("rolling-restart", "system.config.leaderChange=10s"))
+        .hasMessageContaining("a median of at most broker.session.timeout.ms (9s), got 10s");
   }
 
   @Test

@@ -5,9 +5,9 @@ final class KafkaKeys {
   /** Brokers and clients have these. */
   static final String COMMON =
       """
-      config.providers connections.max.idle.ms metric.reporters metrics.num.samples
-      metrics.recording.level metrics.sample.window.ms request.timeout.ms
-      sasl.client.callback.handler.class sasl.jaas.config sasl.kerberos.kinit.cmd
+      config.providers connections.max.idle.ms metric.reporters metrics.jmx.exclude
+      metrics.jmx.include metrics.num.samples metrics.recording.level metrics.sample.window.ms
+      request.timeout.ms sasl.client.callback.handler.class sasl.jaas.config sasl.kerberos.kinit.cmd
       sasl.kerberos.min.time.before.relogin sasl.kerberos.service.name
       sasl.kerberos.ticket.renew.jitter sasl.kerberos.ticket.renew.window.factor
       sasl.login.callback.handler.class sasl.login.class sasl.login.connect.timeout.ms
@@ -211,12 +211,13 @@ final class KafkaKeys {
       inter.broker.protocol.version leader.imbalance.per.broker.percentage
       log.message.downconversion.enable log.message.format.version
       log.message.timestamp.difference.max.ms metrics.jmx.blacklist metrics.jmx.whitelist
-      offsets.commit.required.acks port reserved.broker.max.id
+      offsets.commit.required.acks port quota.consumer.default quota.producer.default
+      reserved.broker.max.id
       """;
 
   static final String FORMER_CLIENT =
       """
-      auto.include.jmx.reporter
+      auto.include.jmx.reporter metrics.jmx.blacklist metrics.jmx.whitelist
       """;
 
   static final String FORMER_TOPIC =
