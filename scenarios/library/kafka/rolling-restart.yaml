@@ -3,7 +3,7 @@ name: kafka-rolling-restart
 about: >-
   Can we restart every broker without an outage? Yes, a controlled shutdown moves leadership first. Sends can
   still wait for about a second, when a follower fetches before its new leader is ready and backs off.
-seed: 1
+seed: 4
 duration: 65s
 system:
   protocol: kafka

@@ -41,7 +41,8 @@ final class RealRun {
 
   /** Runs all trials on a new cluster. */
   static List<Figures> of(Story story, Path folder) throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(story.isConcurrent() ? story.realTrials() : 1);
+    ExecutorService threads =
+        Executors.newFixedThreadPool(story.isConcurrent() ? story.realTrials() : 1);
     try (Cluster cluster = new Cluster(folder)) {
       cluster.start();
       List<Future<Figures>> trials =

@@ -53,7 +53,8 @@ public record KafkaConfig(
     Require.between("recordBytes", recordBytes, 1, Limits.RECORD_BYTES);
     Limits.interval("writeback", writeback);
     // The time allowed for recovery follows from the timeouts, so they must cover this time too.
-    Limits.medianAtMost("leaderChange", leaderChange, "broker.session.timeout.ms", broker.brokerSessionTimeout());
+    Limits.medianAtMost(
+        "leaderChange", leaderChange, "broker.session.timeout.ms", broker.brokerSessionTimeout());
     Limits.interval("commitInterval", commitInterval);
     if (aborts.value() > 0.5) {
       throw new IllegalArgumentException("aborts: expected at most 50%, got " + aborts);

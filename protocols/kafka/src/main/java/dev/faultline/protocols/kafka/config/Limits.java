@@ -41,7 +41,8 @@ final class Limits {
 
   static void medianAtMost(String key, Distribution time, String boundKey, Duration bound) {
     Duration median = Duration.ofNanos(time.sampler().sample(MEDIAN_BITS));
-    require(median.compareTo(bound) <= 0, key, "a median of at most " + named(boundKey, bound), median);
+    require(
+        median.compareTo(bound) <= 0, key, "a median of at most " + named(boundKey, bound), median);
   }
 
   static void above(String key, Duration value, String boundKey, Duration bound) {
