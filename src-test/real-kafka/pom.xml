@@ -41,4 +41,27 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <configuration>
+              <!-- What Kafka's dependencies call Apache-2.0 and BSD. -->
+              <includedLicenses combine.children="append">
+                <includedLicense>Apache 2.0 License</includedLicense>
+                <includedLicense>Apache License 2.0</includedLicense>
+                <includedLicense>BSD 2-Clause License</includedLicense>
+                <includedLicense>Go License</includedLicense>
+              </includedLicenses>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
