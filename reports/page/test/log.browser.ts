@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { RunData } from '../src/data.ts';
+import { logOverview } from '../src/log/charts.ts';
 import type { LogData } from '../src/log/data.ts';
 import { DESK, launch, open, write } from './browser.ts';
 import { samplePage } from './panels-samples.ts';
@@ -25,8 +27,14 @@ const log: LogData = {
       unassigned: [],
       rebalances: [{ from: 0, to: END, reason: 'r2 left' }],
     },
+    { name: 'audit', protocol: 'eager', lag: [[0, 7]], unassigned: [], rebalances: [] },
   ],
 };
+
+test('the overview has the lag of each group', () => {
+  const titles = logOverview({ log, end: END } as RunData).map(({ title }) => title);
+  assert.deepEqual(titles, ['Lag of billing (eager)', 'Lag of audit (eager)']);
+});
 
 test('a partitioned log has its answers, and charts that describe what is pointed at', async (t) => {
   const browser = await launch();
@@ -43,6 +51,7 @@ test('a partitioned log has its answers, and charts that describe what is pointe
   for (const [title, readout] of [
     ['Lag of billing', 'lag 40 · rebalance: r2 left'],
     ['most affected of 90', 'orders-0: n1 · ISR n1 n2'],
+    ['Leaders and faults', 'leads the first partition in epoch'],
   ]) {
     const chart = page.locator('.charts .chart', { hasText: title });
     await chart.locator('.u-over').hover();

@@ -23,9 +23,9 @@ export function logCharts({ log, end }: RunData): Chart[] {
   ];
 }
 
-/** Returns the lag of the most affected group, for the first screen. */
-export function logOverview(data: RunData): Chart[] {
-  return data.log?.groups.length ? logCharts(data).slice(0, 1) : [];
+/** Returns the lag of each charted group, for the first screen. */
+export function logOverview({ log, end }: RunData): Chart[] {
+  return log?.groups.map((group) => lagChart(group, log.aboutGroups, end)) ?? [];
 }
 
 function lagChart(group: GroupData, selection: string, end: number): Chart {

@@ -25,7 +25,7 @@ const LOW = 7;
 export function lanesChart(run: Run): Chart | null {
   const leaders = run.data.leaders.map(({ node, term, from, to }): Span => {
     const short = nodeName(run, node);
-    const text = term > 0 ? `${short} leads term ${term}` : `${short} leads`;
+    const text = `${short} ${leadership(run, term)}`;
     return { from, to, text, short, event: 0, light: true };
   });
   const faults = run.data.faults
@@ -65,6 +65,11 @@ export function lanesChart(run: Run): Chart | null {
       return lane.find((span) => area.x(span.from) - 3 <= x && x <= area.x(span.to) + 3);
     },
   };
+}
+
+function leadership({ data }: Run, term: number): string {
+  if (data.log) return `leads the first partition in epoch ${term}`;
+  return term > 0 ? `leads term ${term}` : 'leads';
 }
 
 function warmUpOf({ data }: Run): Span[] {

@@ -48,9 +48,12 @@ public final class LogText {
 
   /** Formats a figure for a sentence. */
   static String words(LogAnalysis log, LogMeasure measure) {
+    return words(log, measure, "");
+  }
+
+  private static String words(LogAnalysis log, LogMeasure measure, String suffix) {
     return log.value(measure)
-        .map(value ->
-            (value.caveat().isPresent() ? "at least " : "") + amount(measure, value.amount()))
+        .map(value -> value.qualify(amount(measure, value.amount()) + suffix))
         .orElse("not measured");
   }
 
@@ -67,6 +70,7 @@ public final class LogText {
         LogMeasure.LOST,
         " of " + Units.count(log.acknowledged()) + " acknowledged" + shares(LogMeasure.LOST),
         List.of());
+    internalLoss();
     List<String> duplicates = new ArrayList<>();
     count(LogMeasure.DUPLICATED, " in the log").ifPresent(duplicates::add);
     count(LogMeasure.REPROCESSED, " processed again").ifPresent(duplicates::add);
@@ -76,6 +80,16 @@ public final class LogText {
     unlessZero("skipped", LogMeasure.SKIPPED, " passed over without being processed");
   }
 
+  private void internalLoss() {
+    List<String> items = new ArrayList<>();
+    log.coordinatorLost()
+        .forEach(
+            (topic, lost) -> items.add(Units.count(lost, "committed record") + " of " + topic));
+    if (!items.isEmpty()) {
+      rows.add(new Row("internal loss", items));
+    }
+  }
+
   private void unlessZero(String name, LogMeasure measure, String suffix) {
     if (log.amount(measure) > 0) {
       rows.add(new Row(name, count(measure, suffix).stream().toList()));
@@ -83,7 +97,7 @@ public final class LogText {
   }
 
   private Optional<String> count(LogMeasure measure, String suffix) {
-    return log.value(measure).map(value -> words(log, measure) + suffix + shares(measure));
+    return log.value(measure).map(value -> words(log, measure, suffix) + shares(measure));
   }
 
   /** Names the topics or groups that contribute most to a count, if there are several. */
@@ -146,13 +160,13 @@ public final class LogText {
 
   private static List<String> extent(List<PartitionSpan> spans) {
     long partitions = spans.stream().map(PartitionSpan::partition).distinct().count();
-    return spans.size() < 2
-        ? List.of()
-        : List.of(
-            "longest of "
-                + Units.count(spans.size())
-                + " on "
-                + Units.count(partitions, "partition"));
+    if (spans.size() < 2) {
+      return List.of();
+    }
+    return List.of(
+        partitions == 1
+            ? "the longest of " + Units.count(spans.size(), "period")
+            : "the worst of " + Units.count(partitions, "affected partition"));
   }
 
   private void consumers() {
@@ -204,7 +218,7 @@ public final class LogText {
               + worst.protocol()
               + ")");
     }
-    items.add(words(log, LogMeasure.UNASSIGNED) + " unassigned, summed over partitions");
+    items.add(words(log, LogMeasure.UNASSIGNED, " unassigned") + ", summed over partitions");
     rows.add(new Row("rebalances", items));
   }
 
@@ -213,7 +227,7 @@ public final class LogText {
     List<String> items = new ArrayList<>();
     Optional<LogValue> value = log.value(measure);
     if (value.isPresent()) {
-      items.add(words(log, measure) + suffix);
+      items.add(words(log, measure, suffix));
       items.addAll(details);
       value.get().caveat().ifPresent(items::add);
     } else {

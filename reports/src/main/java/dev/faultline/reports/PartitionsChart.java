@@ -17,10 +17,11 @@ import org.jfree.data.xy.DefaultXYDataset;
 
 /** Charts the leader and the in-sync replicas of each partition as a lane. */
 record PartitionsChart(LogAnalysis log, LogPlots plots) {
-  /** Sizes in pixels. The faults' bands show between the bars. */
-  private static final int ROW_HEIGHT = 24;
+  /** Sizes in pixels. A name is above its bars, because the axis has no room for it. */
+  private static final int NAME_HEIGHT = 15;
 
-  private static final int BAR_MARGIN = 4;
+  private static final int BAR_HEIGHT = 16;
+  private static final int ROW_HEIGHT = NAME_HEIGHT + BAR_HEIGHT + 3;
   private static final int COUNT_HEIGHT = 80;
 
   ChartWithHeight chart(RunResult result, String scenario, NodeNames names) {
@@ -29,7 +30,7 @@ record PartitionsChart(LogAnalysis log, LogPlots plots) {
     LogSelection selection = new LogSelection(log);
     List<ChartLayout.Panel> panels = new ArrayList<>();
     if (selection.omitsPartitions()) {
-      panels.add(LogPlots.heading("partitions without a leader, in all topics"));
+      panels.add(LogPlots.heading("partitions without a leader, except internal ones"));
       panels.add(
           layout.marked(
               plots.area("partitions", LogCurve.leaderless(log), log.end(), ChartStyle.VERMILION),
@@ -58,23 +59,24 @@ record PartitionsChart(LogAnalysis log, LogPlots plots) {
   }
 
   private XYPlot plot(List<PartitionLane> lanes) {
-    List<AxisTicks.Tick> names = new ArrayList<>();
-    for (int row = 0; row < lanes.size(); row++) {
-      names.add(new AxisTicks.Tick(lanes.size() - row - 0.5, fitted(lanes.get(row).name())));
-    }
     XYPlot plot =
         PlotOverlayAnnotation.plot(
             lanes.size(),
-            names,
+            List.of(),
             (g2, area) -> {
               double height = area.getHeight() / lanes.size();
               for (int row = 0; row < lanes.size(); row++) {
-                double top = area.getY() + row * height + BAR_MARGIN;
+                double top = area.getY() + row * height;
+                LogPlots.label(
+                    g2,
+                    new Rectangle2D.Double(area.getX(), top, area.getWidth(), NAME_HEIGHT),
+                    List.of(fitted(lanes.get(row).name())),
+                    ChartStyle.BLACK);
                 draw(
                     lanes.get(row),
                     g2,
                     new Rectangle2D.Double(
-                        area.getX(), top, area.getWidth(), height - 2 * BAR_MARGIN));
+                        area.getX(), top + NAME_HEIGHT, area.getWidth(), BAR_HEIGHT));
               }
             });
     // JFreeChart draws markers only for a plot that has a dataset and a renderer.
@@ -89,7 +91,7 @@ record PartitionsChart(LogAnalysis log, LogPlots plots) {
     String number = name.substring(dash);
     return LabelTextFitter.shorten(
             LabelTextFitter.printable(name.substring(0, dash)),
-            ChartStyle.LEFT - 6,
+            ChartStyle.PLOT_WIDTH - 20,
             topic -> LabelTextFitter.width(topic + number, ChartStyle.LANE_FONT))
         + number;
   }

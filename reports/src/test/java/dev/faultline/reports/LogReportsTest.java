@@ -43,6 +43,10 @@ class LogReportsTest {
             List.of(new TopicFigures("orders", 12_000, 0, 0, 0, 0)),
             IntStream.range(0, partitions).mapToObj(i -> partition(i, electedAt + i)).toList(),
             IntStream.rangeClosed(1, groups).mapToObj(i -> group(i, partitions)).toList());
+    return run(figures);
+  }
+
+  private static RunResult run(LogFigures figures) {
     return new SampleRun(60 * SECONDS, 90 * SECONDS)
         .fault("crash", "crash n1", 20 * SECONDS, 50 * SECONDS)
         .result(
@@ -68,7 +72,7 @@ class LogReportsTest {
       states.add(new ReplicationState(20 * SECONDS, Optional.empty(), BROKERS));
     }
     states.add(new ReplicationState(electedAt, Optional.of(BROKERS.get(1)), BROKERS.subList(1, 3)));
-    return new PartitionTimeline("orders-" + number, false, 3, 2, states);
+    return new PartitionTimeline("orders-" + number, false, 3, 2, states, 0);
   }
 
   private static GroupFigures group(int number, int partitions) {
@@ -123,7 +127,7 @@ class LogReportsTest {
     assertThat(text(result))
         .hasSize(6)
         .contains(
-            "no leader: 9 s on orders-999 from 20 s; longest of 334 on 334 partitions",
+            "no leader: 9 s on orders-999 from 20 s; the worst of 334 affected partitions",
             "peak lag: 3 000 records at 20 s; group g30, the worst of 30");
     assertThat(selection.lanes())
         .extracting(PartitionLane::name)
@@ -133,6 +137,34 @@ class LogReportsTest {
     assertThat(selection.groups())
         .extracting(GroupFigures::name)
         .containsExactly("g30", "g29", "g28", "g27");
+  }
+
+  @Test
+  void aLowerBoundOfZeroIsWordedAsProvisional() {
+    assertThat(text(run(3, 0, 90 * SECONDS)))
+        .contains(
+            "records lost: 0 of 12 000 acknowledged so far; orders-0 had no leader when the run ended",
+            "duplicates: 0 in the log so far");
+  }
+
+  @Test
+  void anInternalTopicHasItsLossAndItsFullName(@TempDir Path folder) throws IOException {
+    List<ReplicationState> states = partition(1, SECONDS).states();
+    RunResult result =
+        run(
+            new LogFigures(
+                List.of(),
+                List.of(new TopicFigures("orders", 100, 7, 0, 0, 0)),
+                List.of(
+                    new PartitionTimeline("orders-0", false, 3, 2, states, 7),
+                    new PartitionTimeline("__consumer_offsets-0", true, 3, 2, states, 2),
+                    new PartitionTimeline("__consumer_offsets-1", true, 3, 2, states, 3),
+                    new PartitionTimeline("__transaction_state-0", true, 3, 2, states, 0)),
+                List.of()));
+    Charts.write(result, "log", folder);
+
+    assertThat(text(result)).contains("internal loss: 5 committed records of __consumer_offsets");
+    assertThat(Files.readString(folder.resolve("partitions.svg"))).contains("__consumer_offsets-0");
   }
 
   @Test

@@ -73,6 +73,7 @@ public record LogThreshold(LogMeasure measure, Optional<String> subject, Thresho
     return measure.description()
         + subject.map(name -> " (" + name + ")").orElse("")
         + ": "
-        + value.caveat().map(why -> "at least " + amount + " (" + why + ")").orElse(amount);
+        + value.qualify(amount)
+        + value.caveat().map(why -> " (" + why + ")").orElse("");
   }
 }

@@ -1,7 +1,8 @@
 package dev.faultline.network;
 
 /**
- * A message that opens a connection of the protocol's own. A pair of nodes has one simulated TCP
- * connection, and a real new one would not inherit its retransmission backoff, so this ends it.
+ * A message with which a protocol opens a new connection to a node. All connections between two
+ * nodes share one simulated TCP connection. A real new connection would not wait behind the
+ * retransmissions of an old one, so sending this message resets the backoff in both directions.
  */
 public interface Handshake {}

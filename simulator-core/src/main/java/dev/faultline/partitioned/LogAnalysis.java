@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param end when the run ended, which may be earlier
  */
 public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long end) {
+  /** Records are in transit at any moment, so a shorter stall is no sign of a lasting fault. */
+  private static final long BRIEF_STALL_NANOS = 1_000_000_000;
+
   /** Returns the analysis of one topic, without the groups. */
   public LogAnalysis ofTopic(String name) {
     return of(
@@ -107,7 +110,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
       case LEADERLESS -> open(leaderless(), "had no leader");
       case STALL, LAG ->
           idleGroup()
-              .or(() -> open(stalls(), "was stalled"))
+              .or(() -> open(lastingStalls(), "was stalled"))
               .or(() -> open(unassigned(), "had no owner"));
       case UNASSIGNED -> idleGroup().or(() -> open(unassigned(), "had no owner"));
       // The next owner decides where processing continues.
@@ -118,6 +121,12 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
                       unassigned().stream().filter(span -> span.to() >= end).toList(),
                       "had no owner"));
     };
+  }
+
+  private List<PartitionSpan> lastingStalls() {
+    return stalls().stream()
+        .filter(stall -> stall.length() >= BRIEF_STALL_NANOS || stall.to() >= end)
+        .toList();
   }
 
   private Optional<String> stoppedEarly() {
@@ -152,6 +161,15 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
       return Optional.of("run");
     }
     return from < faultsEnd && to >= faultsEnd ? Optional.of("fault phase") : Optional.empty();
+  }
+
+  /** Returns the committed records that each internal topic lost, for those that lost any. */
+  public SortedMap<String, Long> coordinatorLost() {
+    SortedMap<String, Long> lost = new TreeMap<>();
+    partitions(true)
+        .filter(each -> each.committedLost() > 0)
+        .forEach(each -> lost.merge(each.topic(), each.committedLost(), Long::sum));
+    return lost;
   }
 
   public long acknowledged() {

@@ -49,9 +49,15 @@ public record LogFigures(
    * @param name such as {@code orders-0}
    * @param isInternal whether it stores the state of a coordinator
    * @param states in order of time, the first at 0
+   * @param committedLost records that were committed, but are missing from the last leader's log
    */
   public record PartitionTimeline(
-      String name, boolean isInternal, int replicas, int minInSync, List<ReplicationState> states) {
+      String name,
+      boolean isInternal,
+      int replicas,
+      int minInSync,
+      List<ReplicationState> states,
+      long committedLost) {
     public PartitionTimeline {
       states = List.copyOf(states);
     }

@@ -122,7 +122,8 @@ final class RunMetrics {
   Readings read(Cluster cluster, Network network, List<FaultSpan> faults, long end) {
     counter.flush();
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
-    // The workers of a log's consumers serve no requests, so their load is reported as lag.
+    // In a partitioned log only consumers have workers. They serve no client requests, so figures
+    // of server load would mislead; the groups' lag shows their load instead.
     if (log.isEmpty()) {
       cluster
           .servers()

@@ -64,7 +64,8 @@ class LogThresholdTest {
             new ReplicationState(0, leader, BROKERS),
             new ReplicationState(from * SECOND, Optional.empty(), BROKERS),
             new ReplicationState((from + 1) * SECOND, Optional.empty(), List.of()),
-            new ReplicationState(to * SECOND, leader, BROKERS)));
+            new ReplicationState(to * SECOND, leader, BROKERS)),
+        0);
   }
 
   private static PartitionSpan span(int partition, long from, long to) {
@@ -115,7 +116,7 @@ class LogThresholdTest {
           orders    | LOST        | <= 0  | VIOLATION | lost (orders): 3, expected <= 0
           orders-eu | LOST        | <= 1  | PASS      | : 1
                     | LOST        | <= 3  | VIOLATION | at least 4
-          dead      | LOST        | <= 0  | UNDECIDED | dead-0 had no leader when the run ended
+          dead      | LOST        | <= 0  | UNDECIDED | : 0 so far (dead-0 had no leader when the run ended)
           unused    | LOST        | <= 0  | UNDECIDED | no record was acknowledged
           absent    | LEADERLESS  | < 1s  | UNDECIDED | no topic
           orders    | LEADERLESS  | <= 9s | PASS      | : 9s
@@ -145,6 +146,36 @@ class LogThresholdTest {
 
     assertThat(judgement.verdict()).isEqualTo(verdict);
     assertThat(judgement.why().orElseThrow()).contains(why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "59990, 60010, PASS",
+    "59000, 60010, UNDECIDED",
+    "59990, 61000, UNDECIDED",
+    "69990, 70000, UNDECIDED"
+  })
+  void aBriefStallThatEndedIsFinal(long fromMillis, long toMillis, Verdict verdict) {
+    PartitionSpan stall =
+        new PartitionSpan("orders-0", fromMillis * 1_000_000, toMillis * 1_000_000);
+    GroupFigures group =
+        new GroupFigures(
+            "app",
+            "eager",
+            1,
+            9,
+            0,
+            0,
+            List.of(),
+            new LagSample(0, 1),
+            Optional.of(stall),
+            List.of(),
+            List.of());
+    LogFigures figures = new LogFigures(List.of(), List.of(), List.of(), List.of(group));
+    LogThreshold gate =
+        new LogThreshold(LogMeasure.STALL, Optional.empty(), Threshold.parse("< 5s"));
+
+    assertThat(gate.judge(ending(Optional.of(figures), 70)).verdict()).isEqualTo(verdict);
   }
 
   @Test

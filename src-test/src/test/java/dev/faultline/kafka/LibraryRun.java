@@ -3,6 +3,7 @@ package dev.faultline.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogMeasure;
@@ -26,6 +27,13 @@ record LibraryRun(RunResult result) {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final Path FOLDER =
       Path.of(System.getProperty("faultline.root", "."), "scenarios/library/kafka");
+
+  /** Returns the warnings that a user sees before the run. */
+  static List<String> warnings(String name, String... overrides) {
+    return ScenarioWarnings.of(
+        new ScenarioLoader(PROTOCOLS).load(FOLDER.resolve(name + ".yaml"), List.of(overrides)),
+        PROTOCOLS);
+  }
 
   /** Runs a scenario without its gates, with overrides as for {@code --set}. */
   static LibraryRun run(String name, String... overrides) {

@@ -3,6 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.metrics.Availability;
+import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.reports.Units;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -58,6 +59,10 @@ public final class Storyteller {
   private static String headlineWithoutViolation(Account account) {
     if (account.result().verdict() == Verdict.UNDECIDED) {
       return "Undecided: " + whyUndecided(account.result());
+    }
+    long lost = account.result().log().map(log -> log.amount(LogMeasure.LOST)).orElse(0L);
+    if (lost > 0) {
+      return "No rule was broken, but acknowledged records were lost";
     }
     Availability availability = account.result().availability();
     if (availability.due() == 0 || (account.faults().isEmpty() && availability.share() == 1)) {

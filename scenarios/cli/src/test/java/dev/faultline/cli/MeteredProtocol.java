@@ -118,7 +118,7 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
       return new LogFigures(
           List.of("a crash loses records"),
           List.of(new TopicFigures("orders", written, lost, 0, 0, 0)),
-          List.of(new PartitionTimeline("orders-0", false, 1, 1, states)),
+          List.of(new PartitionTimeline("orders-0", false, 1, 1, states, 0)),
           List.of(
               new GroupFigures(
                   "billing",

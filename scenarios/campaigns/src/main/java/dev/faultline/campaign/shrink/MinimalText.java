@@ -12,6 +12,11 @@ import java.util.Optional;
 public final class MinimalText {
   private static final int WIDTH = 118;
 
+  /**
+   * Beyond this many steps, connecting and polling would bury what happens to a partitioned log.
+   */
+  private static final int MAX_LOG_STEPS = 30;
+
   private final Protocols protocols;
   private final StringBuilder text = new StringBuilder();
 
@@ -66,9 +71,16 @@ public final class MinimalText {
             : "; all other messages can be lost:";
     String count = steps.size() == 1 ? "1 step" : steps.size() + " steps";
     comment("What has to happen, in " + count + rest, 0);
+    boolean isAbridged = minimal.result().log().isPresent() && steps.size() > MAX_LOG_STEPS;
+    if (isAbridged) {
+      comment("Messages and timers that led to no fact are not listed.", 0);
+    }
     int who = steps.stream().mapToInt(step -> step.who().length()).max().orElse(0);
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
+      if (isAbridged && step.isRoutine()) {
+        continue;
+      }
       String begin =
           String.format(
               Locale.ROOT, "%4d  %8.1f ms  %-" + who + "s  ", i + 1, step.time() / 1e6, step.who());

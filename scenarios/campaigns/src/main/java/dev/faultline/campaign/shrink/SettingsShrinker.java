@@ -7,10 +7,14 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Resets settings to their defaults, either a whole section or a single value. */
 final class SettingsShrinker {
@@ -92,18 +96,63 @@ final class SettingsShrinker {
           shape.inSection(present, usual, i, SettingsShrinker::withOneDefault).orElse(List.of())) {
         values.add(shape.type(i) == Optional.class ? Optional.of(inner) : inner);
       }
+      values.addAll(withOneSimplerEntry(namedSections(shape.read(present, i))));
       values.forEach(
           value -> shape.with(present, i, value).map(Record.class::cast).ifPresent(simpler::add));
     }
     return simpler;
   }
 
+  /** Returns copies of a map, first each without one section, then each with one value reset. */
+  private static List<SortedMap<String, Record>> withOneSimplerEntry(
+      SortedMap<String, Record> sections) {
+    List<SortedMap<String, Record>> simpler = new ArrayList<>();
+    for (String name : sections.keySet()) {
+      simpler.add(new TreeMap<>(sections));
+      simpler.getLast().remove(name);
+    }
+    sections.forEach((name, section) -> {
+      for (Record other : withOneDefault(section, defaultsOf(section))) {
+        simpler.add(new TreeMap<>(sections));
+        simpler.getLast().put(name, other);
+      }
+    });
+    return simpler;
+  }
+
+  /** Returns a setting that maps names to sections, such as topics; empty for any other setting. */
+  private static SortedMap<String, Record> namedSections(@Nullable Object setting) {
+    SortedMap<String, Record> sections = new TreeMap<>();
+    if (setting instanceof Map<?, ?> map) {
+      map.forEach((key, value) -> {
+        if (key instanceof String name
+            && value instanceof Record section
+            && RecordShape.defaults(section.getClass()).isPresent()) {
+          sections.put(name, section);
+        }
+      });
+    }
+    return sections;
+  }
+
+  private static Record defaultsOf(Record section) {
+    return RecordShape.defaults(section.getClass()).orElseThrow();
+  }
+
   /** Counts the settings that differ from the defaults, including those in nested sections. */
   static long differences(Record present, Record usual) {
     RecordShape shape = RecordShape.of(present.getClass());
     return shape.differing(present, usual).stream()
-        .mapToLong(
-            i -> 1 + shape.inSection(present, usual, i, SettingsShrinker::differences).orElse(0L))
+        .mapToLong(i ->
+            1
+                + shape.inSection(present, usual, i, SettingsShrinker::differences).orElse(0L)
+                + differencesInEntries(shape.read(present, i)))
+        .sum();
+  }
+
+  private static long differencesInEntries(@Nullable Object setting) {
+    return namedSections(setting).values().stream()
+        .mapToLong(section -> 1 + differences(section, defaultsOf(section)))
         .sum();
   }
 

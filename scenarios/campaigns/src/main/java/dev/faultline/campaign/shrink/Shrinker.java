@@ -5,10 +5,13 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Found;
+import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.values.Hash;
@@ -192,9 +195,28 @@ public final class Shrinker {
     if (OrchestratedSystem.isIn(failing, protocols)) {
       return scenario -> scenario.system().equals(failing.system());
     }
+    Predicate<Scenario> sensible = withoutNewMisfits(failing);
     return Tolerance.permits(failing, protocols)
-        ? scenario -> Tolerance.permits(scenario, protocols)
-        : scenario -> true;
+        ? sensible.and(scenario -> Tolerance.permits(scenario, protocols))
+        : sensible;
+  }
+
+  /**
+   * Keeps the interdependent settings of a {@link GeneratedConfig} consistent. Otherwise a reset,
+   * such as that of a heartbeat interval to more than its timeout, would replace the faults as the
+   * cause.
+   */
+  private Predicate<Scenario> withoutNewMisfits(Scenario failing) {
+    if (!(failing.system().config() instanceof GeneratedConfig)) {
+      return scenario -> true;
+    }
+    List<String> known = misfitSettings(failing);
+    return scenario -> known.containsAll(misfitSettings(scenario));
+  }
+
+  private List<String> misfitSettings(Scenario scenario) {
+    PreparedRun run = scenario.prepare(protocols);
+    return run.deployment().misfits(run.settings()).stream().map(Misfit::setting).toList();
   }
 
   /**

@@ -147,9 +147,9 @@ final class ViolationStepLister {
     return switch (event.kind()) {
       case MESSAGE ->
           isToItself(event)
-              ? event.type() + " to itself arrives"
-              : event.type() + " from " + event.peer().orElseThrow() + " arrives";
-      case TIMER -> event.type() + (KernelSignalNames.include(event.type()) ? "" : " fires");
+              ? event.type() + " to itself" + Step.ARRIVES
+              : event.type() + " from " + event.peer().orElseThrow() + Step.ARRIVES;
+      case TIMER -> event.type() + (KernelSignalNames.include(event.type()) ? "" : Step.FIRES);
       case OPERATION -> request(event);
       case FAULT -> faults.words(event).orElse(event.type());
       case START -> "starts again";

@@ -29,6 +29,8 @@ record LogJson(JsonGenerator json, LogAnalysis log) {
     JsonText.strings(json, "promises", log.figures().promises());
     json.writeNumberProperty("acknowledged", log.acknowledged());
     values(log, measure -> true);
+    json.writeName("coordinatorLost");
+    JsonValues.value(json, log.coordinatorLost());
     longest("longestCoordinatorLeaderless", log.coordinatorLeaderless());
     longest("longestCoordinatorBelowMinInSync", log.coordinatorBelowMinInSync());
     JsonText.objects(json, "topics", log.figures().topics(), this::topic);

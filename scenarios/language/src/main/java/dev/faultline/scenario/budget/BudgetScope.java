@@ -2,6 +2,7 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Target;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,6 +54,13 @@ record BudgetScope(
           }
         });
     return scopes;
+  }
+
+  /** Returns this scope with only the servers of a replica set, to count what faults can select. */
+  BudgetScope narrowedTo(ReplicaSet set, Budgets budgets) {
+    List<NodeId> some = among(set.servers());
+    return new BudgetScope(
+        name, budget, some, some.size(), all, some.stream().anyMatch(budgets::mayLead), groups);
   }
 
   boolean isWhole() {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * Precheck that the faults of a scenario stay within the protocol's fault budget. It assumes the
@@ -167,14 +168,26 @@ public final class FaultOutlook {
     ServerConnectivityTracker connectivity = new ServerConnectivityTracker(members);
     active.counts().keySet().forEach(injection -> stopNamed(injection.effect(), connectivity));
     List<NodeId> unavailable = connectivity.unavailable();
+    ToIntFunction<BudgetScope> stopped =
+        scope -> Math.min(scope.size(), scope.among(unavailable).size() + drawn(active, scope));
     return BudgetScope.of(tolerated, members, List.of()).stream()
-        .map(scope -> {
-          int stopped =
-              Math.min(scope.size(), scope.among(unavailable).size() + drawn(active, scope));
-          return new StoppedCount(
-              scope.name(), begun, stopped, scope.size(), scope.budget().stopped());
-        })
+        .filter(scope -> !survivesByPlacement(scope, tolerated, stopped))
+        .map(scope ->
+            new StoppedCount(
+                scope.name(),
+                begun,
+                stopped.applyAsInt(scope),
+                scope.size(),
+                scope.budget().stopped()))
         .toList();
+  }
+
+  /** Returns whether each replica set tolerates its share of the servers stopped in a scope. */
+  private static boolean survivesByPlacement(
+      BudgetScope scope, Budgets budgets, ToIntFunction<BudgetScope> stopped) {
+    return !budgets.replicaSets().isEmpty()
+        && budgets.replicaSets().stream()
+            .allMatch(set -> stopped.applyAsInt(scope.narrowedTo(set, budgets)) <= set.tolerated());
   }
 
   /** Stops or disconnects the servers that an effect targets by name. */

@@ -141,13 +141,12 @@ final class Backlog {
 
   private void extendStall(long time) {
     long from = Math.max(stalledSince, measuredFrom);
-    if (time - from > longestStall.to() - longestStall.from()) {
+    if (time - from > longestStall.length()) {
       longestStall = new PartitionSpan(partition, from, time);
     }
   }
 
   PartitionSpan longestStall(long end) {
-
     noteStall(end);
     return longestStall;
   }

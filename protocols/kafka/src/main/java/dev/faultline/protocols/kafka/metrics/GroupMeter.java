@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.partitioned.LogFigures.Rebalance;
@@ -19,7 +20,6 @@ import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,11 +35,16 @@ final class GroupMeter {
   /** Members that join within this time of the first one form the group together. */
   private static final long FORMING_NANOS = 1_000_000_000;
 
+  private record Owner(NodeId node, int generation) {}
+
   private final GroupPlan group;
   private final LagSeries lag;
   private final long formedBy;
   private final Map<TopicPartition, Backlog> backlogs = new LinkedHashMap<>();
-  private final Map<TopicPartition, NodeId> owners = new HashMap<>();
+
+  /** A member that applies an older assignment late owns a partition beside its successor. */
+  private final Map<TopicPartition, List<Owner>> owners = new HashMap<>();
+
   private final Map<TopicPartition, Long> unassignedSince = new TreeMap<>();
   private final List<PartitionSpan> unassigned = new ArrayList<>();
   private final List<Rebalance> rebalances = new ArrayList<>();
@@ -74,7 +79,8 @@ final class GroupMeter {
           backlog(records.partition()).processed(records.from(), records.end(), time);
       case Resumed resumed -> backlog(resumed.partition()).advanceTo(resumed.offset(), time);
       case PositionReset reset -> backlog(reset.partition()).advanceTo(reset.to(), time);
-      case Assigned assigned -> assign(node, assigned.partitions(), time);
+      case Assigned assigned ->
+          assign(new Owner(node, assigned.generation()), assigned.partitions(), time);
       case RebalanceStarted started -> beginRebalance(started.reason(), time);
       case RebalanceCompleted completed -> endRebalance(time);
       case PollIntervalExceeded exceeded -> {}
@@ -82,8 +88,8 @@ final class GroupMeter {
     }
   }
 
-  private void assign(NodeId node, List<TopicPartition> partitions, long time) {
-    for (TopicPartition partition : release(node, Set.copyOf(partitions))) {
+  private void assign(Owner owner, List<TopicPartition> partitions, long time) {
+    for (TopicPartition partition : release(owner.node(), Set.copyOf(partitions))) {
       if (ongoing != null && rebalances.isEmpty()) {
         backlog(partition).releasedWhileForming();
         unassignedSince.put(partition, Math.max(time, formedBy));
@@ -92,7 +98,8 @@ final class GroupMeter {
       }
     }
     for (TopicPartition partition : partitions) {
-      owners.put(partition, node);
+      ownersOf(partition).removeIf(other -> other.generation() <= owner.generation());
+      ownersOf(partition).add(owner);
       backlog(partition).assigned(time);
       endUnassigned(partition, time);
     }
@@ -102,13 +109,22 @@ final class GroupMeter {
     release(node, Set.of()).forEach(partition -> unassignedSince.put(partition, time));
   }
 
+  /** Takes all but the kept partitions from a member, and returns those left without an owner. */
   private List<TopicPartition> release(NodeId node, Set<TopicPartition> kept) {
-    List<TopicPartition> released =
-        backlogs.keySet().stream()
-            .filter(each -> node.equals(owners.get(each)) && !kept.contains(each))
-            .toList();
-    released.forEach(owners::remove);
+    List<TopicPartition> released = new ArrayList<>();
+    for (TopicPartition partition : backlogs.keySet()) {
+      List<Owner> current = ownersOf(partition);
+      if (!kept.contains(partition)
+          && current.removeIf(owner -> owner.node().equals(node))
+          && current.isEmpty()) {
+        released.add(partition);
+      }
+    }
     return released;
+  }
+
+  private List<Owner> ownersOf(TopicPartition partition) {
+    return owners.computeIfAbsent(partition, first -> new ArrayList<>());
   }
 
   /** Under KIP-848 the first member gets all partitions at once, before the others have joined. */
@@ -150,10 +166,9 @@ final class GroupMeter {
         sum(Backlog::skipped),
         lag.until(end),
         lag.peak(),
-        backlogs.values().stream()
-            .map(backlog -> backlog.longestStall(end))
-            .filter(stall -> stall.to() > stall.from())
-            .max(Comparator.comparingLong(stall -> stall.to() - stall.from())),
+        LogAnalysis.longest(
+                backlogs.values().stream().map(backlog -> backlog.longestStall(end)).toList())
+            .filter(stall -> stall.length() > 0),
         unassigned,
         rebalances);
   }

@@ -23,8 +23,10 @@ import dev.faultline.values.NodeTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Follows the leader, the ISR and the committed log of one partition. */
@@ -41,6 +43,10 @@ final class PartitionMeter {
   private final List<ReplicationState> states = new ArrayList<>();
   private final OpenTransactions open = new OpenTransactions();
   private final Deque<Append> uncommitted = new ArrayDeque<>();
+
+  /** The ends of committed logs that a later leader did not have in full. */
+  private final List<LogPosition> abandoned = new ArrayList<>();
+
   private PartitionState state;
   private LogPosition committed = LogPosition.START;
 
@@ -92,7 +98,7 @@ final class PartitionMeter {
       leaderEpoch = epoch;
       leaderLog = ends.getOrDefault(leader, LogPosition.START);
       runningLeader = Optional.of(leader);
-      committed = tree.commonPrefix(committed, leaderLog);
+      committed = survivingPart(committed);
       backlogs.forEach(backlog -> backlog.discard(committed.offset(), entry -> true, time));
       uncommitted.removeIf(append -> !tree.contains(leaderLog, append.end()));
       record(time);
@@ -100,11 +106,39 @@ final class PartitionMeter {
   }
 
   private void committed(LogPosition end, long time) {
-    LogPosition surviving = tree.commonPrefix(end, leaderLog);
+    LogPosition surviving = survivingPart(end);
     if (surviving.offset() > committed.offset()) {
       tree.forEach(committed.offset(), surviving, entry -> offer(entry, time));
       committed = surviving;
     }
+  }
+
+  /** Returns what the leader has of a committed log, and remembers the log if that is not all. */
+  private LogPosition survivingPart(LogPosition end) {
+    LogPosition surviving = tree.commonPrefix(end, leaderLog);
+    if (surviving.offset() < end.offset()) {
+      abandoned.add(end);
+    }
+    return surviving;
+  }
+
+  /** Compares with the last leader, because a further election can bring records back. */
+  private long committedLost() {
+    Set<LogPosition> seen = new HashSet<>();
+    List<LogEntry> lost = new ArrayList<>();
+    for (LogPosition end : abandoned.reversed()) {
+      if (!seen.contains(end)) {
+        tree.forEach(
+            tree.commonPrefix(end, leaderLog).offset(),
+            end,
+            entry -> {
+              if (seen.add(entry.end())) {
+                lost.add(entry);
+              }
+            });
+      }
+    }
+    return lost.stream().mapToLong(entry -> entry.endOffset() - entry.baseOffset()).sum();
   }
 
   private void offer(LogEntry entry, long time) {
@@ -157,6 +191,11 @@ final class PartitionMeter {
 
   PartitionTimeline timeline(TopicPlan topic) {
     return new PartitionTimeline(
-        partition.name(), topic.isInternal(), topic.replicationFactor(), topic.minInSync(), states);
+        partition.name(),
+        topic.isInternal(),
+        topic.replicationFactor(),
+        topic.minInSync(),
+        states,
+        committedLost());
   }
 }

@@ -21,10 +21,12 @@ import dev.faultline.protocols.kafka.config.ConsumerConfig;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.KafkaWarnings;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.protocols.kafka.consumer.ConsumerNode;
 import dev.faultline.protocols.kafka.controller.ControllerNode;
 import dev.faultline.protocols.kafka.invariants.KafkaInvariants;
 import dev.faultline.protocols.kafka.invariants.Promises;
+import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.metrics.KafkaMeter;
 import dev.faultline.protocols.kafka.producer.ProducerNode;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
@@ -36,6 +38,7 @@ import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -44,7 +47,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The brokers, controllers, consumers and producers of one cluster. */
-final class KafkaDeployment implements DeclaredDeployment<KafkaMessage>, LogMeter.Provider {
+final class KafkaDeployment
+    implements DeclaredDeployment<KafkaMessage>, LogMeter.Provider, ReplicaSet.Provider {
   private static final int SNAPSHOT_EVERY = 32;
   private static final Duration RECOVERY_LATENCY = Duration.ofMillis(1);
 
@@ -69,10 +73,7 @@ final class KafkaDeployment implements DeclaredDeployment<KafkaMessage>, LogMete
         new InnerLog(
             LogKind.RAFT, new LogSettings(election, SNAPSHOT_EVERY, timeout), plan.controllers());
     int spareReplicas =
-        plan.topics().stream()
-            .mapToInt(topic -> topic.replicationFactor() - topic.minInSync())
-            .min()
-            .orElseThrow();
+        plan.topics().stream().mapToInt(KafkaDeployment::spareReplicas).min().orElseThrow();
     spec.role(
             ClusterPlan.BROKERS.name(),
             plan.brokers(),
@@ -81,7 +82,7 @@ final class KafkaDeployment implements DeclaredDeployment<KafkaMessage>, LogMete
         .role(
             ClusterPlan.CONTROLLERS.name(),
             plan.controllers(),
-            (plan.controllers().size() - 1) / 2,
+            spareControllers(),
             context -> new ControllerNode(context, setup, quorum))
         .client(context -> new ProducerNode(context, setup))
         .leaders(plan.brokers())
@@ -105,6 +106,26 @@ final class KafkaDeployment implements DeclaredDeployment<KafkaMessage>, LogMete
       spec.role(
           ClusterPlan.CONSUMERS.name(), plan.consumers(), plan.consumers().size(), this::consumer);
     }
+  }
+
+  private static int spareReplicas(TopicPlan topic) {
+    return topic.replicationFactor() - topic.minInSync();
+  }
+
+  private int spareControllers() {
+    return (plan.controllers().size() - 1) / 2;
+  }
+
+  @Override
+  public List<ReplicaSet> replicaSets() {
+    ClusterLayout layout = setup.layout();
+    return Stream.concat(
+            Stream.of(new ReplicaSet(plan.controllers(), spareControllers())),
+            layout.partitions().stream()
+                .map(each ->
+                    new ReplicaSet(layout.replicas(each), spareReplicas(layout.topic(each)))))
+        .distinct()
+        .toList();
   }
 
   private ConsumerNode consumer(Context<KafkaMessage> context) {

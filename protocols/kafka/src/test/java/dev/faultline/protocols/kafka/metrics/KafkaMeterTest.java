@@ -221,6 +221,43 @@ class KafkaMeterTest {
     assertThat(group().unassigned()).containsExactly(span(200, 300));
   }
 
+  @Test
+  void lateAssignmentOfAnOlderGenerationOpensNoGap() {
+    script
+        .assign(R2, 2)
+        .at(100)
+        .assign(R1, 1)
+        .at(200)
+        .report(R1, new Assigned(GROUP, 0, List.of()));
+    assertThat(group().unassigned()).isEmpty();
+
+    script.at(300).crash(R2);
+    assertThat(group().unassigned()).containsExactly(span(300, END));
+  }
+
+  @Test
+  void generationsMayRestartAfterTheCoordinatorLostItsState() {
+    script
+        .assign(R2, 5)
+        .at(100)
+        .assign(R1, 1)
+        .at(200)
+        .report(R2, new Assigned(GROUP, 0, List.of()));
+    assertThat(group().unassigned()).isEmpty();
+  }
+
+  @Test
+  void committedLostExcludesRecordsThatWereUncommittedOrCameBack() {
+    script.write(batch(0)).isr(B1, B2).write(batch(1, 2)).append(batch(3)).isr(B3).takeOver();
+    assertThat(figures().partitions().getFirst().committedLost()).isEqualTo(2);
+
+    script.isr(B2).takeOver();
+    assertThat(figures().partitions().getFirst().committedLost()).isZero();
+
+    script.isr(B3).takeOver();
+    assertThat(figures().partitions().getFirst().committedLost()).isEqualTo(2);
+  }
+
   private static PartitionSpan span(long from, long to) {
     return new PartitionSpan(P0.name(), from, to);
   }
