@@ -46,7 +46,8 @@ class LogFiguresTest {
     assertThat(Shell.read(results.resolve("result.json")))
         .contains("\"lost\": 3", "\"fromMillis\": 1000", "\"longestStall\": null");
     assertThat(Shell.read(results.resolve("scenario.yaml"))).contains("topic: orders");
-    assertThat(Shell.read(results.resolve("report.html"))).contains("a crash loses records");
+    assertThat(Shell.read(results.resolve("report.html")))
+        .contains("a crash loses records", "but acknowledged records were lost");
   }
 
   @Test
