@@ -41,7 +41,14 @@ test('a partitioned log has its answers, and charts that describe what is pointe
   t.after(() => browser.close());
   const { page, errors } = await open(
     browser,
-    write(samplePage(20, { log, measured: END, end: END })),
+    write(
+      samplePage(20, {
+        log,
+        leaders: [{ node: 0, term: 2, from: 0, to: END }],
+        measured: END,
+        end: END,
+      }),
+    ),
     DESK,
   );
   assert.match(
@@ -51,7 +58,7 @@ test('a partitioned log has its answers, and charts that describe what is pointe
   for (const [title, readout] of [
     ['Lag of billing', 'lag 40 · rebalance: r2 left'],
     ['most affected of 90', 'orders-0: n1 · ISR n1 n2'],
-    ['Leaders and faults', 'leads the first partition in epoch'],
+    ['Leaders and faults', 'leads the first partition in epoch 2'],
   ]) {
     const chart = page.locator('.charts .chart', { hasText: title });
     await chart.locator('.u-over').hover();
