@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { RunData } from '../src/data.ts';
+import { logOverview } from '../src/log/charts.ts';
 import type { LogData } from '../src/log/data.ts';
 import { DESK, launch, open, write } from './browser.ts';
 import { samplePage } from './panels-samples.ts';
@@ -25,15 +27,28 @@ const log: LogData = {
       unassigned: [],
       rebalances: [{ from: 0, to: END, reason: 'r2 left' }],
     },
+    { name: 'audit', protocol: 'eager', lag: [[0, 7]], unassigned: [], rebalances: [] },
   ],
 };
+
+test('the overview has the lag of each group', () => {
+  const titles = logOverview({ log, end: END } as RunData).map(({ title }) => title);
+  assert.deepEqual(titles, ['Lag of billing (eager)', 'Lag of audit (eager)']);
+});
 
 test('a partitioned log has its answers, and charts that describe what is pointed at', async (t) => {
   const browser = await launch();
   t.after(() => browser.close());
   const { page, errors } = await open(
     browser,
-    write(samplePage(20, { log, measured: END, end: END })),
+    write(
+      samplePage(20, {
+        log,
+        leaders: [{ node: 0, term: 2, from: 0, to: END }],
+        measured: END,
+        end: END,
+      }),
+    ),
     DESK,
   );
   assert.match(
@@ -43,6 +58,7 @@ test('a partitioned log has its answers, and charts that describe what is pointe
   for (const [title, readout] of [
     ['Lag of billing', 'lag 40 · rebalance: r2 left'],
     ['most affected of 90', 'orders-0: n1 · ISR n1 n2'],
+    ['Leaders and faults', 'leads the first partition in epoch 2'],
   ]) {
     const chart = page.locator('.charts .chart', { hasText: title });
     await chart.locator('.u-over').hover();
