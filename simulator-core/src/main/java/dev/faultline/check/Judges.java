@@ -289,7 +289,7 @@ public final class Judges implements Verdicts {
     }
     Optional<String> waiver =
         state.invariant instanceof SharedInvariant member
-            ? member.waivedAfter().map(SharedInvariant.WAIVED::concat)
+            ? member.waiver().map(SharedInvariant.WAIVED::concat)
             : Optional.empty();
     return evaluations > 0
         ? new CheckResult(state.invariant.name(), Verdict.PASS, evaluations, waiver)

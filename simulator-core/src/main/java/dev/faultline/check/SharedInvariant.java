@@ -10,15 +10,15 @@ import java.util.Optional;
 public interface SharedInvariant extends Invariant {
 
   /** Begins {@link CheckResult#why} of an invariant that passed but was not checked in full. */
-  String WAIVED = "waived after ";
+  String WAIVED = "waived because ";
 
   SharedChecker checker();
 
   /** Returns how many facts tested this invariant; without any it is undecided. */
   long evaluations();
 
-  /** Returns the event, if any, after which the system no longer promised all of the invariant. */
-  default Optional<String> waivedAfter() {
+  /** Returns the reason, if any, why a part of the invariant was not checked in this run. */
+  default Optional<String> waiver() {
     return Optional.empty();
   }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.simulation;
 
-import dev.faultline.simulation.RunResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.SharedChecker;

@@ -286,7 +286,8 @@ public final class Summary {
       lines.add("held       " + counted(held));
     }
     if (!waived.isEmpty()) {
-      lines.add("in part    " + counted(waived) + ": " + String.join("; ", waivers));
+      lines.add("in part    " + counted(waived));
+      waivers.forEach(waiver -> lines.add("  " + waiver));
     }
     if (lines.isEmpty()) {
       lines.add("none");

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /** Passes the facts of a run to the checkers of its partitions, transactions and groups. */
 final class ClusterChecker {
 
-  private record Group(GroupPlan plan, OwnershipChecker ownership, ProgressChecker progress) {}
+  private record Group(OwnershipChecker ownership, ProgressChecker progress) {}
 
   private final ClusterLayout layout;
   private final TransactionChecker transactions;
@@ -74,8 +74,7 @@ final class ClusterChecker {
               transactions,
               findings);
       groups.put(
-          group.name(),
-          new Group(group, new OwnershipChecker(group.name(), offsets, findings), progress));
+          group.name(), new Group(new OwnershipChecker(group.name(), offsets, findings), progress));
     }
   }
 
@@ -142,14 +141,15 @@ final class ClusterChecker {
   /** Reports what a quiescent cluster would have finished. */
   void checkCaughtUp() {
     partitions.forEach(PartitionChecker::checkCaughtUp);
-    for (Group group : groups.values()) {
-      // An asynchronous group queues repeated records without bound, so no time limit is safe.
-      if (!(group.plan().async()
-          && group.plan().members().stream()
-              .anyMatch(member -> working.getOrDefault(member, false)))) {
-        group.progress().checkCaughtUp();
-      }
-    }
+    groups.values().forEach(group -> group.progress().checkCaughtUp());
+  }
+
+  boolean mustEndTransactions() {
+    return transactions.mustEnd();
+  }
+
+  boolean hasExcusedMisplacedRecord() {
+    return partitions.stream().anyMatch(each -> each.hasExcusedMisplacedRecord);
   }
 
   /** Returns the partitions that lost committed records as the settings allow. */

@@ -4,7 +4,6 @@ import dev.faultline.check.Sighting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The violations that the current fact has shown. */
@@ -24,7 +23,7 @@ final class Findings {
   }
 
   void add(Property property, @Nullable Sighting earlier, String message) {
-    add(property, Stream.ofNullable(earlier).toList(), null, message);
+    add(property, earlier == null ? List.of() : List.of(earlier), null, message);
   }
 
   void add(Property property, List<Sighting> earlier, @Nullable Sighting cause, String message) {

@@ -11,10 +11,8 @@ import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
-import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
-import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.ClassTable;
@@ -106,24 +104,10 @@ public final class KafkaInvariants implements SharedChecker {
     return findings.all.isEmpty();
   }
 
-  /** Returns whether a loss in this topic exempts some records or members from the property. */
-  private boolean isWaivedByLossIn(TopicPlan topic, Property property) {
-    boolean storesOffsets = topic.name().equals(ClusterPlan.OFFSETS_TOPIC);
-    boolean hasPipeline = setup.plan().groups().stream().anyMatch(GroupPlan::exactlyOnce);
-    return switch (property) {
-      case ONE_LEADER_PER_EPOCH, LOG_MATCHING, CANDIDATE_COMPLETENESS, COMMITTED_IS_REPLICATED ->
-          false;
-      case ACKNOWLEDGED_IS_COMMITTED, READS_ARE_COMMITTED -> !topic.isInternal();
-      case NO_DUPLICATES, PARTITION_ORDER, CATCHES_UP -> !topic.isInternal() || hasPipeline;
-      case ONE_OWNER_PER_GENERATION, RESUMES_AT_COMMITTED_OFFSET -> storesOffsets;
-      case AT_LEAST_ONCE -> !topic.isInternal() || storesOffsets || hasPipeline;
-      case ATOMIC_TRANSACTIONS, NO_HANGING_TRANSACTION -> true;
-    };
-  }
-
   private final class Check extends NamedInvariant implements SharedInvariant {
 
     private final Property property;
+    private boolean sawQuiescence;
 
     Check(Property property) {
       super(property.checkName(), property.reason, OBSERVED);
@@ -158,6 +142,7 @@ public final class KafkaInvariants implements SharedChecker {
 
     @Override
     public void atRest(Verdicts verdicts) {
+      sawQuiescence = true;
       if (!hasCaughtUp()) {
         findings
             .first(property)
@@ -171,12 +156,8 @@ public final class KafkaInvariants implements SharedChecker {
     }
 
     @Override
-    public Optional<String> waivedAfter() {
-      return cluster()
-          .partitionsWithLoss()
-          .filter(partition -> isWaivedByLossIn(setup.layout().topic(partition), property))
-          .findFirst()
-          .map(partition -> partition + " lost committed records");
+    public Optional<String> waiver() {
+      return new Waivers(setup, cluster(), sawQuiescence).of(property);
     }
 
     @Override

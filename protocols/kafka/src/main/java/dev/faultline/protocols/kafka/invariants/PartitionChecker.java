@@ -30,6 +30,7 @@ import java.util.function.BiConsumer;
 final class PartitionChecker {
   final TopicPartition partition;
   final ReplicationChecker replication;
+  boolean hasExcusedMisplacedRecord;
 
   private final Findings findings;
   private final TransactionChecker transactions;
@@ -153,6 +154,7 @@ final class PartitionChecker {
         entry.batch().transactional()
             ? isOutput && !transactions.arePromised()
             : producer.epoch() > failedEpochs.getOrDefault(producer.id(), Integer.MAX_VALUE);
+    hasExcusedMisplacedRecord |= excused;
     String batch = "the batch at offset " + entry.baseOffset() + " of " + partition;
     if (!excused && arrival == RecordOrder.Arrival.DUPLICATE) {
       findings.add(Property.NO_DUPLICATES, batch + " repeats an earlier record");
@@ -186,9 +188,10 @@ final class PartitionChecker {
   void checkCaughtUp() {
     replication.checkCaughtUp();
     if (transactions.mustEnd() && hasOpenTransaction()) {
-      findings.add(
-          Property.NO_HANGING_TRANSACTION,
-          "the transaction at offset " + open.firstOffset() + " of " + partition + " never ended");
+      String message =
+          "the transaction at offset " + open.firstOffset() + " of " + partition + " never ended";
+      findings.add(Property.NO_HANGING_TRANSACTION, message);
+      findings.add(Property.CATCHES_UP, message);
     }
   }
 }

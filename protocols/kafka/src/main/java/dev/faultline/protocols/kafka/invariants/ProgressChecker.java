@@ -125,16 +125,20 @@ final class ProgressChecker {
     for (Progress progress : partitions) {
       long end = progress.log.isIntact() ? progress.log.readableEnd(readsCommitted) : 0;
       if (progress.next(progress.processed) < end) {
-        findings.add(
-            Property.CATCHES_UP,
-            group.name()
-                + " never processed offset "
-                + progress.next(progress.processed)
-                + " of "
-                + progress.log.partition);
+        reportUnfinished("never processed", progress.next(progress.processed), progress);
       } else if (promisesOutputs()) {
         checkOutputs(progress, end);
       }
+    }
+  }
+
+  /** Reports under both invariants, so that neither passes when it is selected alone. */
+  private void reportUnfinished(String what, long offset, Progress progress) {
+    String message =
+        group.name() + " " + what + " offset " + offset + " of " + progress.log.partition;
+    findings.add(Property.CATCHES_UP, message);
+    if (!group.async()) {
+      findings.add(Property.AT_LEAST_ONCE, message);
     }
   }
 
@@ -150,13 +154,7 @@ final class ProgressChecker {
         offset < end;
         offset = progress.next(progress.written)) {
       if (!outputRecords.contains(new Data(progress.log.partition.id(), Math.toIntExact(offset)))) {
-        findings.add(
-            Property.AT_LEAST_ONCE,
-            group.name()
-                + " wrote no output for offset "
-                + offset
-                + " of "
-                + progress.log.partition);
+        reportUnfinished("wrote no output for", offset, progress);
         return;
       }
       progress.written = offset + 1;

@@ -22,6 +22,7 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -255,7 +256,8 @@ final class ReplicationChecker {
           && !(replica.lostRecords && isLastInIsr(replica))) {
         findings.add(
             Property.CANDIDATE_COMPLETENESS,
-            Stream.concat(Stream.ofNullable(replica.leftIsr), Stream.ofNullable(lastCommit))
+            Stream.of(Optional.ofNullable(replica.leftIsr), Optional.ofNullable(lastCommit))
+                .flatMap(Optional::stream)
                 .toList(),
             replica.lostRecords ? replica.lastRecovery : null,
             replica.broker

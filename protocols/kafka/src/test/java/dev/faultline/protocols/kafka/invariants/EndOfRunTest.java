@@ -43,20 +43,24 @@ class EndOfRunTest extends InvariantFixture {
     TopicPartition output = settings.withOutput().build().layout().partitions().get(2);
     ProducerEpoch source = new ProducerEpoch(P0.id(), 0);
     script.write(batch(0, 1)).process(0, 2).in(output).write(batch(source, 0));
-    assertThat(violationsAtRest()).containsExactly(Property.AT_LEAST_ONCE);
+    assertThat(violationsAtRest()).containsExactly(Property.AT_LEAST_ONCE, Property.CATCHES_UP);
 
     script.write(batch(source, 1));
     assertThat(violationsAtRest()).isEmpty();
   }
 
   @Test
-  void asynchronousGroupThatIsStillProcessingHasNotFailedToCatchUp() {
+  void asynchronousGroupThatNeverFinishesDoesNotCatchUp() {
     settings.group("async", true);
     script.write(batch(0)).report(R1, new WorkPending(true));
-    assertThat(violationsAtRest()).isEmpty();
-
-    script.report(R1, new WorkPending(false));
     assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+  }
+
+  @Test
+  void runThatEndsBeforeQuiescenceChecksOnlyInPart() {
+    script.write(batch(0)).process(0, 1);
+    assertThat(result(Property.AT_LEAST_ONCE).why())
+        .contains("waived because the run ended before quiescence");
   }
 
   private boolean isQuiescent() {

@@ -66,7 +66,7 @@ class GroupInvariantsTest extends InvariantFixture {
     script.in(OFFSETS).isr(B2).takeOver().in(P0).assign(R2, 1);
     assertThat(violations()).isEmpty();
     assertThat(result(Property.ONE_OWNER_PER_GENERATION).why())
-        .contains("waived after __consumer_offsets-0 lost committed records");
+        .contains("waived because __consumer_offsets-0 lost committed records");
     assertThat(result(Property.LOG_MATCHING).why()).isEmpty();
   }
 
@@ -113,10 +113,12 @@ class GroupInvariantsTest extends InvariantFixture {
   @Test
   void backlogIsExcusedIfAPollOutlastsItsInterval() {
     script.write(batch(0, 1)).process(0, 1);
-    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly(Property.AT_LEAST_ONCE, Property.CATCHES_UP);
 
     settings.group("processing", new Distribution.Constant(Duration.ofSeconds(1)));
     assertThat(violationsAtRest()).isEmpty();
+    assertThat(result(Property.AT_LEAST_ONCE).why())
+        .contains("waived because a full poll may outlast a timeout");
   }
 
   @ParameterizedTest

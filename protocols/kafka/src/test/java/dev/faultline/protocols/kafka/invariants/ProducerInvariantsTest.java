@@ -110,7 +110,8 @@ class ProducerInvariantsTest extends InvariantFixture {
   @Test
   void transactionMustEnd() {
     begin().process(0, 1);
-    assertThat(violationsAtRest()).containsExactly(Property.NO_HANGING_TRANSACTION);
+    assertThat(violationsAtRest())
+        .containsExactly(Property.NO_HANGING_TRANSACTION, Property.CATCHES_UP);
 
     script.write(marker(false));
     assertThat(violationsAtRest()).isEmpty();
@@ -120,13 +121,15 @@ class ProducerInvariantsTest extends InvariantFixture {
   void versionOneTransactionMayHangOnlyAfterACoordinatorChange() {
     settings.broker("transaction.version", 1);
     begin().process(0, 1);
-    assertThat(violationsAtRest()).containsExactly(Property.NO_HANGING_TRANSACTION);
+    assertThat(violationsAtRest())
+        .containsExactly(Property.NO_HANGING_TRANSACTION, Property.CATCHES_UP);
 
     script.report(B2, new BecameLeader(settings.build().layout().partitions().getLast(), 1));
     assertThat(violationsAtRest()).isEmpty();
 
     settings.broker("transaction.version", 2);
-    assertThat(violationsAtRest()).containsExactly(Property.NO_HANGING_TRANSACTION);
+    assertThat(violationsAtRest())
+        .containsExactly(Property.NO_HANGING_TRANSACTION, Property.CATCHES_UP);
   }
 
   @Test
