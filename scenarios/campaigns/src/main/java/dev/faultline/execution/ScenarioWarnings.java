@@ -12,6 +12,7 @@ import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultOutlook;
 import dev.faultline.scenario.budget.NetworkOutlook;
 import dev.faultline.scenario.budget.RestartTimingPrecheck;
+import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class ScenarioWarnings {
     List<String> faults =
         isSafetyCounterexample(scenario)
             ? FaultOutlook.excuses(run.settings(), protocol, budgets)
-            : FaultOutlook.warnings(run.settings(), protocol, budgets);
+            : FaultOutlook.warnings(
+                run.settings(), protocol, budgets, ReplicaSet.of(run.deployment()));
     List<String> network = NetworkOutlook.warnings(run.settings(), run.deployment());
     Optional<WorkloadSettings> drawn =
         scenario

@@ -5,7 +5,6 @@ import dev.faultline.fault.Target;
 import dev.faultline.scenario.fault.Traits;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.TimingAssumption;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
@@ -14,20 +13,10 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 
-/**
- * The fault budgets of a system: one for the whole system, and one for each server group.
- *
- * @param replicaSets empty unless it matters which servers of a group are stopped
- */
-public record Budgets(
-    FaultBudget whole, SequencedMap<String, Group> groups, List<ReplicaSet> replicaSets) {
+/** The fault budgets of a system: one for the whole system, and one for each server group. */
+public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
   public Budgets {
     groups = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(groups));
-    replicaSets = List.copyOf(replicaSets);
-  }
-
-  public Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
-    this(whole, groups, List.of());
   }
 
   /** A server group, its fault budget, and whether one of its servers can be the leader. */
@@ -46,7 +35,7 @@ public record Budgets(
                 name,
                 new Group(
                     servers, system.budget(name), servers.stream().anyMatch(system::mayLead))));
-    return new Budgets(system.budget(), groups, ReplicaSet.of(system));
+    return new Budgets(system.budget(), groups);
   }
 
   /** Returns the servers of a group; empty for {@code clients}, which have no budget. */

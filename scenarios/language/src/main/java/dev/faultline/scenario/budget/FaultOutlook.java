@@ -6,6 +6,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.scenario.fault.Traits;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
@@ -28,6 +29,7 @@ public final class FaultOutlook {
   private final Budgets budgets;
   private final FaultBudget budget;
   private final Function<List<NodeId>, Budgets> budgetsOf;
+  private final List<ReplicaSet> replicaSets;
   private final List<NodeId> servers;
   private final List<NodeId> spares;
   private final List<FaultWindow> windows;
@@ -38,8 +40,12 @@ public final class FaultOutlook {
   private final List<String> warnings = new ArrayList<>();
 
   private FaultOutlook(
-      RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
+      RunSettings settings,
+      String protocol,
+      Function<List<NodeId>, Budgets> budgetsOf,
+      List<ReplicaSet> replicaSets) {
     this.protocol = protocol;
+    this.replicaSets = replicaSets;
     this.budgetsOf = budgetsOf;
     this.servers = settings.nodes();
     this.spares = settings.spares();
@@ -61,7 +67,16 @@ public final class FaultOutlook {
    */
   public static List<String> warnings(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
-    FaultOutlook precheck = new FaultOutlook(settings, protocol, budgetsOf);
+    return warnings(settings, protocol, budgetsOf, List.of());
+  }
+
+  /** Returns the warnings, except those about stopped servers that all replica sets tolerate. */
+  public static List<String> warnings(
+      RunSettings settings,
+      String protocol,
+      Function<List<NodeId>, Budgets> budgetsOf,
+      List<ReplicaSet> replicaSets) {
+    FaultOutlook precheck = new FaultOutlook(settings, protocol, budgetsOf, replicaSets);
     precheck.checkLeaderTargets();
     precheck.checkStoppedServers();
     precheck.checkSafetyAssumptions();
@@ -74,7 +89,7 @@ public final class FaultOutlook {
    */
   public static List<String> excuses(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
-    FaultOutlook precheck = new FaultOutlook(settings, protocol, budgetsOf);
+    FaultOutlook precheck = new FaultOutlook(settings, protocol, budgetsOf, List.of());
     precheck.checkSafetyAssumptions();
     return List.copyOf(precheck.warnings);
   }
@@ -183,10 +198,10 @@ public final class FaultOutlook {
   }
 
   /** Returns whether each replica set tolerates its share of the servers stopped in a scope. */
-  private static boolean survivesByPlacement(
+  private boolean survivesByPlacement(
       BudgetScope scope, Budgets budgets, ToIntFunction<BudgetScope> stopped) {
-    return !budgets.replicaSets().isEmpty()
-        && budgets.replicaSets().stream()
+    return !replicaSets.isEmpty()
+        && replicaSets.stream()
             .allMatch(set -> stopped.applyAsInt(scope.narrowedTo(set, budgets)) <= set.tolerated());
   }
 
