@@ -21,9 +21,6 @@ import java.util.stream.Stream;
  * @param end when the run ended, which may be earlier
  */
 public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long end) {
-  /** Records are in transit at any moment, so a shorter stall is no sign of a lasting fault. */
-  private static final long BRIEF_STALL_NANOS = 1_000_000_000;
-
   /** Returns the analysis of one topic, without the groups. */
   public LogAnalysis ofTopic(String name) {
     return of(
@@ -110,7 +107,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
       case LEADERLESS -> open(leaderless(), "had no leader");
       case STALL, LAG ->
           idleGroup()
-              .or(() -> open(lastingStalls(), "was stalled"))
+              .or(() -> open(stalls(), "was stalled"))
               .or(() -> open(unassigned(), "had no owner"));
       case UNASSIGNED -> idleGroup().or(() -> open(unassigned(), "had no owner"));
       // The next owner decides where processing continues.
@@ -121,12 +118,6 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
                       unassigned().stream().filter(span -> span.to() >= end).toList(),
                       "had no owner"));
     };
-  }
-
-  private List<PartitionSpan> lastingStalls() {
-    return stalls().stream()
-        .filter(stall -> stall.length() >= BRIEF_STALL_NANOS || stall.to() >= end)
-        .toList();
   }
 
   private Optional<String> stoppedEarly() {

@@ -150,12 +150,12 @@ class LogThresholdTest {
 
   @ParameterizedTest
   @CsvSource({
-    "59990, 60010, PASS",
-    "59000, 60010, UNDECIDED",
+    "59970, 59990, PASS",
+    "59700, 60010, UNDECIDED",
     "59990, 61000, UNDECIDED",
     "69990, 70000, UNDECIDED"
   })
-  void aBriefStallThatEndedIsFinal(long fromMillis, long toMillis, Verdict verdict) {
+  void aStallThatHealingMayHaveEndedIsALowerBound(long fromMillis, long toMillis, Verdict verdict) {
     PartitionSpan stall =
         new PartitionSpan("orders-0", fromMillis * 1_000_000, toMillis * 1_000_000);
     GroupFigures group =

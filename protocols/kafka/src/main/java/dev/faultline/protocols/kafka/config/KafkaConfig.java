@@ -52,7 +52,6 @@ public record KafkaConfig(
   public KafkaConfig {
     Require.between("recordBytes", recordBytes, 1, Limits.RECORD_BYTES);
     Limits.interval("writeback", writeback);
-    // The time allowed for recovery follows from the timeouts, so they must cover this time too.
     Limits.medianAtMost(
         "leaderChange", leaderChange, "broker.session.timeout.ms", broker.brokerSessionTimeout());
     Limits.interval("commitInterval", commitInterval);

@@ -16,6 +16,7 @@ import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.history.RecordOrder;
 import dev.faultline.protocols.kafka.history.RecordSet;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
@@ -148,8 +149,16 @@ final class ClusterChecker {
     return transactions.mustEnd();
   }
 
-  boolean hasExcusedMisplacedRecord() {
-    return partitions.stream().anyMatch(each -> each.hasExcusedMisplacedRecord);
+  boolean hasOpenTransaction() {
+    return partitions.stream().anyMatch(PartitionChecker::hasOpenTransaction);
+  }
+
+  boolean hasUncheckedOutputs() {
+    return groups.values().stream().anyMatch(group -> group.progress().hasUncheckedOutputs());
+  }
+
+  boolean hasExcused(RecordOrder.Arrival arrival) {
+    return partitions.stream().anyMatch(each -> each.excusedArrivals.contains(arrival));
   }
 
   /** Returns the partitions that lost committed records as the settings allow. */

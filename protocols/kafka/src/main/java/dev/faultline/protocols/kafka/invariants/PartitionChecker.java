@@ -18,6 +18,7 @@ import dev.faultline.protocols.kafka.log.LogRecord.GroupMetadata;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +31,7 @@ import java.util.function.BiConsumer;
 final class PartitionChecker {
   final TopicPartition partition;
   final ReplicationChecker replication;
-  boolean hasExcusedMisplacedRecord;
+  final Set<RecordOrder.Arrival> excusedArrivals = EnumSet.noneOf(RecordOrder.Arrival.class);
 
   private final Findings findings;
   private final TransactionChecker transactions;
@@ -154,7 +155,9 @@ final class PartitionChecker {
         entry.batch().transactional()
             ? isOutput && !transactions.arePromised()
             : producer.epoch() > failedEpochs.getOrDefault(producer.id(), Integer.MAX_VALUE);
-    hasExcusedMisplacedRecord |= excused;
+    if (excused) {
+      excusedArrivals.add(arrival);
+    }
     String batch = "the batch at offset " + entry.baseOffset() + " of " + partition;
     if (!excused && arrival == RecordOrder.Arrival.DUPLICATE) {
       findings.add(Property.NO_DUPLICATES, batch + " repeats an earlier record");

@@ -142,6 +142,10 @@ final class ProgressChecker {
     }
   }
 
+  boolean hasUncheckedOutputs() {
+    return !outputs.isEmpty() && !promisesOutputs();
+  }
+
   private boolean promisesOutputs() {
     return !outputs.isEmpty()
         && group.producer().acks() == Acks.ALL

@@ -4,6 +4,7 @@ import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
+import dev.faultline.protocols.kafka.history.RecordOrder;
 import java.util.Optional;
 
 /** Says why a run that did not violate a property has checked only a part of it. */
@@ -20,21 +21,30 @@ record Waivers(Setup setup, ClusterChecker cluster, boolean sawQuiescence) {
 
   private Optional<String> withoutLoss(Property property) {
     return switch (property) {
-      case NO_DUPLICATES, PARTITION_ORDER ->
+      case NO_DUPLICATES ->
           when(
-              cluster.hasExcusedMisplacedRecord(),
-              "records were repeated or reordered as the settings allow");
-      case NO_HANGING_TRANSACTION -> mayHang().or(this::endedEarly);
-      case AT_LEAST_ONCE -> slowPolls().or(this::mayHang).or(this::endedEarly);
-      case CATCHES_UP -> slowPolls().or(this::mayHang);
+              cluster.hasExcused(RecordOrder.Arrival.DUPLICATE),
+              "the settings allowed a duplicate");
+      case PARTITION_ORDER ->
+          when(
+              cluster.hasExcused(RecordOrder.Arrival.REORDERED),
+              "the settings allowed a reordering");
+      case NO_HANGING_TRANSACTION ->
+          endedEarly()
+              .or(() ->
+                  when(
+                      !cluster.mustEndTransactions(),
+                      "a coordinator changed in transaction version 1"));
+      case AT_LEAST_ONCE, CATCHES_UP ->
+          slowPolls()
+              .or(this::endedEarly)
+              .or(() -> when(cluster.hasOpenTransaction(), "a transaction never ended"))
+              .or(() ->
+                  when(
+                      cluster.hasUncheckedOutputs(),
+                      "the settings do not promise a group's outputs"));
       default -> Optional.empty();
     };
-  }
-
-  private Optional<String> mayHang() {
-    return when(
-        setup.config().usesTransactions() && !cluster.mustEndTransactions(),
-        "a transaction may hang after this failover");
   }
 
   private Optional<String> slowPolls() {

@@ -58,6 +58,9 @@ final class KafkaDeployment
   /** Allows for fetching, processing and committing each record of a backlog by itself. */
   private static final Duration CATCH_UP = Duration.ofMillis(20);
 
+  /** The random bits that a sampler reads as a quantile of about 1 - 1e-6. */
+  private static final long TAIL_BITS = -1L << 44;
+
   private final Setup setup;
   private final ClusterPlan plan;
   private final InnerLog quorum;
@@ -197,6 +200,7 @@ final class KafkaDeployment
         broker.replicaLagTimeMax(),
         broker.replicaSocketTimeout(),
         broker.replicaFetchBackoff(),
+        Duration.ofNanos(setup.config().leaderChange().sampler().sample(TAIL_BITS)),
         broker.requestTimeout(),
         broker.transactionAbortTimedOutTransactionCleanupInterval(),
         producer.transactionTimeout(),

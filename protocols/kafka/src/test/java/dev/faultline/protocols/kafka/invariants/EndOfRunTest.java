@@ -7,6 +7,7 @@ import static dev.faultline.protocols.kafka.fixtures.Fixtures.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
+import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,14 @@ class EndOfRunTest extends InvariantFixture {
     script.write(batch(0)).process(0, 1);
     assertThat(result(Property.AT_LEAST_ONCE).why())
         .contains("waived because the run ended before quiescence");
+  }
+
+  @Test
+  void outputsAreNotCheckedWithAcksOne() {
+    settings.withOutput().producer("acks", Acks.LEADER);
+    script.write(batch(0)).process(0, 1);
+    assertThat(waiverAtRest(Property.AT_LEAST_ONCE))
+        .contains("waived because the settings do not promise a group's outputs");
   }
 
   private boolean isQuiescent() {

@@ -6,6 +6,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.protocols.kafka.fixtures.FactScript;
 import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -25,10 +26,20 @@ abstract class InvariantFixture {
   }
 
   final CheckResult result(Property property) {
-    return replay().results().stream()
+    return result(replay(), property);
+  }
+
+  private static CheckResult result(Judges judges, Property property) {
+    return judges.results().stream()
         .filter(each -> each.name().equals(property.checkName()))
         .findFirst()
         .orElseThrow();
+  }
+
+  final Optional<String> waiverAtRest(Property property) {
+    Judges judges = replay();
+    judges.atRest(0, 0);
+    return result(judges, property).why();
   }
 
   final Judges replay() {

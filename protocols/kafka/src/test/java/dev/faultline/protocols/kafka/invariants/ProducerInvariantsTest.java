@@ -110,6 +110,8 @@ class ProducerInvariantsTest extends InvariantFixture {
   @Test
   void transactionMustEnd() {
     begin().process(0, 1);
+    assertThat(waiverAtRest(Property.AT_LEAST_ONCE))
+        .contains("waived because a transaction never ended");
     assertThat(violationsAtRest())
         .containsExactly(Property.NO_HANGING_TRANSACTION, Property.CATCHES_UP);
 
