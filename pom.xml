@@ -22,6 +22,7 @@
   <modules>
     <module>simulator-core</module>
     <module>protocols</module>
+    <module>programs</module>
     <module>reports</module>
     <module>scenarios</module>
     <module>src-test</module>
@@ -56,6 +57,7 @@
     <jackson.version>3.2.4</jackson.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <jline.version>3.30.6</jline.version>
+    <jmustache.version>1.16</jmustache.version>
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -154,6 +156,11 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>programs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>reports</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -234,6 +241,16 @@
             <artifactId>jline-terminal</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-tree</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -459,7 +476,7 @@
             <!-- One name for each licence, then what libraries call it. -->
             <licenseMerges>
               <licenseMerge>Apache-2.0|Apache License, Version 2.0|Apache License Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
-              <licenseMerge>BSD|BSD-2-Clause|BSD-3-Clause|The BSD License</licenseMerge>
+              <licenseMerge>BSD|BSD-2-Clause|BSD-3-Clause|The BSD License|The (New) BSD License</licenseMerge>
               <licenseMerge>MIT|MIT License|The MIT License</licenseMerge>
               <licenseMerge>CC0|Public Domain, per Creative Commons CC0</licenseMerge>
               <licenseMerge>LGPL|GNU Lesser General Public Licence</licenseMerge>

@@ -27,6 +27,10 @@
       <artifactId>protocols-services</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>programs</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

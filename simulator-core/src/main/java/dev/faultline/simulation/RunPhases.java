@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import dev.faultline.node.Machine;
+import dev.faultline.node.Releasable;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Judges;
@@ -58,7 +60,7 @@ final class RunPhases {
     List<Operation> history = workload == null ? List.of() : workload.history().operations();
     RunSettings settings = simulation.settings();
     long now = simulation.engine().now();
-    simulation.contract().checkEnd(simulation.cluster(), judges, now);
+    simulation.contract().checkEnd(simulation.cluster(), judges, now); releaseNodes();
     List<FaultSpan> spans = simulation.faults().spans();
     Ending ending =
         new Ending(
@@ -91,7 +93,9 @@ final class RunPhases {
         .build();
   }
 
-  private void validate(Validation validation, Ending ending) {
+  private void releaseNodes() { for (Machine<?> machine : simulation.cluster().all()) { if (machine.program() instanceof Releasable node) { node.release(); } } }
+
+private void validate(Validation validation, Ending ending) {
     Validation.Judgement judgement = validation.judge(ending);
     judgement.violation().ifPresent(judges::add);
     checks.add(

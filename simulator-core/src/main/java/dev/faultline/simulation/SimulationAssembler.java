@@ -1,5 +1,6 @@
 package dev.faultline.simulation;
 
+import dev.faultline.node.NodeFailure;
 import dev.faultline.callgraph.AlertChange;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.check.FactObserver;
@@ -191,7 +192,7 @@ final class SimulationAssembler {
     }
 
     @Override
-    public void threw(NodeId node, String handler, Throwable thrown) {
+    public void threw(NodeId node, String handler, Throwable thrown) { if (thrown instanceof NodeFailure failure) { judges.add(new Violation(failure.check(), node + " " + failure.getMessage(), engine.now(), recorder.current(), List.of(), failure.stack())); return; }
       String what = node + " threw " + thrown + " while handling " + handler;
       judges.add(Violation.thrown(what, thrown, engine.now(), recorder.current()));
     }

@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.outside.RunThread;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
@@ -128,7 +129,7 @@ public final class Protocols {
   }
 
   /** Loads a protocol's plug-ins, which a built-in protocol's own class loader cannot see. */
-  private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) {
+  private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) { if (protocol instanceof ClassPathAware aware) { return aware.withClassPathOf(loader); }
     try {
       return protocol instanceof Extensible<?> extensible
           ? withPlugIns(extensible, loader)

@@ -1,0 +1,7 @@
+/** Runs unmodified Java programs as nodes. Users implement only {@link ClientAdapter}. */
+@API(status = API.Status.INTERNAL)
+@NullMarked
+package dev.faultline.program;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,16 @@
+package dev.faultline.program.wire;
+
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * Everything that a process is started with.
+ *
+ * @param entryPoint the main class of a server, or the adapter of a client
+ * @param classPath absolute paths
+ * @param files the text of the files that exist at each start, by path
+ * @param unavailable the calls that throw instead of ending the run
+ * @param preemption the probability that a thread is preempted at a switch point
+ * @param preemptionDelayNanos the longest time for which a preempted thread does not run
+ */
+public record ProcessSpec(String host, List<String> servers, boolean isClient, String entryPoint, List<String> arguments, List<String> classPath, SortedMap<String, String> properties, SortedMap<String, String> environment, SortedMap<String, String> files, List<String> unavailable, double preemption, long preemptionDelayNanos, double partialReads, long writebackNanos) {}

@@ -1,0 +1,11 @@
+package dev.faultline.program.wire;
+
+import java.util.List;
+
+/**
+ * What a process did until all its threads were blocked.
+ *
+ * @param wakeAt the monotonic time of its next timeout, or {@link #NEVER}
+ */
+public record Response(List<Output> outputs, long wakeAt) {
+public static final long NEVER = Long.MAX_VALUE; }

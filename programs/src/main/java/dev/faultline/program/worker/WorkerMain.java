@@ -1,0 +1,42 @@
+package dev.faultline.program.worker;
+
+import dev.faultline.program.loader.ClassPath;
+import dev.faultline.program.wire.Decoder;
+import dev.faultline.program.wire.Encoder;
+import dev.faultline.program.wire.Input;
+import dev.faultline.program.wire.Output;
+import dev.faultline.program.wire.Request;
+import dev.faultline.program.wire.Response;
+import java.io.DataInputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Answers requests from standard input until it ends. */
+public final class WorkerMain {
+
+private final Map<Long, GuestProcess> processes = new HashMap<>();
+private final Map<List<String>, ClassPath> classPaths = new HashMap<>();
+
+private WorkerMain() {}
+
+public static void main(String[] arguments) { // Only responses may go to standard output.
+System.setOut(System.err);
+try { new WorkerMain().serve(); } catch (IOException simulatorEnded) { Runtime.getRuntime().halt(0); }
+catch (RuntimeException | Error thrown) { thrown.printStackTrace(); Runtime.getRuntime().halt(1); } }
+
+private void serve() throws IOException { DataInputStream in = new DataInputStream(System.in); OutputStream out = new FileOutputStream(FileDescriptor.out);
+Decoder decoder = new Decoder(WorkerMain.class.getClassLoader()); Encoder encoder = new Encoder();
+while (true) { encoder.writeFrame(handle((Request) decoder.readFrame(in)), out); } }
+
+private Response handle(Request request) {
+if (request.input() instanceof Input.Start start) { processes.put(request.process(), new GuestProcess(request, start.spec(), classPaths.computeIfAbsent(start.spec().classPath(), ClassPath::new))); }
+GuestProcess process = Objects.requireNonNull(processes.get(request.process()));
+if (request.input() instanceof Input.Destroy) { processes.remove(request.process()); return new Response(process.destroy() ? List.of() : List.of(new Output.Leak()), Response.NEVER); }
+return process.handle(request); }
+}
