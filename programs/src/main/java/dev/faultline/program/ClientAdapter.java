@@ -3,9 +3,13 @@ package dev.faultline.program;
 import org.apiguardian.api.API;
 
 /**
- * Maps the operations of a service to a program's own client library. It runs on a client node, and may use threads, sockets and files.
+ * Maps the operations of a service to a program's own client library. It runs on a client node, and
+ * may use threads, sockets and files.
  *
- * <p>An implementation has a public constructor that takes the host names of the servers as a {@code List<String>}. An instance performs one operation at a time. An operation that has timed out is interrupted when the next one begins, and a further instance is created if all are still busy.
+ * <p>An implementation has a public constructor that takes the host names of the servers as a
+ * {@code List<String>}. An instance performs one operation at a time. An operation that has timed
+ * out is interrupted when the next one begins, and a further instance is created if all are still
+ * busy.
  *
  * @param <O> the service's operations
  * @param <R> the service's results
@@ -13,11 +17,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public interface ClientAdapter<O, R> {
 
-/**
- * Performs an operation, and blocks until it has a result.
- *
- * @throws OperationFailedException if the operation certainly had no effect and never will
- * @throws Exception if its outcome is unknown
- */
-R invoke(O operation) throws Exception;
+  /**
+   * Performs an operation, and blocks until it has a result.
+   *
+   * @throws OperationFailedException if the operation certainly had no effect and never will
+   * @throws Exception if its outcome is unknown
+   */
+  R invoke(O operation) throws Exception;
 }

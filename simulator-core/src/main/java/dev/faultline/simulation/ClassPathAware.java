@@ -1,7 +1,10 @@
 package dev.faultline.simulation;
 
-/** A {@link Protocol} that runs the user's classes itself, instead of finding plugins among them. */
+/**
+ * A {@link Protocol} that runs the user's classes itself, instead of finding plugins among them.
+ */
 public interface ClassPathAware {
 
-/** Returns a copy of the protocol that uses the class path of this loader. */
-Protocol<?> withClassPathOf(ClassLoader loader); }
+  /** Returns a copy of the protocol that uses the class path of this loader. */
+  Protocol<?> withClassPathOf(ClassLoader loader);
+}

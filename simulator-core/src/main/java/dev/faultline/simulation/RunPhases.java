@@ -1,7 +1,5 @@
 package dev.faultline.simulation;
 
-import dev.faultline.node.Machine;
-import dev.faultline.node.Releasable;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Judges;
@@ -10,6 +8,8 @@ import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Traffic;
+import dev.faultline.node.Machine;
+import dev.faultline.node.Releasable;
 import dev.faultline.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,8 @@ final class RunPhases {
     List<Operation> history = workload == null ? List.of() : workload.history().operations();
     RunSettings settings = simulation.settings();
     long now = simulation.engine().now();
-    simulation.contract().checkEnd(simulation.cluster(), judges, now); releaseNodes();
+    simulation.contract().checkEnd(simulation.cluster(), judges, now);
+    releaseNodes();
     List<FaultSpan> spans = simulation.faults().spans();
     Ending ending =
         new Ending(
@@ -93,9 +94,15 @@ final class RunPhases {
         .build();
   }
 
-  private void releaseNodes() { for (Machine<?> machine : simulation.cluster().all()) { if (machine.program() instanceof Releasable node) { node.release(); } } }
+  private void releaseNodes() {
+    for (Machine<?> machine : simulation.cluster().all()) {
+      if (machine.program() instanceof Releasable node) {
+        node.release();
+      }
+    }
+  }
 
-private void validate(Validation validation, Ending ending) {
+  private void validate(Validation validation, Ending ending) {
     Validation.Judgement judgement = validation.judge(ending);
     judgement.violation().ifPresent(judges::add);
     checks.add(

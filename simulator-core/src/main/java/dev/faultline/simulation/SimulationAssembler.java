@@ -1,6 +1,5 @@
 package dev.faultline.simulation;
 
-import dev.faultline.node.NodeFailure;
 import dev.faultline.callgraph.AlertChange;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.check.FactObserver;
@@ -16,6 +15,7 @@ import dev.faultline.network.Network;
 import dev.faultline.node.Context;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
+import dev.faultline.node.NodeFailure;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.node.World;
 import dev.faultline.partitioned.LogMeter;
@@ -192,7 +192,18 @@ final class SimulationAssembler {
     }
 
     @Override
-    public void threw(NodeId node, String handler, Throwable thrown) { if (thrown instanceof NodeFailure failure) { judges.add(new Violation(failure.check(), node + " " + failure.getMessage(), engine.now(), recorder.current(), List.of(), failure.stack())); return; }
+    public void threw(NodeId node, String handler, Throwable thrown) {
+      if (thrown instanceof NodeFailure failure) {
+        judges.add(
+            new Violation(
+                failure.check(),
+                node + " " + failure.getMessage(),
+                engine.now(),
+                recorder.current(),
+                List.of(),
+                failure.stack()));
+        return;
+      }
       String what = node + " threw " + thrown + " while handling " + handler;
       judges.add(Violation.thrown(what, thrown, engine.now(), recorder.current()));
     }

@@ -3,19 +3,31 @@ package dev.faultline.program.bridge;
 /** Gives guests their node's clocks. */
 public final class ClockAdvice {
 
-private ClockAdvice() {}
+  private ClockAdvice() {}
 
-@Advice(insteadOf = "java.lang.System.nanoTime")
-public static long nanoTime() { return Hooks.isInGuest() ? Hooks.guest.nanoTime() : System.nanoTime(); }
+  @Advice(insteadOf = "java.lang.System.nanoTime")
+  public static long nanoTime() {
+    return Hooks.isInGuest() ? Hooks.guest.nanoTime() : System.nanoTime();
+  }
 
-@Advice(insteadOf = "java.lang.System.currentTimeMillis")
-public static long currentTimeMillis() { return Hooks.isInGuest() ? Hooks.guest.epochNanos() / 1_000_000 : System.currentTimeMillis(); }
+  @Advice(insteadOf = "java.lang.System.currentTimeMillis")
+  public static long currentTimeMillis() {
+    return Hooks.isInGuest() ? Hooks.guest.epochNanos() / 1_000_000 : System.currentTimeMillis();
+  }
 
-/** The source of {@code Instant.now()}. */
-@Advice(insteadOf = "jdk.internal.misc.VM.getNanoTimeAdjustment")
-public static long nanosSince(long epochSecond) { return Hooks.isInGuest() ? Hooks.guest.epochNanos() - epochSecond * 1_000_000_000 : Vm.nanosSince(epochSecond); }
+  /** The source of {@code Instant.now()}. */
+  @Advice(insteadOf = "jdk.internal.misc.VM.getNanoTimeAdjustment")
+  public static long nanosSince(long epochSecond) {
+    return Hooks.isInGuest()
+        ? Hooks.guest.epochNanos() - epochSecond * 1_000_000_000
+        : Vm.nanosSince(epochSecond);
+  }
 
-/** The order of {@code Set.of} and {@code Map.of} is seeded from the clock unless this is nonzero. */
-@Advice(insteadOf = "jdk.internal.misc.CDS.getRandomSeedForDumping")
-public static long collectionOrderSeed() { return 0x5DEECE66DL; }
+  /**
+   * The order of {@code Set.of} and {@code Map.of} is seeded from the clock unless this is nonzero.
+   */
+  @Advice(insteadOf = "jdk.internal.misc.CDS.getRandomSeedForDumping")
+  public static long collectionOrderSeed() {
+    return 0x5DEECE66DL;
+  }
 }

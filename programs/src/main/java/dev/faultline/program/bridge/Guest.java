@@ -5,39 +5,41 @@ import org.jspecify.annotations.Nullable;
 /** The process that is running, as rewritten code sees it. */
 public interface Guest {
 
-long nanoTime();
+  long nanoTime();
 
-long epochNanos();
+  long epochNanos();
 
-/** Runs the handler of an intercepted method; returns {@code Guest.class} to let the original run. */
-@Nullable Object call(int handler, Object[] arguments) throws Throwable;
+  /**
+   * Runs the handler of an intercepted method; returns {@code Guest.class} to let the original run.
+   */
+  @Nullable Object call(int handler, Object[] arguments) throws Throwable;
 
-/** Returns what a native method without a handler throws. */
-Throwable unsupported(String method);
+  /** Returns what a native method without a handler throws. */
+  Throwable unsupported(String method);
 
-@Nullable Object getStatic(String field) throws Throwable;
+  @Nullable Object getStatic(String field) throws Throwable;
 
-void putStatic(String field, @Nullable Object value) throws Throwable;
+  void putStatic(String field, @Nullable Object value) throws Throwable;
 
-void initialize(int classId);
+  void initialize(int classId);
 
-void initialize(Class<?> type);
+  void initialize(Class<?> type);
 
-/** Called at the switch point at which {@link Hooks#switchPointsLeft} runs out. */
-void preempt();
+  /** Called at the switch point at which {@link Hooks#switchPointsLeft} runs out. */
+  void preempt();
 
-/** Called in the loop in which {@link Hooks#iterationsLeft} runs out. */
-void busyLoop();
+  /** Called in the loop in which {@link Hooks#iterationsLeft} runs out. */
+  void busyLoop();
 
-/** Throws if the process has ended, to unwind the calling thread. */
-void requireAlive();
+  /** Throws if the process has ended, to unwind the calling thread. */
+  void requireAlive();
 
-int nextIdentityHash(Class<?> type);
+  int nextIdentityHash(Class<?> type);
 
-long nextThreadId();
+  long nextThreadId();
 
-Thread[] threads();
+  Thread[] threads();
 
-/** Keeps an object reachable until the process ends. */
-void retain(Object referent);
+  /** Keeps an object reachable until the process ends. */
+  void retain(Object referent);
 }

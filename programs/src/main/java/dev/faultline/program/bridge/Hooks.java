@@ -5,63 +5,119 @@ import org.jspecify.annotations.Nullable;
 /** The entry points of generated code, and the state that says which process is running. */
 public final class Hooks {
 
-/** The prefix of the members that rewriting adds. Reflection does not show them. */
-public static final String PREFIX = "faultline$";
+  /** The prefix of the members that rewriting adds. Reflection does not show them. */
+  public static final String PREFIX = "faultline$";
 
-public static int switchPointsLeft;
-public static int iterationsLeft;
+  public static int switchPointsLeft;
+  public static int iterationsLeft;
 
-@SuppressWarnings("NullAway.Init") // Only read while a process is running.
-static Guest guest;
+  @SuppressWarnings("NullAway.Init") // Only read while a process is running.
+  static Guest guest;
 
-@SuppressWarnings("NullAway.Init")
-private static boolean[] initialized;
+  @SuppressWarnings("NullAway.Init")
+  private static boolean[] initialized;
 
-/** The platform thread that runs the guest's threads; null between events. */
-private static @Nullable Thread carrier;
+  /** The platform thread that runs the guest's threads; null between events. */
+  private static @Nullable Thread carrier;
 
-private static int hostDepth;
+  private static int hostDepth;
 
-private Hooks() {}
+  private Hooks() {}
 
-/** Makes the calling thread the carrier of a process. It must not hold a monitor. */
-public static void enter(Guest process, boolean[] initializedClasses) { guest = process; initialized = initializedClasses; carrier = Thread.currentThread(); }
+  /** Makes the calling thread the carrier of a process. It must not hold a monitor. */
+  public static void enter(Guest process, boolean[] initializedClasses) {
+    guest = process;
+    initialized = initializedClasses;
+    carrier = Thread.currentThread();
+  }
 
-public static void exit() { carrier = null; }
+  public static void exit() {
+    carrier = null;
+  }
 
-static boolean isOnCarrier() { return carrier != null && carrier == Vm.currentCarrierThread(); }
+  static boolean isOnCarrier() {
+    return carrier != null && carrier == Vm.currentCarrierThread();
+  }
 
-/** Returns whether the caller sees the simulated machine. */
-public static boolean isInGuest() { return hostDepth == 0 && isOnCarrier(); }
+  /** Returns whether the caller sees the simulated machine. */
+  public static boolean isInGuest() {
+    return hostDepth == 0 && isOnCarrier();
+  }
 
-/** Begins a section that sees the real machine and cannot be preempted. Work that a JVM does only once runs in one, or else a worker's first run would differ from its second. */
-public static void enterHost() { if (isOnCarrier() && hostDepth++ == 0) { Vm.pin(); } }
+  /**
+   * Begins a section that sees the real machine and cannot be preempted. Work that a JVM does only
+   * once runs in one, or else a worker's first run would differ from its second.
+   */
+  public static void enterHost() {
+    if (isOnCarrier() && hostDepth++ == 0) {
+      Vm.pin();
+    }
+  }
 
-public static void exitHost() { if (isOnCarrier() && --hostDepth == 0) { Vm.unpin(); } }
+  public static void exitHost() {
+    if (isOnCarrier() && --hostDepth == 0) {
+      Vm.unpin();
+    }
+  }
 
-public static @Nullable Object call(int handler, Object[] arguments) throws Throwable { return guest.call(handler, arguments); }
+  public static @Nullable Object call(int handler, Object[] arguments) throws Throwable {
+    return guest.call(handler, arguments);
+  }
 
-public static void unsupported(String method) throws Throwable { if (isInGuest()) { throw guest.unsupported(method); } }
+  public static void unsupported(String method) throws Throwable {
+    if (isInGuest()) {
+      throw guest.unsupported(method);
+    }
+  }
 
-public static @Nullable Object getStatic(@Nullable Object shared, String field) throws Throwable { return isInGuest() ? guest.getStatic(field) : shared; }
+  public static @Nullable Object getStatic(@Nullable Object shared, String field) throws Throwable {
+    return isInGuest() ? guest.getStatic(field) : shared;
+  }
 
-public static void putStatic(@Nullable Object value, String field) throws Throwable { guest.putStatic(field, value); }
+  public static void putStatic(@Nullable Object value, String field) throws Throwable {
+    guest.putStatic(field, value);
+  }
 
-public static void initialize(int classId) { if (!initialized[classId]) { guest.initialize(classId); } }
+  public static void initialize(int classId) {
+    if (!initialized[classId]) {
+      guest.initialize(classId);
+    }
+  }
 
-public static void switchPoint() { if (--switchPointsLeft < 0 && isInGuest()) { guest.preempt(); } }
+  public static void switchPoint() {
+    if (--switchPointsLeft < 0 && isInGuest()) {
+      guest.preempt();
+    }
+  }
 
-public static void iterate() { if (--iterationsLeft < 0) { guest.busyLoop(); } }
+  public static void iterate() {
+    if (--iterationsLeft < 0) {
+      guest.busyLoop();
+    }
+  }
 
-public static void requireAlive() { if (isInGuest()) { guest.requireAlive(); } }
+  public static void requireAlive() {
+    if (isInGuest()) {
+      guest.requireAlive();
+    }
+  }
 
-public static int nextIdentityHash(Object object) { return isInGuest() ? guest.nextIdentityHash(object.getClass()) : 1; }
+  public static int nextIdentityHash(Object object) {
+    return isInGuest() ? guest.nextIdentityHash(object.getClass()) : 1;
+  }
 
-/** Unboxes any integral value; null is a static field that was never assigned. */
-public static long longValue(@Nullable Object boxed) {
-if (boxed instanceof Number number) { return number.longValue(); }
-if (boxed instanceof Character character) { return character; }
-return Boolean.TRUE.equals(boxed) ? 1 : 0; }
+  /** Unboxes any integral value; null is a static field that was never assigned. */
+  public static long longValue(@Nullable Object boxed) {
+    if (boxed instanceof Number number) {
+      return number.longValue();
+    }
+    if (boxed instanceof Character character) {
+      return character;
+    }
+    return Boolean.TRUE.equals(boxed) ? 1 : 0;
+  }
 
-public static double doubleValue(@Nullable Object boxed) { return boxed instanceof Number number ? number.doubleValue() : 0; }
+  public static double doubleValue(@Nullable Object boxed) {
+    return boxed instanceof Number number ? number.doubleValue() : 0;
+  }
 }

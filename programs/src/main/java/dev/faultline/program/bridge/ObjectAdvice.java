@@ -3,52 +3,103 @@ package dev.faultline.program.bridge;
 import java.lang.ref.PhantomReference;
 import org.jspecify.annotations.Nullable;
 
-/** Makes identity hash codes and weak references independent of the JVM. The JVM's own identity hash code is the same for all objects; the objects that are commonly hashed get better ones here. */
+/**
+ * Makes identity hash codes and weak references independent of the JVM. The JVM's own identity hash
+ * code is the same for all objects; the objects that are commonly hashed get better ones here.
+ */
 public final class ObjectAdvice {
 
-public static final String HASH_FIELD = Hooks.PREFIX + "hash";
+  public static final String HASH_FIELD = Hooks.PREFIX + "hash";
 
-private ObjectAdvice() {}
+  private ObjectAdvice() {}
 
-/** What a guest gets from {@code new Object()}. */
-public static final class PlainObject {
-private int hash;
+  /** What a guest gets from {@code new Object()}. */
+  public static final class PlainObject {
+    private int hash;
 
-@Override public int hashCode() { if (hash == 0) { hash = Hooks.nextIdentityHash(this); } return hash; }
+    @Override
+    public int hashCode() {
+      if (hash == 0) {
+        hash = Hooks.nextIdentityHash(this);
+      }
+      return hash;
+    }
 
-@Override public boolean equals(@Nullable Object other) { return this == other; }
-}
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return this == other;
+    }
+  }
 
-@Advice(insteadOf = "java.lang.System.identityHashCode")
-public static int identityHashCode(@Nullable Object object) {
-if (object instanceof Enum<?> constant) { return hashOfName(constant.name()); }
-if (object instanceof String || object instanceof Class || object instanceof PlainObject) { return object.hashCode(); }
-long offset = object == null ? -1 : hashOffset(object.getClass());
-if (object == null || offset < 0) { return System.identityHashCode(object); }
-if (Vm.getInt(Vm.unsafe(), object, offset) == 0) { Vm.putInt(Vm.unsafe(), object, offset, Hooks.nextIdentityHash(object)); }
-return Vm.getInt(Vm.unsafe(), object, offset); }
+  @Advice(insteadOf = "java.lang.System.identityHashCode")
+  public static int identityHashCode(@Nullable Object object) {
+    if (object instanceof Enum<?> constant) {
+      return hashOfName(constant.name());
+    }
+    if (object instanceof String || object instanceof Class || object instanceof PlainObject) {
+      return object.hashCode();
+    }
+    long offset = object == null ? -1 : hashOffset(object.getClass());
+    if (object == null || offset < 0) {
+      return System.identityHashCode(object);
+    }
+    if (Vm.getInt(Vm.unsafe(), object, offset) == 0) {
+      Vm.putInt(Vm.unsafe(), object, offset, Hooks.nextIdentityHash(object));
+    }
+    return Vm.getInt(Vm.unsafe(), object, offset);
+  }
 
-private static long hashOffset(Class<?> type) {
-if (type.getClassLoader() == null || type.isArray()) { return -1; }
-if (Vm.hashOffset(type) == 0) {
-try { Vm.hashOffset(type, Vm.fieldOffset(Vm.unsafe(), type, HASH_FIELD)); }
-catch (InternalError noSuchField) { Vm.hashOffset(type, hashOffset(type.getSuperclass())); } }
-return Vm.hashOffset(type); }
+  private static long hashOffset(Class<?> type) {
+    if (type.getClassLoader() == null || type.isArray()) {
+      return -1;
+    }
+    if (Vm.hashOffset(type) == 0) {
+      try {
+        Vm.hashOffset(type, Vm.fieldOffset(Vm.unsafe(), type, HASH_FIELD));
+      } catch (InternalError noSuchField) {
+        Vm.hashOffset(type, hashOffset(type.getSuperclass()));
+      }
+    }
+    return Vm.hashOffset(type);
+  }
 
-/** The body of {@code Class.hashCode}. The names of generated classes depend on earlier runs. */
-public static int hashOfClass(Class<?> type) {
-if (Vm.classHash(type) == 0) { Vm.classHash(type, type.getSuperclass() == java.lang.reflect.Proxy.class ? 1 : hashOfName(type.getName())); }
-return Vm.classHash(type); }
+  /** The body of {@code Class.hashCode}. The names of generated classes depend on earlier runs. */
+  public static int hashOfClass(Class<?> type) {
+    if (Vm.classHash(type) == 0) {
+      Vm.classHash(
+          type,
+          type.getSuperclass() == java.lang.reflect.Proxy.class ? 1 : hashOfName(type.getName()));
+    }
+    return Vm.classHash(type);
+  }
 
-/** {@code String.hashCode} cannot be called this early. A slash begins a hidden class's address. */
-private static int hashOfName(String name) { int hash = 0;
-for (int i = 0; i < name.length() && name.charAt(i) != '/'; i++) { hash = 31 * hash + name.charAt(i); }
-return hash; }
+  /**
+   * {@code String.hashCode} cannot be called this early. A slash begins a hidden class's address.
+   */
+  private static int hashOfName(String name) {
+    int hash = 0;
+    for (int i = 0; i < name.length() && name.charAt(i) != '/'; i++) {
+      hash = 31 * hash + name.charAt(i);
+    }
+    return hash;
+  }
 
-/** The garbage collector must not decide what a guest sees, so references are never cleared. */
-@Advice(after = {"java.lang.ref.WeakReference.<init>", "java.lang.ref.SoftReference.<init>", "java.lang.ref.PhantomReference.<init>"})
-public static void referenceCreated(Object reference, @Nullable Object referent) {
-if (referent != null && Hooks.isInGuest() && !isJdkCleaner(reference)) { Hooks.guest.retain(referent); } }
+  /** The garbage collector must not decide what a guest sees, so references are never cleared. */
+  @Advice(
+      after = {
+        "java.lang.ref.WeakReference.<init>",
+        "java.lang.ref.SoftReference.<init>",
+        "java.lang.ref.PhantomReference.<init>"
+      })
+  public static void referenceCreated(Object reference, @Nullable Object referent) {
+    if (referent != null && Hooks.isInGuest() && !isJdkCleaner(reference)) {
+      Hooks.guest.retain(referent);
+    }
+  }
 
-private static boolean isJdkCleaner(Object reference) { return reference instanceof PhantomReference && reference.getClass() != PhantomReference.class && reference.getClass().getClassLoader() == null; }
+  private static boolean isJdkCleaner(Object reference) {
+    return reference instanceof PhantomReference
+        && reference.getClass() != PhantomReference.class
+        && reference.getClass().getClassLoader() == null;
+  }
 }

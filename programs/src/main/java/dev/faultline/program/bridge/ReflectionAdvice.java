@@ -13,37 +13,90 @@ import org.jspecify.annotations.Nullable;
 /** Hides rewriting from reflection, fixes the order of members, and initializes guests' classes. */
 public final class ReflectionAdvice {
 
-/** The modifier that replaces {@code final} on a guest's static field, so that it can be reset. */
-public static final int WAS_FINAL = Modifier.TRANSIENT;
+  /**
+   * The modifier that replaces {@code final} on a guest's static field, so that it can be reset.
+   */
+  public static final int WAS_FINAL = Modifier.TRANSIENT;
 
-private ReflectionAdvice() {}
+  private ReflectionAdvice() {}
 
-/** The JVM orders methods by the addresses of their names. */
-private static final class BySignature implements Comparator<Executable> {
-@Override public int compare(Executable one, Executable other) { int order = one.getName().compareTo(other.getName()); return order != 0 ? order : types(one).compareTo(types(other)); }
+  /** The JVM orders methods by the addresses of their names. */
+  private static final class BySignature implements Comparator<Executable> {
+    @Override
+    public int compare(Executable one, Executable other) {
+      int order = one.getName().compareTo(other.getName());
+      return order != 0 ? order : types(one).compareTo(types(other));
+    }
 
-private static String types(Executable member) { String parameters = Arrays.toString(member.getParameterTypes()); return member instanceof Method method ? parameters.concat(method.getReturnType().getName()) : parameters; }
-}
+    private static String types(Executable member) {
+      String parameters = Arrays.toString(member.getParameterTypes());
+      return member instanceof Method method
+          ? parameters.concat(method.getReturnType().getName())
+          : parameters;
+    }
+  }
 
-@Advice(insteadOf = "java.lang.Class.getDeclaredMethods0")
-public static Method[] declaredMethods(Class<?> type, boolean publicOnly) { Method[] methods = original(Vm.declaredMethods(type, publicOnly)); Arrays.sort(methods, new BySignature()); return methods; }
+  @Advice(insteadOf = "java.lang.Class.getDeclaredMethods0")
+  public static Method[] declaredMethods(Class<?> type, boolean publicOnly) {
+    Method[] methods = original(Vm.declaredMethods(type, publicOnly));
+    Arrays.sort(methods, new BySignature());
+    return methods;
+  }
 
-@Advice(insteadOf = "java.lang.Class.getDeclaredConstructors0")
-public static Constructor<?>[] declaredConstructors(Class<?> type, boolean publicOnly) { Constructor<?>[] constructors = Vm.declaredConstructors(type, publicOnly); Arrays.sort(constructors, new BySignature()); return constructors; }
+  @Advice(insteadOf = "java.lang.Class.getDeclaredConstructors0")
+  public static Constructor<?>[] declaredConstructors(Class<?> type, boolean publicOnly) {
+    Constructor<?>[] constructors = Vm.declaredConstructors(type, publicOnly);
+    Arrays.sort(constructors, new BySignature());
+    return constructors;
+  }
 
-@Advice(insteadOf = "java.lang.Class.getDeclaredFields0")
-public static Field[] declaredFields(Class<?> type, boolean publicOnly) { Field[] fields = original(Vm.declaredFields(type, publicOnly));
-for (Field field : fields) { int modifiers = field.getModifiers();
-if (Modifier.isStatic(modifiers) && (modifiers & WAS_FINAL) != 0 && type.getClassLoader() != null) { Vm.modifiers(field, (modifiers & ~WAS_FINAL) | Modifier.FINAL); } }
-return fields; }
+  @Advice(insteadOf = "java.lang.Class.getDeclaredFields0")
+  public static Field[] declaredFields(Class<?> type, boolean publicOnly) {
+    Field[] fields = original(Vm.declaredFields(type, publicOnly));
+    for (Field field : fields) {
+      int modifiers = field.getModifiers();
+      if (Modifier.isStatic(modifiers)
+          && (modifiers & WAS_FINAL) != 0
+          && type.getClassLoader() != null) {
+        Vm.modifiers(field, (modifiers & ~WAS_FINAL) | Modifier.FINAL);
+      }
+    }
+    return fields;
+  }
 
-private static <M extends Member> M[] original(M[] members) { int count = 0;
-for (M member : members) { if (!member.isSynthetic() || !(member.getName().startsWith(Hooks.PREFIX) || (member instanceof Method && member.getName().equals("hashCode")))) { members[count++] = member; } }
-return Arrays.copyOf(members, count); }
+  private static <M extends Member> M[] original(M[] members) {
+    int count = 0;
+    for (M member : members) {
+      if (!member.isSynthetic()
+          || !(member.getName().startsWith(Hooks.PREFIX)
+              || (member instanceof Method && member.getName().equals("hashCode")))) {
+        members[count++] = member;
+      }
+    }
+    return Arrays.copyOf(members, count);
+  }
 
-@Advice(insteadOf = "java.lang.Class.forName0")
-public static Class<?> forName(String name, boolean initialize, ClassLoader loader, Class<?> caller) { Class<?> type = Vm.forName(name, initialize, loader, caller); if (initialize) { initialize(null, type); } return type; }
+  @Advice(insteadOf = "java.lang.Class.forName0")
+  public static Class<?> forName(
+      String name, boolean initialize, ClassLoader loader, Class<?> caller) {
+    Class<?> type = Vm.forName(name, initialize, loader, caller);
+    if (initialize) {
+      initialize(null, type);
+    }
+    return type;
+  }
 
-@Advice(before = {"jdk.internal.misc.Unsafe.ensureClassInitialized", "sun.misc.Unsafe.allocateInstance", "java.lang.invoke.MethodHandles$Lookup.findStaticVarHandle", "java.lang.invoke.MethodHandles$Lookup.findStaticGetter", "java.lang.invoke.MethodHandles$Lookup.findStaticSetter"})
-public static void initialize(@Nullable Object receiver, @Nullable Class<?> type) { if (type != null && Hooks.isInGuest()) { Hooks.guest.initialize(type); } }
+  @Advice(
+      before = {
+        "jdk.internal.misc.Unsafe.ensureClassInitialized",
+        "sun.misc.Unsafe.allocateInstance",
+        "java.lang.invoke.MethodHandles$Lookup.findStaticVarHandle",
+        "java.lang.invoke.MethodHandles$Lookup.findStaticGetter",
+        "java.lang.invoke.MethodHandles$Lookup.findStaticSetter"
+      })
+  public static void initialize(@Nullable Object receiver, @Nullable Class<?> type) {
+    if (type != null && Hooks.isInGuest()) {
+      Hooks.guest.initialize(type);
+    }
+  }
 }

@@ -7,6 +7,8 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** Servers that are started differently from the others. */
-public record Role(@About("The servers that have this role.") List<NodeId> nodes, @Inline Launch launch) {
+public record Role(
+    @About("The servers that have this role.") List<NodeId> nodes, @Inline Launch launch) {
 
-@Defaults public static final Role DEFAULT = new Role(List.of(), Launch.DEFAULT); }
+  @Defaults public static final Role DEFAULT = new Role(List.of(), Launch.DEFAULT);
+}

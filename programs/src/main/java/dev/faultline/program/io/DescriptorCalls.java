@@ -16,74 +16,134 @@ import org.jspecify.annotations.Nullable;
 /** read(2), write(2) and close(2), for channels and streams. */
 public final class DescriptorCalls {
 
-private static final String SOCKET = "sun.nio.ch.SocketDispatcher.";
-private static final String FILE = "sun.nio.ch.UnixFileDispatcherImpl.";
-private static final int IOVEC_BYTES = 16;
+  private static final String SOCKET = "sun.nio.ch.SocketDispatcher.";
+  private static final String FILE = "sun.nio.ch.UnixFileDispatcherImpl.";
+  private static final int IOVEC_BYTES = 16;
 
-private final DescriptorTable descriptors;
+  private final DescriptorTable descriptors;
 
-public DescriptorCalls(Kernel kernel) { this.descriptors = kernel.descriptors(); }
+  public DescriptorCalls(Kernel kernel) {
+    this.descriptors = kernel.descriptors();
+  }
 
-@Intercept({SOCKET + "read0", FILE + "read0"})
-int read(FileDescriptor fd, long address, int length) throws IOException { return ready(fd, Descriptor.POLLIN).read(Vm.memory(address, length)); }
+  @Intercept({SOCKET + "read0", FILE + "read0"})
+  int read(FileDescriptor fd, long address, int length) throws IOException {
+    return ready(fd, Descriptor.POLLIN).read(Vm.memory(address, length));
+  }
 
-@Intercept({SOCKET + "write0", FILE + "write0"})
-int write(FileDescriptor fd, long address, int length) throws IOException { return write(descriptors.get(fd), Vm.memory(address, length)); }
+  @Intercept({SOCKET + "write0", FILE + "write0"})
+  int write(FileDescriptor fd, long address, int length) throws IOException {
+    return write(descriptors.get(fd), Vm.memory(address, length));
+  }
 
-/** A blocking write returns only when all is written. */
-private static int write(Descriptor target, ByteBuffer source) throws IOException { int length = source.remaining();
-do { target.awaitIfBlocking(Descriptor.POLLOUT); } while (target.write(source) > 0 && source.hasRemaining());
-return length > 0 && source.remaining() == length ? Descriptor.WOULD_BLOCK : length - source.remaining(); }
+  /** A blocking write returns only when all is written. */
+  private static int write(Descriptor target, ByteBuffer source) throws IOException {
+    int length = source.remaining();
+    do {
+      target.awaitIfBlocking(Descriptor.POLLOUT);
+    } while (target.write(source) > 0 && source.hasRemaining());
+    return length > 0 && source.remaining() == length
+        ? Descriptor.WOULD_BLOCK
+        : length - source.remaining();
+  }
 
-@Intercept({SOCKET + "readv0", FILE + "readv0"})
-long readVector(FileDescriptor fd, long address, int count) throws IOException { return transfer(address, count, ready(fd, Descriptor.POLLIN)::read); }
+  @Intercept({SOCKET + "readv0", FILE + "readv0"})
+  long readVector(FileDescriptor fd, long address, int count) throws IOException {
+    return transfer(address, count, ready(fd, Descriptor.POLLIN)::read);
+  }
 
-@Intercept({SOCKET + "writev0", FILE + "writev0"})
-long writeVector(FileDescriptor fd, long address, int count) throws IOException { Descriptor target = descriptors.get(fd); return transfer(address, count, buffer -> write(target, buffer)); }
+  @Intercept({SOCKET + "writev0", FILE + "writev0"})
+  long writeVector(FileDescriptor fd, long address, int count) throws IOException {
+    Descriptor target = descriptors.get(fd);
+    return transfer(address, count, buffer -> write(target, buffer));
+  }
 
-private interface Transfer { int apply(ByteBuffer buffer) throws IOException; }
+  private interface Transfer {
+    int apply(ByteBuffer buffer) throws IOException;
+  }
 
-private static long transfer(long address, int count, Transfer transfer) throws IOException { ByteBuffer vector = Vm.memory(address, (long) count * IOVEC_BYTES).order(ByteOrder.nativeOrder()); long total = 0;
-while (vector.hasRemaining()) { ByteBuffer buffer = Vm.memory(vector.getLong(), vector.getLong()); int result = transfer.apply(buffer);
-if (result < 0) { return total == 0 ? result : total; }
-total += result;
-if (buffer.hasRemaining()) { break; } }
-return total; }
+  private static long transfer(long address, int count, Transfer transfer) throws IOException {
+    ByteBuffer vector =
+        Vm.memory(address, (long) count * IOVEC_BYTES).order(ByteOrder.nativeOrder());
+    long total = 0;
+    while (vector.hasRemaining()) {
+      ByteBuffer buffer = Vm.memory(vector.getLong(), vector.getLong());
+      int result = transfer.apply(buffer);
+      if (result < 0) {
+        return total == 0 ? result : total;
+      }
+      total += result;
+      if (buffer.hasRemaining()) {
+        break;
+      }
+    }
+    return total;
+  }
 
-@Intercept("java.io.FileInputStream.readBytes")
-int readBytes(FileInputStream in, byte[] target, int offset, int length) throws IOException { return length == 0 ? 0 : ready(in.getFD(), Descriptor.POLLIN).read(ByteBuffer.wrap(target, offset, length)); }
+  @Intercept("java.io.FileInputStream.readBytes")
+  int readBytes(FileInputStream in, byte[] target, int offset, int length) throws IOException {
+    return length == 0
+        ? 0
+        : ready(in.getFD(), Descriptor.POLLIN).read(ByteBuffer.wrap(target, offset, length));
+  }
 
-@Intercept("java.io.FileInputStream.read0")
-int readByte(FileInputStream in) throws IOException { byte[] one = new byte[1]; return readBytes(in, one, 0, 1) < 0 ? Descriptor.EOF : Byte.toUnsignedInt(one[0]); }
+  @Intercept("java.io.FileInputStream.read0")
+  int readByte(FileInputStream in) throws IOException {
+    byte[] one = new byte[1];
+    return readBytes(in, one, 0, 1) < 0 ? Descriptor.EOF : Byte.toUnsignedInt(one[0]);
+  }
 
-@Intercept("java.io.FileOutputStream.writeBytes")
-void writeBytes(FileOutputStream out, byte[] source, int offset, int length) throws IOException { write(descriptors.get(out.getFD()), ByteBuffer.wrap(source, offset, length)); }
+  @Intercept("java.io.FileOutputStream.writeBytes")
+  void writeBytes(FileOutputStream out, byte[] source, int offset, int length) throws IOException {
+    write(descriptors.get(out.getFD()), ByteBuffer.wrap(source, offset, length));
+  }
 
-@Intercept("java.io.FileOutputStream.write")
-void writeByte(FileOutputStream out, int value, boolean appends) throws IOException { writeBytes(out, new byte[] {(byte) value}, 0, 1); }
+  @Intercept("java.io.FileOutputStream.write")
+  void writeByte(FileOutputStream out, int value, boolean appends) throws IOException {
+    writeBytes(out, new byte[] {(byte) value}, 0, 1);
+  }
 
-@Intercept("sun.nio.ch.IOUtil.configureBlocking")
-void configureBlocking(FileDescriptor fd, boolean blocking) { descriptors.get(fd).setBlocking(blocking); }
+  @Intercept("sun.nio.ch.IOUtil.configureBlocking")
+  void configureBlocking(FileDescriptor fd, boolean blocking) {
+    descriptors.get(fd).setBlocking(blocking);
+  }
 
-/** Ends the calls of other threads, but keeps the number until they have returned. */
-@Intercept("sun.nio.ch.UnixDispatcher.preClose0")
-void preClose(FileDescriptor fd) { descriptors.get(fd).close(); }
+  /** Ends the calls of other threads, but keeps the number until they have returned. */
+  @Intercept("sun.nio.ch.UnixDispatcher.preClose0")
+  void preClose(FileDescriptor fd) {
+    descriptors.get(fd).close();
+  }
 
-/** A signal would end a blocked call, which {@link #preClose} has done. */
-@Intercept("sun.nio.ch.NativeThread.signal0")
-void signal() {}
+  /** A signal would end a blocked call, which {@link #preClose} has done. */
+  @Intercept("sun.nio.ch.NativeThread.signal0")
+  void signal() {}
 
-@Intercept({"sun.nio.ch.UnixDispatcher.close0", "java.io.FileDescriptor.close0"})
-void close(FileDescriptor fd) { int number = Vm.number(fd); descriptors.close(number);
-// All processes share the objects of the standard streams.
-if (number > 2) { Vm.number(fd, -1); } }
+  @Intercept({"sun.nio.ch.UnixDispatcher.close0", "java.io.FileDescriptor.close0"})
+  void close(FileDescriptor fd) {
+    int number = Vm.number(fd);
+    descriptors.close(number);
+    // All processes share the objects of the standard streams.
+    if (number > 2) {
+      Vm.number(fd, -1);
+    }
+  }
 
-@Intercept(FILE + "closeIntFD")
-void close(int fd) { descriptors.close(fd); }
+  @Intercept(FILE + "closeIntFD")
+  void close(int fd) {
+    descriptors.close(fd);
+  }
 
-/** The garbage collector closes only real descriptors. */
-@Intercept("java.io.FileCleanable.register")
-void registerCleanup(@Nullable FileDescriptor fd) { if (fd != null) { descriptors.get(fd); } }
+  /** The garbage collector closes only real descriptors. */
+  @Intercept("java.io.FileCleanable.register")
+  void registerCleanup(@Nullable FileDescriptor fd) {
+    if (fd != null) {
+      descriptors.get(fd);
+    }
+  }
 
-private Descriptor ready(FileDescriptor fd, int events) { Descriptor descriptor = descriptors.get(fd); descriptor.awaitIfBlocking(events); return descriptor; }
+  private Descriptor ready(FileDescriptor fd, int events) {
+    Descriptor descriptor = descriptors.get(fd);
+    descriptor.awaitIfBlocking(events);
+    return descriptor;
+  }
 }

@@ -9,22 +9,49 @@ import java.nio.ByteBuffer;
 /** One end of a pipe. An end that is its own peer serves as an eventfd. */
 final class PipeEnd extends Descriptor {
 
-private static final int CAPACITY = 65_536;
+  private static final int CAPACITY = 65_536;
 
-private final ByteQueue received = new ByteQueue();
-private PipeEnd peer = this;
+  private final ByteQueue received = new ByteQueue();
+  private PipeEnd peer = this;
 
-PipeEnd(Kernel kernel) { super(kernel); }
+  PipeEnd(Kernel kernel) {
+    super(kernel);
+  }
 
-void connect(PipeEnd other) { peer = other; other.peer = this; }
+  void connect(PipeEnd other) {
+    peer = other;
+    other.peer = this;
+  }
 
-@Override public int read(ByteBuffer target) { if (received.isEmpty()) { return isClosed() || peer.isClosed() ? EOF : WOULD_BLOCK; }
-int count = received.read(target, CAPACITY); peer.changed(); return count; }
+  @Override
+  public int read(ByteBuffer target) {
+    if (received.isEmpty()) {
+      return isClosed() || peer.isClosed() ? EOF : WOULD_BLOCK;
+    }
+    int count = received.read(target, CAPACITY);
+    peer.changed();
+    return count;
+  }
 
-@Override public int write(ByteBuffer source) throws IOException { if (isClosed() || peer.isClosed()) { throw new IOException("Broken pipe"); }
-int count = peer.received.write(source, CAPACITY - peer.received.size()); peer.changed(); return count == 0 ? WOULD_BLOCK : count; }
+  @Override
+  public int write(ByteBuffer source) throws IOException {
+    if (isClosed() || peer.isClosed()) {
+      throw new IOException("Broken pipe");
+    }
+    int count = peer.received.write(source, CAPACITY - peer.received.size());
+    peer.changed();
+    return count == 0 ? WOULD_BLOCK : count;
+  }
 
-@Override protected int readyEvents() { return (received.isEmpty() ? 0 : POLLIN) | (peer.received.size() < CAPACITY ? POLLOUT : 0) | (peer.isClosed() ? POLLHUP : 0); }
+  @Override
+  protected int readyEvents() {
+    return (received.isEmpty() ? 0 : POLLIN)
+        | (peer.received.size() < CAPACITY ? POLLOUT : 0)
+        | (peer.isClosed() ? POLLHUP : 0);
+  }
 
-@Override protected void release() { peer.changed(); }
+  @Override
+  protected void release() {
+    peer.changed();
+  }
 }

@@ -23,58 +23,104 @@ import org.jspecify.annotations.Nullable;
 /** Turns standard output and standard error into log lines. Standard input never has data. */
 public final class StandardStreams {
 
-private static final int MAX_LINE_BYTES = 16_384;
-private static final Pattern EXCEPTION = Pattern.compile("(?:Caused by: )?([a-z][\\w.]*\\.[\\w$]*(?:Exception|Error)\\b.*)");
+  private static final int MAX_LINE_BYTES = 16_384;
+  private static final Pattern EXCEPTION =
+      Pattern.compile("(?:Caused by: )?([a-z][\\w.]*\\.[\\w$]*(?:Exception|Error)\\b.*)");
 
-private final Kernel kernel;
-private @Nullable String lastException;
+  private final Kernel kernel;
+  private @Nullable String lastException;
 
-private final class Sink extends Descriptor {
-private final ByteBuffer line = ByteBuffer.allocate(MAX_LINE_BYTES);
+  private final class Sink extends Descriptor {
+    private final ByteBuffer line = ByteBuffer.allocate(MAX_LINE_BYTES);
 
-Sink() { super(kernel); }
+    Sink() {
+      super(kernel);
+    }
 
-@Override public int write(ByteBuffer source) { int count = source.remaining();
-while (source.hasRemaining()) { byte next = source.get();
-if (next == '\n' || !line.put(next).hasRemaining()) { endLine(); } }
-return count; }
+    @Override
+    public int write(ByteBuffer source) {
+      int count = source.remaining();
+      while (source.hasRemaining()) {
+        byte next = source.get();
+        if (next == '\n' || !line.put(next).hasRemaining()) {
+          endLine();
+        }
+      }
+      return count;
+    }
 
-@Override protected void release() { if (line.position() > 0) { endLine(); } }
+    @Override
+    protected void release() {
+      if (line.position() > 0) {
+        endLine();
+      }
+    }
 
-private void endLine() { String text = new String(line.array(), line.arrayOffset(), line.position(), StandardCharsets.UTF_8); line.clear();
-Matcher exception = EXCEPTION.matcher(text);
-if (exception.matches()) { lastException = exception.group(1); }
-kernel.emit(new Output.Log(text)); }
-}
+    private void endLine() {
+      String text =
+          new String(line.array(), line.arrayOffset(), line.position(), StandardCharsets.UTF_8);
+      line.clear();
+      Matcher exception = EXCEPTION.matcher(text);
+      if (exception.matches()) {
+        lastException = exception.group(1);
+      }
+      kernel.emit(new Output.Log(text));
+    }
+  }
 
-public StandardStreams(Kernel kernel) { this.kernel = kernel; kernel.descriptors().addStandardStreams(new PipeEnd(kernel), new Sink(), new Sink()); }
+  public StandardStreams(Kernel kernel) {
+    this.kernel = kernel;
+    kernel.descriptors().addStandardStreams(new PipeEnd(kernel), new Sink(), new Sink());
+  }
 
-/** Returns the last exception that the process printed, which often says why it exited. */
-public Optional<String> lastException() { return Optional.ofNullable(lastException); }
+  /** Returns the last exception that the process printed, which often says why it exited. */
+  public Optional<String> lastException() {
+    return Optional.ofNullable(lastException);
+  }
 
-@ProcessLocal("java.lang.System.in")
-InputStream in() { return new BufferedInputStream(new FileInputStream(descriptor(0))); }
+  @ProcessLocal("java.lang.System.in")
+  InputStream in() {
+    return new BufferedInputStream(new FileInputStream(descriptor(0)));
+  }
 
-@ProcessLocal("java.lang.System.out")
-PrintStream out() { return printStream(1); }
+  @ProcessLocal("java.lang.System.out")
+  PrintStream out() {
+    return printStream(1);
+  }
 
-@ProcessLocal("java.lang.System.err")
-PrintStream err() { return printStream(2); }
+  @ProcessLocal("java.lang.System.err")
+  PrintStream err() {
+    return printStream(2);
+  }
 
-@Intercept("java.lang.System.setIn")
-void setIn(InputStream stream) throws Throwable { Hooks.putStatic(stream, "java.lang.System.in"); }
+  @Intercept("java.lang.System.setIn")
+  void setIn(InputStream stream) throws Throwable {
+    Hooks.putStatic(stream, "java.lang.System.in");
+  }
 
-@Intercept("java.lang.System.setOut")
-void setOut(PrintStream stream) throws Throwable { Hooks.putStatic(stream, "java.lang.System.out"); }
+  @Intercept("java.lang.System.setOut")
+  void setOut(PrintStream stream) throws Throwable {
+    Hooks.putStatic(stream, "java.lang.System.out");
+  }
 
-@Intercept("java.lang.System.setErr")
-void setErr(PrintStream stream) throws Throwable { Hooks.putStatic(stream, "java.lang.System.err"); }
+  @Intercept("java.lang.System.setErr")
+  void setErr(PrintStream stream) throws Throwable {
+    Hooks.putStatic(stream, "java.lang.System.err");
+  }
 
-@Intercept({"java.lang.System.console", "java.lang.System.inheritedChannel"})
-@Nullable Object absent() { return null; }
+  @Intercept({"java.lang.System.console", "java.lang.System.inheritedChannel"})
+  @Nullable Object absent() {
+    return null;
+  }
 
-private static PrintStream printStream(int number) { return new PrintStream(new FileOutputStream(descriptor(number)), true, StandardCharsets.UTF_8); }
+  private static PrintStream printStream(int number) {
+    return new PrintStream(new FileOutputStream(descriptor(number)), true, StandardCharsets.UTF_8);
+  }
 
-/** The JDK's shared descriptors would keep every stream that was ever attached to them. */
-private static FileDescriptor descriptor(int number) { FileDescriptor descriptor = new FileDescriptor(); Vm.number(descriptor, number); return descriptor; }
+  /** The JDK's shared descriptors would keep every stream that was ever attached to them. */
+  private static FileDescriptor descriptor(int number) {
+    FileDescriptor descriptor = new FileDescriptor();
+    Vm.number(descriptor, number);
+    return descriptor;
+  }
 }

@@ -1,4 +1,7 @@
-/** What all file descriptors share: reading, writing and polling; and pipes and the standard streams. */
+/**
+ * What all file descriptors share: reading, writing and polling; and pipes and the standard
+ * streams.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.program.io;

@@ -13,40 +13,88 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds cycles of threads that wait, without a timeout, for each other's monitors, locks or classes. */
+/**
+ * Finds cycles of threads that wait, without a timeout, for each other's monitors, locks or
+ * classes.
+ */
 final class DeadlockDetector {
 
-/** Finding the owner of a monitor is expensive, and most waits are short. */
-private static final long DELAY_NANOS = 500_000_000;
+  /** Finding the owner of a monitor is expensive, and most waits are short. */
+  private static final long DELAY_NANOS = 500_000_000;
 
-private final Kernel kernel;
-private final Collection<GuestThread> threads;
-private boolean isScheduled;
+  private final Kernel kernel;
+  private final Collection<GuestThread> threads;
+  private boolean isScheduled;
 
-DeadlockDetector(Kernel kernel, Collection<GuestThread> threads) { this.kernel = kernel; this.threads = threads; }
+  DeadlockDetector(Kernel kernel, Collection<GuestThread> threads) {
+    this.kernel = kernel;
+    this.threads = threads;
+  }
 
-void switchedFrom(GuestThread thread) { if (!isScheduled && waitsForThread(thread)) { isScheduled = true; kernel.timers().after(DELAY_NANOS, this::detect); } }
+  void switchedFrom(GuestThread thread) {
+    if (!isScheduled && waitsForThread(thread)) {
+      isScheduled = true;
+      kernel.timers().after(DELAY_NANOS, this::detect);
+    }
+  }
 
-private static boolean waitsForThread(GuestThread thread) { return thread.isBlocked() || thread.awaited != null || thread.awaitedLock() != null; }
+  private static boolean waitsForThread(GuestThread thread) {
+    return thread.isBlocked() || thread.awaited != null || thread.awaitedLock() != null;
+  }
 
-private void detect() { isScheduled = false;
-List<GuestThread> waiting = threads.stream().filter(DeadlockDetector::waitsForThread).toList();
-if (waiting.size() < 2) { return; }
-Map<GuestThread, GuestThread> waitsFor = Host.call(() -> waitForGraph(waiting));
-for (GuestThread first : waiting) { Set<GuestThread> path = new LinkedHashSet<>(); GuestThread next = first;
-while (next != null && path.add(next)) { next = waitsFor.get(next); }
-if (next == first && path.size() > 1) { report(path); return; } } }
+  private void detect() {
+    isScheduled = false;
+    List<GuestThread> waiting = threads.stream().filter(DeadlockDetector::waitsForThread).toList();
+    if (waiting.size() < 2) {
+      return;
+    }
+    Map<GuestThread, GuestThread> waitsFor = Host.call(() -> waitForGraph(waiting));
+    for (GuestThread first : waiting) {
+      Set<GuestThread> path = new LinkedHashSet<>();
+      GuestThread next = first;
+      while (next != null && path.add(next)) {
+        next = waitsFor.get(next);
+      }
+      if (next == first && path.size() > 1) {
+        report(path);
+        return;
+      }
+    }
+  }
 
-private static Map<GuestThread, GuestThread> waitForGraph(List<GuestThread> waiting) { IdentityHashMap<@Nullable Object, GuestThread> owners = new IdentityHashMap<>();
-for (GuestThread thread : waiting) { for (Object monitor : Vm.monitors(Vm.snapshot(thread.virtual))) { Object locked = Vm.lockedObject(monitor);
-if (locked != null && locked != awaitedMonitor(thread)) { owners.put(locked, thread); } } }
-Map<GuestThread, GuestThread> edges = new HashMap<>();
-for (GuestThread thread : waiting) { Optional.ofNullable(thread.awaitedLock()).map(Vm::owner).map(GuestThread::of).or(() -> Optional.ofNullable(thread.isBlocked() ? owners.get(awaitedMonitor(thread)) : thread.awaited)).ifPresent(owner -> edges.put(thread, owner)); }
-return edges; }
+  private static Map<GuestThread, GuestThread> waitForGraph(List<GuestThread> waiting) {
+    IdentityHashMap<@Nullable Object, GuestThread> owners = new IdentityHashMap<>();
+    for (GuestThread thread : waiting) {
+      for (Object monitor : Vm.monitors(Vm.snapshot(thread.virtual))) {
+        Object locked = Vm.lockedObject(monitor);
+        if (locked != null && locked != awaitedMonitor(thread)) {
+          owners.put(locked, thread);
+        }
+      }
+    }
+    Map<GuestThread, GuestThread> edges = new HashMap<>();
+    for (GuestThread thread : waiting) {
+      Optional.ofNullable(thread.awaitedLock())
+          .map(Vm::owner)
+          .map(GuestThread::of)
+          .or(() ->
+              Optional.ofNullable(
+                  thread.isBlocked() ? owners.get(awaitedMonitor(thread)) : thread.awaited))
+          .ifPresent(owner -> edges.put(thread, owner));
+    }
+    return edges;
+  }
 
-private static @Nullable Object awaitedMonitor(GuestThread thread) { return thread.isBlocked() ? Vm.blockedOn(Vm.snapshot(thread.virtual)) : null; }
+  private static @Nullable Object awaitedMonitor(GuestThread thread) {
+    return thread.isBlocked() ? Vm.blockedOn(Vm.snapshot(thread.virtual)) : null;
+  }
 
-private void report(Set<GuestThread> cycle) { kernel.fail(FailureKind.DEADLOCK,
-cycle.stream().map(each -> "\"" + each.visible().getName() + "\"").collect(Collectors.joining(", ", "has a deadlock of the threads ", "")),
-cycle.stream().map(Stacks::of).collect(Collectors.joining())); }
+  private void report(Set<GuestThread> cycle) {
+    kernel.fail(
+        FailureKind.DEADLOCK,
+        cycle.stream()
+            .map(each -> "\"" + each.visible().getName() + "\"")
+            .collect(Collectors.joining(", ", "has a deadlock of the threads ", "")),
+        cycle.stream().map(Stacks::of).collect(Collectors.joining()));
+  }
 }

@@ -7,29 +7,58 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The open file descriptors of a process. The standard streams have their usual numbers, and the others lie above all real ones, which a guest has only for reading the JDK and its class path. */
+/**
+ * The open file descriptors of a process. The standard streams have their usual numbers, and the
+ * others lie above all real ones, which a guest has only for reading the JDK and its class path.
+ */
 public final class DescriptorTable {
 
-private static final int FIRST = 1 << 30;
-public static final int MAX_OPEN = 65_536;
+  private static final int FIRST = 1 << 30;
+  public static final int MAX_OPEN = 65_536;
 
-private final Map<Integer, Descriptor> open = new LinkedHashMap<>();
-private int next = FIRST;
+  private final Map<Integer, Descriptor> open = new LinkedHashMap<>();
+  private int next = FIRST;
 
-public int add(Descriptor descriptor) throws IOException { if (open.size() >= MAX_OPEN) { throw new IOException("Too many open files"); } open.put(next, descriptor); return next++; }
+  public int add(Descriptor descriptor) throws IOException {
+    if (open.size() >= MAX_OPEN) {
+      throw new IOException("Too many open files");
+    }
+    open.put(next, descriptor);
+    return next++;
+  }
 
-public void addStandardStreams(Descriptor in, Descriptor out, Descriptor err) { open.put(0, in); open.put(1, out); open.put(2, err); }
+  public void addStandardStreams(Descriptor in, Descriptor out, Descriptor err) {
+    open.put(0, in);
+    open.put(1, out);
+    open.put(2, err);
+  }
 
-/** Returns a simulated descriptor, or throws {@link Passthrough} for a real or closed one. */
-public Descriptor get(int number) { Descriptor found = open.get(number); if (found == null) { throw new Passthrough(); } return found; }
+  /** Returns a simulated descriptor, or throws {@link Passthrough} for a real or closed one. */
+  public Descriptor get(int number) {
+    Descriptor found = open.get(number);
+    if (found == null) {
+      throw new Passthrough();
+    }
+    return found;
+  }
 
-public Descriptor get(FileDescriptor descriptor) { return get(Vm.number(descriptor)); }
+  public Descriptor get(FileDescriptor descriptor) {
+    return get(Vm.number(descriptor));
+  }
 
-public void close(int number) { get(number).close();
-// The real standard streams connect the worker to the simulator, so their numbers stay taken.
-if (number >= FIRST) { open.remove(number); } }
+  public void close(int number) {
+    get(number).close();
+    // The real standard streams connect the worker to the simulator, so their numbers stay taken.
+    if (number >= FIRST) {
+      open.remove(number);
+    }
+  }
 
-public void closeAll() { List.copyOf(open.values()).forEach(Descriptor::close); }
+  public void closeAll() {
+    List.copyOf(open.values()).forEach(Descriptor::close);
+  }
 
-public int size() { return open.size(); }
+  public int size() {
+    return open.size();
+  }
 }

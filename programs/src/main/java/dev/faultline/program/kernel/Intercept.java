@@ -5,8 +5,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks the handler that replaces methods of the JDK in guests. Its parameters are the first ones of those methods, including the receiver, and {@code Object} stands for any class. It throws {@link Passthrough} to let the original run. */
-@Retention(RetentionPolicy.RUNTIME) @Target(ElementType.METHOD)
+/**
+ * Marks the handler that replaces methods of the JDK in guests. Its parameters are the first ones
+ * of those methods, including the receiver, and {@code Object} stands for any class. It throws
+ * {@link Passthrough} to let the original run.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
 public @interface Intercept {
-/** Returns the methods: the binary name of the class, a dot, and the name of the method. */
-String[] value(); }
+  /** Returns the methods: the binary name of the class, a dot, and the name of the method. */
+  String[] value();
+}

@@ -5,6 +5,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Gives each process its own copy of static fields of the JDK. The method returns the initial value. */
-@Retention(RetentionPolicy.RUNTIME) @Target(ElementType.METHOD)
-public @interface ProcessLocal { String[] value(); }
+/**
+ * Gives each process its own copy of static fields of the JDK. The method returns the initial
+ * value.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface ProcessLocal {
+  String[] value();
+}

@@ -9,31 +9,72 @@ import java.util.stream.Stream;
 /** Formats guests' stack traces without the simulator's frames. */
 public final class Stacks {
 
-private static final int MAX_FRAMES = 20;
-private static final int MAX_CAUSES = 10;
+  private static final int MAX_FRAMES = 20;
+  private static final int MAX_CAUSES = 10;
 
-private Stacks() {}
+  private Stacks() {}
 
-public static String of(GuestThread thread) { return format("thread \"" + thread.visible().getName() + "\"", thread.virtual.getStackTrace()); }
+  public static String of(GuestThread thread) {
+    return format("thread \"" + thread.visible().getName() + "\"", thread.virtual.getStackTrace());
+  }
 
-public static String of(Throwable thrown) { return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).map(each -> format(each.toString(), each.getStackTrace())).collect(Collectors.joining("caused by ")); }
+  public static String of(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .map(each -> format(each.toString(), each.getStackTrace()))
+        .collect(Collectors.joining("caused by "));
+  }
 
-public static String current() { GuestThread thread = GuestThread.of(Thread.currentThread()); return thread == null ? "" : of(thread); }
+  public static String current() {
+    GuestThread thread = GuestThread.of(Thread.currentThread());
+    return thread == null ? "" : of(thread);
+  }
 
-/** Returns the calling thread's frames up to the first one of the guest. */
-static List<StackTraceElement> upToGuest() { List<StackTraceElement> frames = visible(new Throwable().getStackTrace()).toList();
-return frames.stream().limit(frames.stream().takeWhile(frame -> frame.getModuleName() != null).count() + 1).toList(); }
+  /** Returns the calling thread's frames up to the first one of the guest. */
+  static List<StackTraceElement> upToGuest() {
+    List<StackTraceElement> frames = visible(new Throwable().getStackTrace()).toList();
+    return frames.stream()
+        .limit(frames.stream().takeWhile(frame -> frame.getModuleName() != null).count() + 1)
+        .toList();
+  }
 
-/** Returns the innermost frame of the guest in the calling thread. */
-public static String caller() { return upToGuest().stream().reduce((inner, outer) -> outer).map(Stacks::format).orElse("the JDK"); }
+  /** Returns the innermost frame of the guest in the calling thread. */
+  public static String caller() {
+    return upToGuest().stream()
+        .reduce((inner, outer) -> outer)
+        .map(Stacks::format)
+        .orElse("the JDK");
+  }
 
-private static String format(String heading, StackTraceElement[] frames) { return visible(frames).limit(MAX_FRAMES).map(frame -> "  at " + format(frame) + "\n").collect(Collectors.joining("", heading + "\n", "")); }
+  private static String format(String heading, StackTraceElement[] frames) {
+    return visible(frames)
+        .limit(MAX_FRAMES)
+        .map(frame -> "  at " + format(frame) + "\n")
+        .collect(Collectors.joining("", heading + "\n", ""));
+  }
 
-/** The JDK's line numbers are left out, because they differ between its updates. */
-private static String format(StackTraceElement frame) { boolean hasLine = frame.getModuleName() == null && frame.getLineNumber() > 0;
-return method(frame) + "(" + frame.getFileName() + (hasLine ? ":" + frame.getLineNumber() : "") + ")"; }
+  /** The JDK's line numbers are left out, because they differ between its updates. */
+  private static String format(StackTraceElement frame) {
+    boolean hasLine = frame.getModuleName() == null && frame.getLineNumber() > 0;
+    return method(frame)
+        + "("
+        + frame.getFileName()
+        + (hasLine ? ":" + frame.getLineNumber() : "")
+        + ")";
+  }
 
-static String method(StackTraceElement frame) { return frame.getClassName() + "." + frame.getMethodName().replace(Hooks.PREFIX + "clinit", "<clinit>"); }
+  static String method(StackTraceElement frame) {
+    return frame.getClassName()
+        + "."
+        + frame.getMethodName().replace(Hooks.PREFIX + "clinit", "<clinit>");
+  }
 
-private static Stream<StackTraceElement> visible(StackTraceElement[] frames) { return Stream.of(frames).filter(frame -> !"app".equals(frame.getClassLoaderName()) && !frame.getClassName().startsWith(Hooks.class.getPackageName()) && !frame.getClassName().equals("java.lang.VirtualThread") && !method(frame).equals("java.lang.Thread.getStackTrace")); }
+  private static Stream<StackTraceElement> visible(StackTraceElement[] frames) {
+    return Stream.of(frames)
+        .filter(frame ->
+            !"app".equals(frame.getClassLoaderName())
+                && !frame.getClassName().startsWith(Hooks.class.getPackageName())
+                && !frame.getClassName().equals("java.lang.VirtualThread")
+                && !method(frame).equals("java.lang.Thread.getStackTrace"));
+  }
 }

@@ -7,27 +7,49 @@ import java.util.function.BooleanSupplier;
 /** The threads that wait in a system call for some state to change. */
 public final class WaitQueue {
 
-public static final long FOREVER = -1;
+  public static final long FOREVER = -1;
 
-private final Kernel kernel;
-private final List<GuestThread> waiters = new ArrayList<>();
+  private final Kernel kernel;
+  private final List<GuestThread> waiters = new ArrayList<>();
 
-public WaitQueue(Kernel kernel) { this.kernel = kernel; }
+  public WaitQueue(Kernel kernel) {
+    this.kernel = kernel;
+  }
 
-/** Blocks until the condition holds, and returns false if the timeout passes first. */
-public boolean await(BooleanSupplier condition, long timeoutNanos) { Timers timers = kernel.timers(); long begin = timers.nanoTime();
-while (!condition.getAsBoolean()) { long left = timeoutNanos - (timers.nanoTime() - begin);
-if (timeoutNanos >= 0 && left <= 0) { return false; }
-GuestThread thread = GuestThread.current();
-Timers.Timeout timeout = timeoutNanos < 0 ? null : timers.schedule(left, thread::resume);
-waiters.add(thread); boolean resumed = thread.suspend(); waiters.remove(thread);
-if (timeout != null) { timeout.cancel(false); }
-if (!resumed) { kernel.failPinned(); }
-kernel.requireAlive(); }
-return true; }
+  /** Blocks until the condition holds, and returns false if the timeout passes first. */
+  public boolean await(BooleanSupplier condition, long timeoutNanos) {
+    Timers timers = kernel.timers();
+    long begin = timers.nanoTime();
+    while (!condition.getAsBoolean()) {
+      long left = timeoutNanos - (timers.nanoTime() - begin);
+      if (timeoutNanos >= 0 && left <= 0) {
+        return false;
+      }
+      GuestThread thread = GuestThread.current();
+      Timers.Timeout timeout = timeoutNanos < 0 ? null : timers.schedule(left, thread::resume);
+      waiters.add(thread);
+      boolean resumed = thread.suspend();
+      waiters.remove(thread);
+      if (timeout != null) {
+        timeout.cancel(false);
+      }
+      if (!resumed) {
+        kernel.failPinned();
+      }
+      kernel.requireAlive();
+    }
+    return true;
+  }
 
-/** Blocks until another thread makes the condition hold; deadlock detection follows this edge. */
-public void await(BooleanSupplier condition, GuestThread other) { GuestThread thread = GuestThread.current(); thread.awaited = other; await(condition, FOREVER); thread.awaited = null; }
+  /** Blocks until another thread makes the condition hold; deadlock detection follows this edge. */
+  public void await(BooleanSupplier condition, GuestThread other) {
+    GuestThread thread = GuestThread.current();
+    thread.awaited = other;
+    await(condition, FOREVER);
+    thread.awaited = null;
+  }
 
-public void wakeAll() { waiters.forEach(GuestThread::resume); }
+  public void wakeAll() {
+    waiters.forEach(GuestThread::resume);
+  }
 }

@@ -1,4 +1,7 @@
-/** The operating system of one process: threads, timers and file descriptors. Only one thread runs at a time and kernel code is never preempted, so it needs no locks. */
+/**
+ * The operating system of one process: threads, timers and file descriptors. Only one thread runs
+ * at a time and kernel code is never preempted, so it needs no locks.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.program.kernel;

@@ -26,56 +26,149 @@ import org.objectweb.asm.tree.ClassNode;
 /** The JDK for workers, whose rewritten classes are cached on the user's machine. */
 public final class PatchedJdk {
 
-private static final int FEATURE = 25;
+  private static final int FEATURE = 25;
 
-private static final List<String> OPTIONS = List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx2g", "-XX:MetaspaceSize=256m", "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", "-Xshare:off",
-// Standard output carries the responses, and a crash must leave no file.
-"-Xlog:disable", "-XX:+DisplayVMOutputToStderr", "-XX:+ErrorFileToStderr", "-XX:-CreateCoredumpOnCrash",
-// Rewritten classes have no stack map frames.
-"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
-// Neither addresses, the compiler nor the garbage collector may show in a run.
-"-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2", "-XX:-OmitStackTraceInFastThrow", "--finalization=disabled", "-XX:ActiveProcessorCount=2",
-"-Djdk.trackAllThreads=false", "-Djdk.net.hosts.file=/dev/null", "-Djava.net.preferIPv4Stack=true", "-Djava.awt.headless=true", "-Duser.language=en", "-Duser.country=US", "-Duser.timezone=UTC", "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED");
+  private static final List<String> OPTIONS =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-Xms256m",
+          "-Xmx2g",
+          "-XX:MetaspaceSize=256m",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:-UsePerfData",
+          "-Xshare:off",
+          // Standard output carries the responses, and a crash must leave no file.
+          "-Xlog:disable",
+          "-XX:+DisplayVMOutputToStderr",
+          "-XX:+ErrorFileToStderr",
+          "-XX:-CreateCoredumpOnCrash",
+          // Rewritten classes have no stack map frames.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          // Neither addresses, the compiler nor the garbage collector may show in a run.
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:hashCode=2",
+          "-XX:-OmitStackTraceInFastThrow",
+          "--finalization=disabled",
+          "-XX:ActiveProcessorCount=2",
+          "-Djdk.trackAllThreads=false",
+          "-Djdk.net.hosts.file=/dev/null",
+          "-Djava.net.preferIPv4Stack=true",
+          "-Djava.awt.headless=true",
+          "-Duser.language=en",
+          "-Duser.country=US",
+          "-Duser.timezone=UTC",
+          "--sun-misc-unsafe-memory-access=allow",
+          "--enable-native-access=ALL-UNNAMED");
 
-private static final Path HOME = Path.of(System.getProperty("java.home"));
+  private static final Path HOME = Path.of(System.getProperty("java.home"));
 
-/** The code that a worker runs. */
-private static final List<Path> CODE = Stream.of(WorkerMain.class, NodeId.class, ClassReader.class, ClassNode.class).map(PatchedJdk::location).distinct().toList();
+  /** The code that a worker runs. */
+  private static final List<Path> CODE =
+      Stream.of(WorkerMain.class, NodeId.class, ClassReader.class, ClassNode.class)
+          .map(PatchedJdk::location)
+          .distinct()
+          .toList();
 
-private final Path patches;
+  private final Path patches;
 
-private PatchedJdk(Path patches) { this.patches = patches; }
+  private PatchedJdk(Path patches) {
+    this.patches = patches;
+  }
 
-/** Returns why programs cannot run here, if so. */
-public static Optional<String> problem() { int feature = Runtime.version().feature(); String system = System.getProperty("os.name");
-return feature == FEATURE && system.equals("Linux") ? Optional.empty() : Optional.of("programs need JDK " + FEATURE + " on Linux, and this is JDK " + feature + " on " + system); }
+  /** Returns why programs cannot run here, if so. */
+  public static Optional<String> problem() {
+    int feature = Runtime.version().feature();
+    String system = System.getProperty("os.name");
+    return feature == FEATURE && system.equals("Linux")
+        ? Optional.empty()
+        : Optional.of(
+            "programs need JDK "
+                + FEATURE
+                + " on Linux, and this is JDK "
+                + feature
+                + " on "
+                + system);
+  }
 
-/** Rewrites the JDK's classes, unless the cache has them. */
-static PatchedJdk prepare() throws IOException { Path cache = Optional.ofNullable(System.getenv("XDG_CACHE_HOME")).map(Path::of).orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache")).resolve("faultline");
-Path patches = Files.createDirectories(cache).resolve("jdk-" + Runtime.version() + "-" + digest());
-try (FileChannel lock = FileChannel.open(cache.resolve("jdk.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) { if (!Files.isDirectory(patches)) { lock.lock(); }
-if (!Files.isDirectory(patches)) { Path partial = Files.createDirectories(cache.resolve("jdk-partial")); patch(partial); Files.move(partial, patches, StandardCopyOption.ATOMIC_MOVE); } }
-return new PatchedJdk(patches); }
+  /** Rewrites the JDK's classes, unless the cache has them. */
+  static PatchedJdk prepare() throws IOException {
+    Path cache =
+        Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
+            .map(Path::of)
+            .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
+            .resolve("faultline");
+    Path patches =
+        Files.createDirectories(cache).resolve("jdk-" + Runtime.version() + "-" + digest());
+    try (FileChannel lock =
+        FileChannel.open(
+            cache.resolve("jdk.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      if (!Files.isDirectory(patches)) {
+        lock.lock();
+      }
+      if (!Files.isDirectory(patches)) {
+        Path partial = Files.createDirectories(cache.resolve("jdk-partial"));
+        patch(partial);
+        Files.move(partial, patches, StandardCopyOption.ATOMIC_MOVE);
+      }
+    }
+    return new PatchedJdk(patches);
+  }
 
-private static void patch(Path folder) throws IOException { ProcessBuilder builder = java(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), PatchMain.class); builder.command().add(folder.toString());
-Process patcher = builder.redirectErrorStream(true).start(); String output = new String(patcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-if (patcher.onExit().join().exitValue() != 0) { throw new IOException("cannot patch the JDK in " + HOME + ": " + output.strip()); } }
+  private static void patch(Path folder) throws IOException {
+    ProcessBuilder builder =
+        java(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), PatchMain.class);
+    builder.command().add(folder.toString());
+    Process patcher = builder.redirectErrorStream(true).start();
+    String output = new String(patcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (patcher.onExit().join().exitValue() != 0) {
+      throw new IOException("cannot patch the JDK in " + HOME + ": " + output.strip());
+    }
+  }
 
-/** Identifies the JDK and the code that rewrites it. */
-private static String digest() throws IOException { CRC32 digest = new CRC32(); digest.update((HOME + " " + Files.size(HOME.resolve("lib/modules"))).getBytes(StandardCharsets.UTF_8));
-try (Stream<Path> files = Files.walk(CODE.getFirst())) { for (Path file : files.filter(Files::isRegularFile).sorted().toList()) { digest.update(Files.readAllBytes(file)); } }
-return Long.toHexString(digest.getValue()); }
+  /** Identifies the JDK and the code that rewrites it. */
+  private static String digest() throws IOException {
+    CRC32 digest = new CRC32();
+    digest.update(
+        (HOME + " " + Files.size(HOME.resolve("lib/modules"))).getBytes(StandardCharsets.UTF_8));
+    try (Stream<Path> files = Files.walk(CODE.getFirst())) {
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        digest.update(Files.readAllBytes(file));
+      }
+    }
+    return Long.toHexString(digest.getValue());
+  }
 
-ProcessBuilder worker() { String modules = String.join(",", PatchMain.MODULES); List<String> options = new ArrayList<>(OPTIONS);
-options.add("--limit-modules=" + modules); options.add("--add-exports=java.base/" + Hooks.class.getPackageName() + "=ALL-UNNAMED," + modules);
-PatchMain.MODULES.forEach(module -> options.add("--patch-module=" + module + "=" + patches.resolve(module + ".jar")));
-Stream.of(System.getenv().getOrDefault("FAULTLINE_WORKER_OPTS", "").split("\\s+")).filter(each -> !each.isEmpty()).forEach(options::add);
-return java(options, WorkerMain.class); }
+  ProcessBuilder worker() {
+    String modules = String.join(",", PatchMain.MODULES);
+    List<String> options = new ArrayList<>(OPTIONS);
+    options.add("--limit-modules=" + modules);
+    options.add(
+        "--add-exports=java.base/" + Hooks.class.getPackageName() + "=ALL-UNNAMED," + modules);
+    PatchMain.MODULES.forEach(
+        module -> options.add("--patch-module=" + module + "=" + patches.resolve(module + ".jar")));
+    Stream.of(System.getenv().getOrDefault("FAULTLINE_WORKER_OPTS", "").split("\\s+"))
+        .filter(each -> !each.isEmpty())
+        .forEach(options::add);
+    return java(options, WorkerMain.class);
+  }
 
-private static ProcessBuilder java(List<String> options, Class<?> main) { ProcessBuilder builder = new ProcessBuilder(HOME.resolve("bin/java").toString()); builder.command().addAll(options);
-builder.command().addAll(List.of("-cp", CODE.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)), main.getName()));
-builder.environment().clear(); builder.environment().put("LC_ALL", "C.UTF-8");
-return builder.directory(new File(EnvironmentCalls.WORKING_DIRECTORY)); }
+  private static ProcessBuilder java(List<String> options, Class<?> main) {
+    ProcessBuilder builder = new ProcessBuilder(HOME.resolve("bin/java").toString());
+    builder.command().addAll(options);
+    builder
+        .command()
+        .addAll(
+            List.of(
+                "-cp",
+                CODE.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                main.getName()));
+    builder.environment().clear();
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    return builder.directory(new File(EnvironmentCalls.WORKING_DIRECTORY));
+  }
 
-private static Path location(Class<?> type) { return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())); }
+  private static Path location(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+  }
 }

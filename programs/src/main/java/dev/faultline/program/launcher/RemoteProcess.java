@@ -13,16 +13,29 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A process in a worker JVM. Its first input is {@link Input.Start}. */
 public final class RemoteProcess implements AutoCloseable {
 
-private static final AtomicLong IDS = new AtomicLong();
+  private static final AtomicLong IDS = new AtomicLong();
 
-private final long id = IDS.incrementAndGet();
-private final WorkerPool.Lease lease;
+  private final long id = IDS.incrementAndGet();
+  private final WorkerPool.Lease lease;
 
-public RemoteProcess() { try { this.lease = WorkerPool.SHARED.acquire(); } catch (IOException e) { throw new UncheckedIOException(e); } }
+  public RemoteProcess() {
+    try {
+      this.lease = WorkerPool.SHARED.acquire();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
-/** Runs the process for the current event of its node. */
-public Response handle(Input input, Context<?> context) { long epochNanos = Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
-return lease.worker.call(new Request(id, context.nanoTime(), epochNanos, context.random().nextLong(), input)); }
+  /** Runs the process for the current event of its node. */
+  public Response handle(Input input, Context<?> context) {
+    long epochNanos = Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
+    return lease.worker.call(
+        new Request(id, context.nanoTime(), epochNanos, context.random().nextLong(), input));
+  }
 
-@Override public void close() { lease.worker.call(new Request(id, 0, 0, 0, new Input.Destroy())); WorkerPool.SHARED.release(lease); }
+  @Override
+  public void close() {
+    lease.worker.call(new Request(id, 0, 0, 0, new Input.Destroy()));
+    WorkerPool.SHARED.release(lease);
+  }
 }

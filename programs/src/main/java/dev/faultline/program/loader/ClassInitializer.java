@@ -11,29 +11,63 @@ import org.jspecify.annotations.Nullable;
 /** Initializes the classes of one process, by the procedure of JLS 12.4.2. */
 public final class ClassInitializer {
 
-private final Kernel kernel;
-private final GuestClassLoader loader;
-private final WaitQueue waiters;
-private final boolean[] initialized = new boolean[ClassHierarchy.MAX_IDS];
-private final Map<Integer, GuestThread> inProgress = new HashMap<>();
-private final Map<Integer, Throwable> erroneous = new HashMap<>();
+  private final Kernel kernel;
+  private final GuestClassLoader loader;
+  private final WaitQueue waiters;
+  private final boolean[] initialized = new boolean[ClassHierarchy.MAX_IDS];
+  private final Map<Integer, GuestThread> inProgress = new HashMap<>();
+  private final Map<Integer, Throwable> erroneous = new HashMap<>();
 
-public ClassInitializer(Kernel kernel, GuestClassLoader loader) { this.kernel = kernel; this.loader = loader; this.waiters = new WaitQueue(kernel); }
+  public ClassInitializer(Kernel kernel, GuestClassLoader loader) {
+    this.kernel = kernel;
+    this.loader = loader;
+    this.waiters = new WaitQueue(kernel);
+  }
 
-/** Returns the flags that generated code tests, by class id. */
-public boolean[] initialized() { return initialized; }
+  /** Returns the flags that generated code tests, by class id. */
+  public boolean[] initialized() {
+    return initialized;
+  }
 
-public void initialize(@Nullable Class<?> type) { int id = loader.idOf(type); if (id != ClassHierarchy.STATELESS && !initialized[id]) { initialize(id); } }
+  public void initialize(@Nullable Class<?> type) {
+    int id = loader.idOf(type);
+    if (id != ClassHierarchy.STATELESS && !initialized[id]) {
+      initialize(id);
+    }
+  }
 
-public void initialize(int id) { kernel.requireAlive(); GuestThread initializer = inProgress.get(id);
-if (initializer == GuestThread.current()) { return; }
-if (initializer != null) { waiters.await(() -> !inProgress.containsKey(id), initializer); }
-GuestClassLoader.StatefulClass target = loader.stateful(id);
-if (erroneous.containsKey(id)) { throw (Error) new NoClassDefFoundError("Could not initialize class " + target.type().getName()).initCause(erroneous.get(id)); }
-if (!initialized[id]) { runInitializer(id, target); } }
+  public void initialize(int id) {
+    kernel.requireAlive();
+    GuestThread initializer = inProgress.get(id);
+    if (initializer == GuestThread.current()) {
+      return;
+    }
+    if (initializer != null) {
+      waiters.await(() -> !inProgress.containsKey(id), initializer);
+    }
+    GuestClassLoader.StatefulClass target = loader.stateful(id);
+    if (erroneous.containsKey(id)) {
+      throw (Error)
+          new NoClassDefFoundError("Could not initialize class " + target.type().getName())
+              .initCause(erroneous.get(id));
+    }
+    if (!initialized[id]) {
+      runInitializer(id, target);
+    }
+  }
 
-private void runInitializer(int id, GuestClassLoader.StatefulClass target) { inProgress.put(id, GuestThread.current());
-try { initialize(target.type().getSuperclass()); target.initializer().invokeExact(); initialized[id] = true; }
-catch (Throwable thrown) { erroneous.put(id, thrown); throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown); }
-finally { inProgress.remove(id); waiters.wakeAll(); } }
+  private void runInitializer(int id, GuestClassLoader.StatefulClass target) {
+    inProgress.put(id, GuestThread.current());
+    try {
+      initialize(target.type().getSuperclass());
+      target.initializer().invokeExact();
+      initialized[id] = true;
+    } catch (Throwable thrown) {
+      erroneous.put(id, thrown);
+      throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
+    } finally {
+      inProgress.remove(id);
+      waiters.wakeAll();
+    }
+  }
 }

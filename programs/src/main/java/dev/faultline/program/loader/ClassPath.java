@@ -23,56 +23,118 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The jars and folders of a guest, with their rewritten classes and the loaders that no process is using. */
+/**
+ * The jars and folders of a guest, with their rewritten classes and the loaders that no process is
+ * using.
+ */
 public final class ClassPath {
 
-/** The packages of the JDK, which take precedence as they do under {@code java}. */
-private static final Set<String> JDK_PACKAGES = ModuleLayer.boot().modules().stream().flatMap(module -> module.getPackages().stream()).collect(Collectors.toSet());
+  /** The packages of the JDK, which take precedence as they do under {@code java}. */
+  private static final Set<String> JDK_PACKAGES =
+      ModuleLayer.boot().modules().stream()
+          .flatMap(module -> module.getPackages().stream())
+          .collect(Collectors.toSet());
 
-private static final int MAX_IDLE_LOADERS = 16;
+  private static final int MAX_IDLE_LOADERS = 16;
 
-record ClassFile(GuestRewriter.Rewritten code, CodeSource source, @Nullable Manifest manifest) {}
+  record ClassFile(GuestRewriter.Rewritten code, CodeSource source, @Nullable Manifest manifest) {}
 
-final URLClassLoader resources;
-final ClassHierarchy hierarchy = new ClassHierarchy(name -> locate(name).map(ClassPath::read));
-final GuestRewriter rewriter = new GuestRewriter(hierarchy);
+  final URLClassLoader resources;
+  final ClassHierarchy hierarchy = new ClassHierarchy(name -> locate(name).map(ClassPath::read));
+  final GuestRewriter rewriter = new GuestRewriter(hierarchy);
 
-private final Map<String, Optional<ClassFile>> classes = new HashMap<>();
-private final Map<String, Optional<Manifest>> manifests = new HashMap<>();
-private final Map<String, Deque<GuestClassLoader>> idle = new HashMap<>();
+  private final Map<String, Optional<ClassFile>> classes = new HashMap<>();
+  private final Map<String, Optional<Manifest>> manifests = new HashMap<>();
+  private final Map<String, Deque<GuestClassLoader>> idle = new HashMap<>();
 
-public ClassPath(List<String> entries) { this.resources = new URLClassLoader(entries.stream().map(ClassPath::url).toArray(URL[]::new), null); }
+  public ClassPath(List<String> entries) {
+    this.resources =
+        new URLClassLoader(entries.stream().map(ClassPath::url).toArray(URL[]::new), null);
+  }
 
-/** Returns a loader whose classes are uninitialized, preferably one that has run this entry point. */
-public GuestClassLoader acquire(String entryPoint) { GuestClassLoader used = idle(entryPoint).pollLast(); return used != null ? used : new GuestClassLoader(this); }
+  /**
+   * Returns a loader whose classes are uninitialized, preferably one that has run this entry point.
+   */
+  public GuestClassLoader acquire(String entryPoint) {
+    GuestClassLoader used = idle(entryPoint).pollLast();
+    return used != null ? used : new GuestClassLoader(this);
+  }
 
-/** Takes back the loader of a process whose threads have all ended. */
-public void release(String entryPoint, GuestClassLoader loader) { if (idle(entryPoint).size() < MAX_IDLE_LOADERS && loader.reset()) { idle(entryPoint).add(loader); } }
+  /** Takes back the loader of a process whose threads have all ended. */
+  public void release(String entryPoint, GuestClassLoader loader) {
+    if (idle(entryPoint).size() < MAX_IDLE_LOADERS && loader.reset()) {
+      idle(entryPoint).add(loader);
+    }
+  }
 
-private Deque<GuestClassLoader> idle(String entryPoint) { return idle.computeIfAbsent(entryPoint, first -> new ArrayDeque<>()); }
+  private Deque<GuestClassLoader> idle(String entryPoint) {
+    return idle.computeIfAbsent(entryPoint, first -> new ArrayDeque<>());
+  }
 
-/** Returns whether a class is the JDK's, or part of the API that guests share with the worker. */
-static boolean isShared(String name) { return JDK_PACKAGES.contains(packageOf(name)) || (name.startsWith("dev.faultline.") && ClassLoader.getSystemResource(name.replace('.', '/') + ".class") != null); }
+  /** Returns whether a class is the JDK's, or part of the API that guests share with the worker. */
+  static boolean isShared(String name) {
+    return JDK_PACKAGES.contains(packageOf(name))
+        || (name.startsWith("dev.faultline.")
+            && ClassLoader.getSystemResource(name.replace('.', '/') + ".class") != null);
+  }
 
-static String packageOf(String className) { return className.substring(0, Math.max(0, className.lastIndexOf('.'))); }
+  static String packageOf(String className) {
+    return className.substring(0, Math.max(0, className.lastIndexOf('.')));
+  }
 
-Optional<ClassFile> find(String name) { return classes.computeIfAbsent(name, first -> locate(name.replace('.', '/')).map(url -> load(name, url))); }
+  Optional<ClassFile> find(String name) {
+    return classes.computeIfAbsent(
+        name, first -> locate(name.replace('.', '/')).map(url -> load(name, url)));
+  }
 
-private Optional<URL> locate(String internalName) { return isShared(internalName.replace('/', '.')) ? Optional.empty() : Optional.ofNullable(resources.findResource(internalName + ".class")); }
+  private Optional<URL> locate(String internalName) {
+    return isShared(internalName.replace('/', '.'))
+        ? Optional.empty()
+        : Optional.ofNullable(resources.findResource(internalName + ".class"));
+  }
 
-private ClassFile load(String name, URL url) { GuestRewriter.Rewritten code = rewriter.rewrite(read(url), true);
-try { if (url.openConnection() instanceof JarURLConnection jar) { return new ClassFile(code, source(jar.getJarFileURL()), manifest(jar)); }
-String up = "../".repeat((int) name.chars().filter(each -> each == '.').count());
-return new ClassFile(code, source(URI.create(url.toString()).resolve("./" + up).toURL()), null); }
-catch (IOException e) { throw new UncheckedIOException(e); } }
+  private ClassFile load(String name, URL url) {
+    GuestRewriter.Rewritten code = rewriter.rewrite(read(url), true);
+    try {
+      if (url.openConnection() instanceof JarURLConnection jar) {
+        return new ClassFile(code, source(jar.getJarFileURL()), manifest(jar));
+      }
+      String up = "../".repeat((int) name.chars().filter(each -> each == '.').count());
+      return new ClassFile(
+          code, source(URI.create(url.toString()).resolve("./" + up).toURL()), null);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
-/** A connection copies the manifest each time, which takes long for a signed or shaded jar. */
-private @Nullable Manifest manifest(JarURLConnection jar) throws IOException { String file = jar.getJarFileURL().toString(); Optional<Manifest> manifest = manifests.get(file);
-if (manifest == null) { manifest = Optional.ofNullable(jar.getManifest()); manifests.put(file, manifest); } return manifest.orElse(null); }
+  /** A connection copies the manifest each time, which takes long for a signed or shaded jar. */
+  private @Nullable Manifest manifest(JarURLConnection jar) throws IOException {
+    String file = jar.getJarFileURL().toString();
+    Optional<Manifest> manifest = manifests.get(file);
+    if (manifest == null) {
+      manifest = Optional.ofNullable(jar.getManifest());
+      manifests.put(file, manifest);
+    }
+    return manifest.orElse(null);
+  }
 
-private static CodeSource source(URL root) { return new CodeSource(root, (CodeSigner[]) null); }
+  private static CodeSource source(URL root) {
+    return new CodeSource(root, (CodeSigner[]) null);
+  }
 
-private static byte[] read(URL url) { try (InputStream in = url.openStream()) { return in.readAllBytes(); } catch (IOException e) { throw new UncheckedIOException(e); } }
+  private static byte[] read(URL url) {
+    try (InputStream in = url.openStream()) {
+      return in.readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
-private static URL url(String path) { try { return Path.of(path).toUri().toURL(); } catch (IOException e) { throw new UncheckedIOException(e); } }
+  private static URL url(String path) {
+    try {
+      return Path.of(path).toUri().toURL();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 }

@@ -11,59 +11,110 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** DNS and network interfaces. A process knows itself, the servers, and the nodes that have connected to it. */
+/**
+ * DNS and network interfaces. A process knows itself, the servers, and the nodes that have
+ * connected to it.
+ */
 public final class NameCalls {
 
-private static final String ADDRESS = "java.net.InetAddress.";
-private static final String INTERFACE = "java.net.NetworkInterface.";
-private static final String LOOPBACK = "lo";
+  private static final String ADDRESS = "java.net.InetAddress.";
+  private static final String INTERFACE = "java.net.NetworkInterface.";
+  private static final String LOOPBACK = "lo";
 
-private final TcpStack network;
-private final String host;
+  private final TcpStack network;
+  private final String host;
 
-public NameCalls(Kernel kernel, TcpStack network) { this.network = network; this.host = kernel.spec().host(); }
+  public NameCalls(Kernel kernel, TcpStack network) {
+    this.network = network;
+    this.host = kernel.spec().host();
+  }
 
-@Intercept(ADDRESS + "getAllByName0")
-InetAddress[] resolve(String name) throws UnknownHostException {
-InetAddress address = name.equalsIgnoreCase("localhost") ? InetAddress.getLoopbackAddress() : network.addressOf(name).orElseThrow(() -> new UnknownHostException(name + ": Name or service not known"));
-return new InetAddress[] {Addresses.named(name, address.getAddress())}; }
+  @Intercept(ADDRESS + "getAllByName0")
+  InetAddress[] resolve(String name) throws UnknownHostException {
+    InetAddress address =
+        name.equalsIgnoreCase("localhost")
+            ? InetAddress.getLoopbackAddress()
+            : network
+                .addressOf(name)
+                .orElseThrow(() -> new UnknownHostException(name + ": Name or service not known"));
+    return new InetAddress[] {Addresses.named(name, address.getAddress())};
+  }
 
-@Intercept(ADDRESS + "getHostFromNameService")
-String reverse(InetAddress address) { return address.isLoopbackAddress() ? "localhost" : network.nodeAt(address).orElse(address.getHostAddress()); }
+  @Intercept(ADDRESS + "getHostFromNameService")
+  String reverse(InetAddress address) {
+    return address.isLoopbackAddress()
+        ? "localhost"
+        : network.nodeAt(address).orElse(address.getHostAddress());
+  }
 
-@Intercept(ADDRESS + "getLocalHost")
-InetAddress localHost() throws UnknownHostException { return resolve(host)[0]; }
+  @Intercept(ADDRESS + "getLocalHost")
+  InetAddress localHost() throws UnknownHostException {
+    return resolve(host)[0];
+  }
 
-@Intercept(INTERFACE + "getAll")
-NetworkInterface[] interfaces() throws UnknownHostException { NetworkInterface[] all = {Vm.newInterface("eth0", 2, resolve(host)), Vm.newInterface(LOOPBACK, 1, resolve("localhost"))};
-for (NetworkInterface each : all) { Vm.subInterfaces(each, new NetworkInterface[0]); } return all; }
+  @Intercept(INTERFACE + "getAll")
+  NetworkInterface[] interfaces() throws UnknownHostException {
+    NetworkInterface[] all = {
+      Vm.newInterface("eth0", 2, resolve(host)), Vm.newInterface(LOOPBACK, 1, resolve("localhost"))
+    };
+    for (NetworkInterface each : all) {
+      Vm.subInterfaces(each, new NetworkInterface[0]);
+    }
+    return all;
+  }
 
-@Intercept(INTERFACE + "getByName0")
-@Nullable NetworkInterface byName(String name) throws UnknownHostException { return find(each -> each.getName().equals(name)); }
+  @Intercept(INTERFACE + "getByName0")
+  @Nullable NetworkInterface byName(String name) throws UnknownHostException {
+    return find(each -> each.getName().equals(name));
+  }
 
-@Intercept(INTERFACE + "getByIndex0")
-@Nullable NetworkInterface byIndex(int index) throws UnknownHostException { return find(each -> each.getIndex() == index); }
+  @Intercept(INTERFACE + "getByIndex0")
+  @Nullable NetworkInterface byIndex(int index) throws UnknownHostException {
+    return find(each -> each.getIndex() == index);
+  }
 
-@Intercept(INTERFACE + "getByInetAddress0")
-@Nullable NetworkInterface byAddress(InetAddress address) throws UnknownHostException { return find(each -> each.inetAddresses().anyMatch(address::equals)); }
+  @Intercept(INTERFACE + "getByInetAddress0")
+  @Nullable NetworkInterface byAddress(InetAddress address) throws UnknownHostException {
+    return find(each -> each.inetAddresses().anyMatch(address::equals));
+  }
 
-@Intercept(INTERFACE + "boundInetAddress0")
-boolean isBound(InetAddress address) throws UnknownHostException { return byAddress(address) != null; }
+  @Intercept(INTERFACE + "boundInetAddress0")
+  boolean isBound(InetAddress address) throws UnknownHostException {
+    return byAddress(address) != null;
+  }
 
-@Intercept(INTERFACE + "isUp0")
-boolean isUp() { return true; }
+  @Intercept(INTERFACE + "isUp0")
+  boolean isUp() {
+    return true;
+  }
 
-@Intercept(INTERFACE + "isLoopback0")
-boolean isLoopback(String name) { return name.equals(LOOPBACK); }
+  @Intercept(INTERFACE + "isLoopback0")
+  boolean isLoopback(String name) {
+    return name.equals(LOOPBACK);
+  }
 
-@Intercept({INTERFACE + "supportsMulticast0", INTERFACE + "isP2P0"})
-boolean hasSpecialFeature() { return false; }
+  @Intercept({INTERFACE + "supportsMulticast0", INTERFACE + "isP2P0"})
+  boolean hasSpecialFeature() {
+    return false;
+  }
 
-@Intercept(INTERFACE + "getMTU0")
-int mtu() { return 1500; }
+  @Intercept(INTERFACE + "getMTU0")
+  int mtu() {
+    return 1500;
+  }
 
-@Intercept(INTERFACE + "getMacAddr0")
-byte @Nullable [] hardwareAddress(byte[] address, String name) { return isLoopback(name) ? null : ByteBuffer.allocate(6).putShort((short) 0x0242).put(Addresses.of(host).getAddress()).array(); }
+  @Intercept(INTERFACE + "getMacAddr0")
+  byte @Nullable [] hardwareAddress(byte[] address, String name) {
+    return isLoopback(name)
+        ? null
+        : ByteBuffer.allocate(6)
+            .putShort((short) 0x0242)
+            .put(Addresses.of(host).getAddress())
+            .array();
+  }
 
-private @Nullable NetworkInterface find(Predicate<NetworkInterface> wanted) throws UnknownHostException { return Stream.of(interfaces()).filter(wanted).findFirst().orElse(null); }
+  private @Nullable NetworkInterface find(Predicate<NetworkInterface> wanted)
+      throws UnknownHostException {
+    return Stream.of(interfaces()).filter(wanted).findFirst().orElse(null);
+  }
 }

@@ -14,64 +14,120 @@ import java.util.concurrent.TimeUnit;
 /** The system calls of TCP sockets. */
 public final class SocketCalls {
 
-private static final String NET = "sun.nio.ch.Net.";
-private static final String OPTIONS = "jdk.net.LinuxSocketOptions.";
-private static final int SHUT_RD = 0;
-private static final int SHUT_WR = 1;
+  private static final String NET = "sun.nio.ch.Net.";
+  private static final String OPTIONS = "jdk.net.LinuxSocketOptions.";
+  private static final int SHUT_RD = 0;
+  private static final int SHUT_WR = 1;
 
-private final Kernel kernel;
-private final TcpStack stack;
+  private final Kernel kernel;
+  private final TcpStack stack;
 
-public SocketCalls(Kernel kernel, TcpStack stack) { this.kernel = kernel; this.stack = stack; }
+  public SocketCalls(Kernel kernel, TcpStack stack) {
+    this.kernel = kernel;
+    this.stack = stack;
+  }
 
-@Intercept(NET + "socket0")
-int open(boolean prefersIpv6, boolean isStream) throws IOException { if (!isStream) { throw new SocketException(kernel.unsupported("UDP")); } return kernel.descriptors().add(new TcpSocket(kernel, stack)); }
+  @Intercept(NET + "socket0")
+  int open(boolean prefersIpv6, boolean isStream) throws IOException {
+    if (!isStream) {
+      throw new SocketException(kernel.unsupported("UDP"));
+    }
+    return kernel.descriptors().add(new TcpSocket(kernel, stack));
+  }
 
-@Intercept(NET + "bind0")
-void bind(FileDescriptor fd, boolean prefersIpv6, boolean exclusive, InetAddress address, int port) throws IOException { stack.bind(socket(fd), address, port); }
+  @Intercept(NET + "bind0")
+  void bind(
+      FileDescriptor fd, boolean prefersIpv6, boolean exclusive, InetAddress address, int port)
+      throws IOException {
+    stack.bind(socket(fd), address, port);
+  }
 
-@Intercept(NET + "listen")
-void listen(FileDescriptor fd) { socket(fd).isListening = true; }
+  @Intercept(NET + "listen")
+  void listen(FileDescriptor fd) {
+    socket(fd).isListening = true;
+  }
 
-@Intercept(NET + "accept")
-int accept(FileDescriptor fd, FileDescriptor result, InetSocketAddress[] remote) throws IOException { TcpSocket listener = socket(fd); listener.awaitIfBlocking(Descriptor.POLLIN);
-TcpSocket accepted = listener.backlog.poll();
-if (accepted == null) { return Descriptor.WOULD_BLOCK; }
-Vm.number(result, kernel.descriptors().add(accepted)); remote[0] = accepted.connected().remote; return 1; }
+  @Intercept(NET + "accept")
+  int accept(FileDescriptor fd, FileDescriptor result, InetSocketAddress[] remote)
+      throws IOException {
+    TcpSocket listener = socket(fd);
+    listener.awaitIfBlocking(Descriptor.POLLIN);
+    TcpSocket accepted = listener.backlog.poll();
+    if (accepted == null) {
+      return Descriptor.WOULD_BLOCK;
+    }
+    Vm.number(result, kernel.descriptors().add(accepted));
+    remote[0] = accepted.connected().remote;
+    return 1;
+  }
 
-@Intercept(NET + "connect0")
-int connect(boolean prefersIpv6, FileDescriptor fd, InetAddress address, int port) throws IOException { TcpSocket socket = socket(fd); stack.connect(socket, new InetSocketAddress(address, port)); socket.awaitIfBlocking(Descriptor.POLLOUT);
-return awaitConnected(fd, 0) ? 1 : Descriptor.WOULD_BLOCK; }
+  @Intercept(NET + "connect0")
+  int connect(boolean prefersIpv6, FileDescriptor fd, InetAddress address, int port)
+      throws IOException {
+    TcpSocket socket = socket(fd);
+    stack.connect(socket, new InetSocketAddress(address, port));
+    socket.awaitIfBlocking(Descriptor.POLLOUT);
+    return awaitConnected(fd, 0) ? 1 : Descriptor.WOULD_BLOCK;
+  }
 
-@Intercept(NET + "pollConnect")
-boolean awaitConnected(FileDescriptor fd, long timeoutMillis) throws IOException { TcpSocket socket = socket(fd); socket.await(Descriptor.POLLOUT, TimeUnit.MILLISECONDS.toNanos(timeoutMillis)); return !socket.isClosed() && socket.connected().isEstablished(); }
+  @Intercept(NET + "pollConnect")
+  boolean awaitConnected(FileDescriptor fd, long timeoutMillis) throws IOException {
+    TcpSocket socket = socket(fd);
+    socket.await(Descriptor.POLLOUT, TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+    return !socket.isClosed() && socket.connected().isEstablished();
+  }
 
-@Intercept("sun.nio.ch.UnixAsynchronousSocketChannelImpl.checkConnect")
-void checkConnected(int fd) throws IOException { ((TcpSocket) kernel.descriptors().get(fd)).connected().isEstablished(); }
+  @Intercept("sun.nio.ch.UnixAsynchronousSocketChannelImpl.checkConnect")
+  void checkConnected(int fd) throws IOException {
+    ((TcpSocket) kernel.descriptors().get(fd)).connected().isEstablished();
+  }
 
-@Intercept(NET + "shutdown")
-void shutdown(FileDescriptor fd, int how) { Connection connection = socket(fd).connection;
-if (connection != null && how != SHUT_WR) { connection.shutdownInput(); }
-if (connection != null && how != SHUT_RD) { connection.shutdownOutput(); } }
+  @Intercept(NET + "shutdown")
+  void shutdown(FileDescriptor fd, int how) {
+    Connection connection = socket(fd).connection;
+    if (connection != null && how != SHUT_WR) {
+      connection.shutdownInput();
+    }
+    if (connection != null && how != SHUT_RD) {
+      connection.shutdownOutput();
+    }
+  }
 
-@Intercept(NET + "available")
-int available(FileDescriptor fd) throws IOException { return socket(fd).connected().available(); }
+  @Intercept(NET + "available")
+  int available(FileDescriptor fd) throws IOException {
+    return socket(fd).connected().available();
+  }
 
-@Intercept(NET + "localPort")
-int localPort(FileDescriptor fd) { return socket(fd).local.getPort(); }
+  @Intercept(NET + "localPort")
+  int localPort(FileDescriptor fd) {
+    return socket(fd).local.getPort();
+  }
 
-@Intercept(NET + "localInetAddress")
-InetAddress localAddress(FileDescriptor fd) { return socket(fd).local.getAddress(); }
+  @Intercept(NET + "localInetAddress")
+  InetAddress localAddress(FileDescriptor fd) {
+    return socket(fd).local.getAddress();
+  }
 
-@Intercept(NET + "getIntOption0")
-int getOption(FileDescriptor fd, boolean converts, int level, int name) { return socket(fd).option(level + "/" + name); }
+  @Intercept(NET + "getIntOption0")
+  int getOption(FileDescriptor fd, boolean converts, int level, int name) {
+    return socket(fd).option(level + "/" + name);
+  }
 
-@Intercept(NET + "setIntOption0")
-void setOption(FileDescriptor fd, boolean converts, int level, int name, int value) { socket(fd).options.put(level + "/" + name, value); }
+  @Intercept(NET + "setIntOption0")
+  void setOption(FileDescriptor fd, boolean converts, int level, int name, int value) {
+    socket(fd).options.put(level + "/" + name, value);
+  }
 
-/** There are no keepalive probes or delayed acknowledgements. */
-@Intercept({OPTIONS + "setTcpKeepAliveProbes0", OPTIONS + "setTcpKeepAliveTime0", OPTIONS + "setTcpKeepAliveIntvl0", OPTIONS + "setQuickAck0"})
-void ignoreOption() {}
+  /** There are no keepalive probes or delayed acknowledgements. */
+  @Intercept({
+    OPTIONS + "setTcpKeepAliveProbes0",
+    OPTIONS + "setTcpKeepAliveTime0",
+    OPTIONS + "setTcpKeepAliveIntvl0",
+    OPTIONS + "setQuickAck0"
+  })
+  void ignoreOption() {}
 
-private TcpSocket socket(FileDescriptor fd) { return (TcpSocket) kernel.descriptors().get(fd); }
+  private TcpSocket socket(FileDescriptor fd) {
+    return (TcpSocket) kernel.descriptors().get(fd);
+  }
 }

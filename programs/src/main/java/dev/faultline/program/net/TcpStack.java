@@ -21,81 +21,170 @@ import java.util.Optional;
 /** The ports and connections of a process. */
 public final class TcpStack {
 
-// Linux's ip_local_port_range.
-private static final int FIRST_EPHEMERAL_PORT = 32_768;
-private static final int EPHEMERAL_PORTS = 28_232;
+  // Linux's ip_local_port_range.
+  private static final int FIRST_EPHEMERAL_PORT = 32_768;
+  private static final int EPHEMERAL_PORTS = 28_232;
 
-private static final long LOOPBACK_NANOS = 10_000;
+  private static final long LOOPBACK_NANOS = 10_000;
 
-private final Kernel kernel;
-private final String host;
-private final Map<InetAddress, String> nodes = new HashMap<>();
-private final Map<String, InetAddress> addresses = new HashMap<>();
-private final Map<Integer, List<TcpSocket>> ports = new HashMap<>();
-private final Map<Key, Connection> connections = new LinkedHashMap<>();
-private final Deque<Connection> unflushed = new ArrayDeque<>();
-private int nextPort;
-private int nextId;
+  private final Kernel kernel;
+  private final String host;
+  private final Map<InetAddress, String> nodes = new HashMap<>();
+  private final Map<String, InetAddress> addresses = new HashMap<>();
+  private final Map<Integer, List<TcpSocket>> ports = new HashMap<>();
+  private final Map<Key, Connection> connections = new LinkedHashMap<>();
+  private final Deque<Connection> unflushed = new ArrayDeque<>();
+  private int nextPort;
+  private int nextId;
 
-private record Key(String peer, int socket) {}
+  private record Key(String peer, int socket) {}
 
-public TcpStack(Kernel kernel) { this.kernel = kernel; this.host = kernel.spec().host();
-this.nextPort = kernel.random("tcp").nextInt(EPHEMERAL_PORTS); this.nextId = kernel.random("tcp").nextInt(1 << 30);
-learn(host); kernel.spec().servers().forEach(this::learn); }
+  public TcpStack(Kernel kernel) {
+    this.kernel = kernel;
+    this.host = kernel.spec().host();
+    this.nextPort = kernel.random("tcp").nextInt(EPHEMERAL_PORTS);
+    this.nextId = kernel.random("tcp").nextInt(1 << 30);
+    learn(host);
+    kernel.spec().servers().forEach(this::learn);
+  }
 
-private InetAddress learn(String node) { InetAddress address = addresses.computeIfAbsent(node, Addresses::of); nodes.put(address, node); return Addresses.named(null, address.getAddress()); }
+  private InetAddress learn(String node) {
+    InetAddress address = addresses.computeIfAbsent(node, Addresses::of);
+    nodes.put(address, node);
+    return Addresses.named(null, address.getAddress());
+  }
 
-Optional<InetAddress> addressOf(String node) { return Optional.ofNullable(addresses.get(node)); }
+  Optional<InetAddress> addressOf(String node) {
+    return Optional.ofNullable(addresses.get(node));
+  }
 
-Optional<String> nodeAt(InetAddress address) { return Optional.ofNullable(nodes.get(address)); }
+  Optional<String> nodeAt(InetAddress address) {
+    return Optional.ofNullable(nodes.get(address));
+  }
 
-private boolean isLocal(InetAddress address) { return address.isAnyLocalAddress() || address.isLoopbackAddress() || host.equals(nodes.get(address)); }
+  private boolean isLocal(InetAddress address) {
+    return address.isAnyLocalAddress()
+        || address.isLoopbackAddress()
+        || host.equals(nodes.get(address));
+  }
 
-void bind(TcpSocket socket, InetAddress address, int wanted) throws BindException {
-if (!isLocal(address)) { throw new BindException("Cannot assign requested address"); }
-int port = wanted == 0 ? ephemeralPort() : wanted;
-List<TcpSocket> bound = ports.computeIfAbsent(port, first -> new ArrayList<>());
-if (bound.stream().anyMatch(other -> address.isAnyLocalAddress() || other.covers(address))) { throw new BindException("Address already in use"); }
-bound.add(socket); socket.local = new InetSocketAddress(Addresses.named(null, address.getAddress()), port); }
+  void bind(TcpSocket socket, InetAddress address, int wanted) throws BindException {
+    if (!isLocal(address)) {
+      throw new BindException("Cannot assign requested address");
+    }
+    int port = wanted == 0 ? ephemeralPort() : wanted;
+    List<TcpSocket> bound = ports.computeIfAbsent(port, first -> new ArrayList<>());
+    if (bound.stream().anyMatch(other -> address.isAnyLocalAddress() || other.covers(address))) {
+      throw new BindException("Address already in use");
+    }
+    bound.add(socket);
+    socket.local = new InetSocketAddress(Addresses.named(null, address.getAddress()), port);
+  }
 
-private int ephemeralPort() throws BindException { for (int i = 0; i < EPHEMERAL_PORTS; i++) { nextPort = (nextPort + 1) % EPHEMERAL_PORTS;
-if (!ports.containsKey(FIRST_EPHEMERAL_PORT + nextPort)) { return FIRST_EPHEMERAL_PORT + nextPort; } }
-throw new BindException("Cannot assign requested address"); }
+  private int ephemeralPort() throws BindException {
+    for (int i = 0; i < EPHEMERAL_PORTS; i++) {
+      nextPort = (nextPort + 1) % EPHEMERAL_PORTS;
+      if (!ports.containsKey(FIRST_EPHEMERAL_PORT + nextPort)) {
+        return FIRST_EPHEMERAL_PORT + nextPort;
+      }
+    }
+    throw new BindException("Cannot assign requested address");
+  }
 
-void unbind(TcpSocket socket) { ports.computeIfPresent(socket.local.getPort(), (port, bound) -> bound.remove(socket) && bound.isEmpty() ? null : bound); }
+  void unbind(TcpSocket socket) {
+    ports.computeIfPresent(
+        socket.local.getPort(),
+        (port, bound) -> bound.remove(socket) && bound.isEmpty() ? null : bound);
+  }
 
-void connect(TcpSocket socket, InetSocketAddress remote) throws SocketException { InetAddress target = remote.getAddress();
-String peer = isLocal(target) ? host : nodeAt(target).orElseThrow(() -> new NoRouteToHostException("No route to host"));
-InetAddress source = target.isLoopbackAddress() ? target : learn(host);
-if (socket.local.getPort() == 0) { bind(socket, source, 0); } else { socket.local = new InetSocketAddress(source, socket.local.getPort()); }
-open(socket, peer, nextId++, remote).connect(); }
+  void connect(TcpSocket socket, InetSocketAddress remote) throws SocketException {
+    InetAddress target = remote.getAddress();
+    String peer =
+        isLocal(target)
+            ? host
+            : nodeAt(target).orElseThrow(() -> new NoRouteToHostException("No route to host"));
+    InetAddress source = target.isLoopbackAddress() ? target : learn(host);
+    if (socket.local.getPort() == 0) {
+      bind(socket, source, 0);
+    } else {
+      socket.local = new InetSocketAddress(source, socket.local.getPort());
+    }
+    open(socket, peer, nextId++, remote).connect();
+  }
 
-private Connection open(TcpSocket socket, String peer, int id, InetSocketAddress remote) { Connection connection = new Connection(kernel, this, socket, peer, id, remote); socket.connection = connection; connections.put(new Key(peer, id), connection); return connection; }
+  private Connection open(TcpSocket socket, String peer, int id, InetSocketAddress remote) {
+    Connection connection = new Connection(kernel, this, socket, peer, id, remote);
+    socket.connection = connection;
+    connections.put(new Key(peer, id), connection);
+    return connection;
+  }
 
-void remove(Connection connection) { connections.remove(new Key(connection.peer, connection.id)); }
+  void remove(Connection connection) {
+    connections.remove(new Key(connection.peer, connection.id));
+  }
 
-public void receive(String peer, Segment segment) { Connection connection = connections.get(new Key(peer, segment.socket()));
-if (connection != null) { connection.receive(segment); }
-else if (segment instanceof Segment.Syn syn) { accept(peer, syn); }
-else if (segment instanceof Segment.Data || segment instanceof Segment.SynAck) { send(peer, new Segment.Rst(~segment.socket())); } }
+  public void receive(String peer, Segment segment) {
+    Connection connection = connections.get(new Key(peer, segment.socket()));
+    if (connection != null) {
+      connection.receive(segment);
+    } else if (segment instanceof Segment.Syn syn) {
+      accept(peer, syn);
+    } else if (segment instanceof Segment.Data || segment instanceof Segment.SynAck) {
+      send(peer, new Segment.Rst(~segment.socket()));
+    }
+  }
 
-private void accept(String peer, Segment.Syn syn) { Connection own = peer.equals(host) ? connections.get(new Key(host, ~syn.socket())) : null;
-InetAddress target = own != null ? own.remote.getAddress() : learn(host);
-TcpSocket listener = ports.getOrDefault(syn.port(), List.of()).stream().filter(each -> each.isListening && each.covers(target)).findFirst().orElse(null);
-if (listener == null) { send(peer, new Segment.Rst(~syn.socket())); return; }
-TcpSocket socket = listener.newAccepted(new InetSocketAddress(target, syn.port()));
-open(socket, peer, syn.socket(), new InetSocketAddress(own != null ? target : learn(peer), syn.sourcePort())).accept(syn); }
+  private void accept(String peer, Segment.Syn syn) {
+    Connection own = peer.equals(host) ? connections.get(new Key(host, ~syn.socket())) : null;
+    InetAddress target = own != null ? own.remote.getAddress() : learn(host);
+    TcpSocket listener =
+        ports.getOrDefault(syn.port(), List.of()).stream()
+            .filter(each -> each.isListening && each.covers(target))
+            .findFirst()
+            .orElse(null);
+    if (listener == null) {
+      send(peer, new Segment.Rst(~syn.socket()));
+      return;
+    }
+    TcpSocket socket = listener.newAccepted(new InetSocketAddress(target, syn.port()));
+    open(
+            socket,
+            peer,
+            syn.socket(),
+            new InetSocketAddress(own != null ? target : learn(peer), syn.sourcePort()))
+        .accept(syn);
+  }
 
-/** Breaks the connections to a machine, on which a client may have several sessions. */
-public void disconnect(String machine) { connections.values().stream().filter(each -> NodeId.of(each.peer).machine().name().equals(machine)).toList().forEach(Connection::disconnected); }
+  /** Breaks the connections to a machine, on which a client may have several sessions. */
+  public void disconnect(String machine) {
+    connections.values().stream()
+        .filter(each -> NodeId.of(each.peer).machine().name().equals(machine))
+        .toList()
+        .forEach(Connection::disconnected);
+  }
 
-void send(String peer, Segment segment) { if (peer.equals(host)) { kernel.timers().after(LOOPBACK_NANOS, () -> receive(host, segment)); } else { kernel.emit(new Output.Send(peer, segment)); } }
+  void send(String peer, Segment segment) {
+    if (peer.equals(host)) {
+      kernel.timers().after(LOOPBACK_NANOS, () -> receive(host, segment));
+    } else {
+      kernel.emit(new Output.Send(peer, segment));
+    }
+  }
 
-void flushLater(Connection connection) { unflushed.add(connection); }
+  void flushLater(Connection connection) {
+    unflushed.add(connection);
+  }
 
-/** Sends what threads have written during an event, as one segment for each connection. */
-public void flush() { while (!unflushed.isEmpty()) { unflushed.remove().flush(); } }
+  /** Sends what threads have written during an event, as one segment for each connection. */
+  public void flush() {
+    while (!unflushed.isEmpty()) {
+      unflushed.remove().flush();
+    }
+  }
 
-/** Resets the connections that cannot finish because the process has exited. */
-public void abortAll() { flush(); List.copyOf(connections.values()).forEach(Connection::abort); }
+  /** Resets the connections that cannot finish because the process has exited. */
+  public void abortAll() {
+    flush();
+    List.copyOf(connections.values()).forEach(Connection::abort);
+  }
 }

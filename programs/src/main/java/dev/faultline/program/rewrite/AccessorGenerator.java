@@ -13,6 +13,7 @@ import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
+
 import dev.faultline.program.bridge.Accessor;
 import dev.faultline.program.bridge.Hooks;
 import java.lang.reflect.Method;
@@ -33,59 +34,149 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Implements the methods that have {@link Accessor}: each calls a public static method that is added to the class whose member it accesses. A field with {@link Hooks#PREFIX} is added as well. */
+/**
+ * Implements the methods that have {@link Accessor}: each calls a public static method that is
+ * added to the class whose member it accesses. A field with {@link Hooks#PREFIX} is added as well.
+ */
 final class AccessorGenerator {
 
-private final Map<String, List<Method>> byOwner;
-private final Set<String> unmatched = new TreeSet<>();
-private final List<Method> accessors;
+  private final Map<String, List<Method>> byOwner;
+  private final Set<String> unmatched = new TreeSet<>();
+  private final List<Method> accessors;
 
-AccessorGenerator(List<Class<?>> bridge) { accessors = Targets.methodsOf(bridge.toArray(Class<?>[]::new)).stream().filter(each -> each.isAnnotationPresent(Accessor.class)).toList();
-byOwner = accessors.stream().collect(Collectors.groupingBy(AccessorGenerator::owner));
-accessors.forEach(each -> unmatched.add(describe(each))); }
+  AccessorGenerator(List<Class<?>> bridge) {
+    accessors =
+        Targets.methodsOf(bridge.toArray(Class<?>[]::new)).stream()
+            .filter(each -> each.isAnnotationPresent(Accessor.class))
+            .toList();
+    byOwner = accessors.stream().collect(Collectors.groupingBy(AccessorGenerator::owner));
+    accessors.forEach(each -> unmatched.add(describe(each)));
+  }
 
-/** Replaces the bodies of the accessors that a class of the bridge declares. */
-void implement(ClassNode type) { for (Method accessor : accessors) { if (Type.getInternalName(accessor.getDeclaringClass()).equals(type.name)) {
-MethodNode method = Bytecode.findMethod(type, accessor.getName(), Type.getMethodDescriptor(accessor)).orElseThrow();
-method.access &= ~ACC_NATIVE;
-method.instructions = Bytecode.load(Bytecode.parameters(type.name, method));
-method.instructions.add(Bytecode.list(new MethodInsnNode(INVOKESTATIC, owner(accessor), Hooks.PREFIX + method.name, method.desc), Bytecode.returning(method.desc))); } } }
+  /** Replaces the bodies of the accessors that a class of the bridge declares. */
+  void implement(ClassNode type) {
+    for (Method accessor : accessors) {
+      if (Type.getInternalName(accessor.getDeclaringClass()).equals(type.name)) {
+        MethodNode method =
+            Bytecode.findMethod(type, accessor.getName(), Type.getMethodDescriptor(accessor))
+                .orElseThrow();
+        method.access &= ~ACC_NATIVE;
+        method.instructions = Bytecode.load(Bytecode.parameters(type.name, method));
+        method.instructions.add(
+            Bytecode.list(
+                new MethodInsnNode(
+                    INVOKESTATIC, owner(accessor), Hooks.PREFIX + method.name, method.desc),
+                Bytecode.returning(method.desc)));
+      }
+    }
+  }
 
-/** Adds what the accessors need to a class of the JDK. */
-void expose(ClassNode type) { for (Method accessor : byOwner.getOrDefault(type.name, List.of())) {
-String descriptor = Type.getMethodDescriptor(accessor);
-invoke(type, accessor).or(() -> access(type, accessor)).ifPresent(code -> { code.add(Bytecode.returning(descriptor));
-Bytecode.addMethod(type, Bytecode.GENERATED, Hooks.PREFIX + accessor.getName(), descriptor).instructions = code; type.access |= ACC_PUBLIC; unmatched.remove(describe(accessor)); }); } }
+  /** Adds what the accessors need to a class of the JDK. */
+  void expose(ClassNode type) {
+    for (Method accessor : byOwner.getOrDefault(type.name, List.of())) {
+      String descriptor = Type.getMethodDescriptor(accessor);
+      invoke(type, accessor)
+          .or(() -> access(type, accessor))
+          .ifPresent(code -> {
+            code.add(Bytecode.returning(descriptor));
+            Bytecode.addMethod(
+                        type, Bytecode.GENERATED, Hooks.PREFIX + accessor.getName(), descriptor)
+                    .instructions =
+                code;
+            type.access |= ACC_PUBLIC;
+            unmatched.remove(describe(accessor));
+          });
+    }
+  }
 
-private static Optional<InsnList> invoke(ClassNode type, Method accessor) { List<Type> declared = List.of(Type.getArgumentTypes(accessor));
-for (MethodNode method : type.methods) { boolean constructs = method.name.equals("<init>");
-List<Type> actual = constructs ? List.of(Type.getArgumentTypes(method.desc)) : Bytecode.parameters(type.name, method);
-if (method.name.equals(member(accessor)) && actual.size() == declared.size() && Bytecode.isPrefix(declared, actual)) {
-InsnList code = constructs ? Bytecode.list(new TypeInsnNode(NEW, type.name), new InsnNode(DUP)) : new InsnList();
-code.add(loadAs(actual));
-int opcode = constructs ? INVOKESPECIAL : Bytecode.has(method.access, ACC_STATIC) ? INVOKESTATIC : INVOKEVIRTUAL;
-code.add(new MethodInsnNode(opcode, type.name, method.name, method.desc)); return Optional.of(code); } }
-return Optional.empty(); }
+  private static Optional<InsnList> invoke(ClassNode type, Method accessor) {
+    List<Type> declared = List.of(Type.getArgumentTypes(accessor));
+    for (MethodNode method : type.methods) {
+      boolean constructs = method.name.equals("<init>");
+      List<Type> actual =
+          constructs
+              ? List.of(Type.getArgumentTypes(method.desc))
+              : Bytecode.parameters(type.name, method);
+      if (method.name.equals(member(accessor))
+          && actual.size() == declared.size()
+          && Bytecode.isPrefix(declared, actual)) {
+        InsnList code =
+            constructs
+                ? Bytecode.list(new TypeInsnNode(NEW, type.name), new InsnNode(DUP))
+                : new InsnList();
+        code.add(loadAs(actual));
+        int opcode =
+            constructs
+                ? INVOKESPECIAL
+                : Bytecode.has(method.access, ACC_STATIC) ? INVOKESTATIC : INVOKEVIRTUAL;
+        code.add(new MethodInsnNode(opcode, type.name, method.name, method.desc));
+        return Optional.of(code);
+      }
+    }
+    return Optional.empty();
+  }
 
-private static Optional<InsnList> access(ClassNode type, Method accessor) { String name = member(accessor); boolean sets = accessor.getReturnType() == void.class;
-if (name.startsWith(Hooks.PREFIX) && type.fields.stream().noneMatch(each -> each.name.equals(name))) { Bytecode.addField(type, name, Type.getDescriptor(sets ? accessor.getParameterTypes()[1] : accessor.getReturnType())); }
-return type.fields.stream().filter(each -> each.name.equals(name)).findFirst().map(field -> {
-boolean isStatic = Bytecode.has(field.access, ACC_STATIC);
-List<Type> operands = new ArrayList<>(isStatic ? List.of() : List.of(Type.getObjectType(type.name)));
-if (sets) { operands.add(Type.getType(field.desc)); field.access &= ~ACC_FINAL; }
-InsnList code = loadAs(operands);
-code.add(new FieldInsnNode(isStatic ? (sets ? PUTSTATIC : GETSTATIC) : (sets ? PUTFIELD : GETFIELD), type.name, name, field.desc)); return code; }); }
+  private static Optional<InsnList> access(ClassNode type, Method accessor) {
+    String name = member(accessor);
+    boolean sets = accessor.getReturnType() == void.class;
+    if (name.startsWith(Hooks.PREFIX)
+        && type.fields.stream().noneMatch(each -> each.name.equals(name))) {
+      Bytecode.addField(
+          type,
+          name,
+          Type.getDescriptor(sets ? accessor.getParameterTypes()[1] : accessor.getReturnType()));
+    }
+    return type.fields.stream()
+        .filter(each -> each.name.equals(name))
+        .findFirst()
+        .map(field -> {
+          boolean isStatic = Bytecode.has(field.access, ACC_STATIC);
+          List<Type> operands =
+              new ArrayList<>(isStatic ? List.of() : List.of(Type.getObjectType(type.name)));
+          if (sets) {
+            operands.add(Type.getType(field.desc));
+            field.access &= ~ACC_FINAL;
+          }
+          InsnList code = loadAs(operands);
+          code.add(
+              new FieldInsnNode(
+                  isStatic ? (sets ? PUTSTATIC : GETSTATIC) : (sets ? PUTFIELD : GETFIELD),
+                  type.name,
+                  name,
+                  field.desc));
+          return code;
+        });
+  }
 
-private static InsnList loadAs(List<Type> types) { InsnList code = Bytecode.load(types); AbstractInsnNode[] loads = code.toArray();
-for (int i = 0; i < loads.length; i++) { if (!Bytecode.isPrimitive(types.get(i))) { code.insert(loads[i], Bytecode.unbox(types.get(i))); } } return code; }
+  private static InsnList loadAs(List<Type> types) {
+    InsnList code = Bytecode.load(types);
+    AbstractInsnNode[] loads = code.toArray();
+    for (int i = 0; i < loads.length; i++) {
+      if (!Bytecode.isPrimitive(types.get(i))) {
+        code.insert(loads[i], Bytecode.unbox(types.get(i)));
+      }
+    }
+    return code;
+  }
 
-Set<String> unmatched() { return unmatched; }
+  Set<String> unmatched() {
+    return unmatched;
+  }
 
-private static String owner(Method accessor) { String target = target(accessor); return target.substring(0, target.lastIndexOf('.')).replace('.', '/'); }
+  private static String owner(Method accessor) {
+    String target = target(accessor);
+    return target.substring(0, target.lastIndexOf('.')).replace('.', '/');
+  }
 
-private static String member(Method accessor) { return target(accessor).substring(owner(accessor).length() + 1); }
+  private static String member(Method accessor) {
+    return target(accessor).substring(owner(accessor).length() + 1);
+  }
 
-private static String describe(Method accessor) { return target(accessor) + Type.getMethodDescriptor(accessor); }
+  private static String describe(Method accessor) {
+    return target(accessor) + Type.getMethodDescriptor(accessor);
+  }
 
-private static String target(Method accessor) { return accessor.getAnnotation(Accessor.class).value(); }
+  private static String target(Method accessor) {
+    return accessor.getAnnotation(Accessor.class).value();
+  }
 }

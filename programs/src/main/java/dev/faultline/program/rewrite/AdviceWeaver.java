@@ -2,6 +2,7 @@ package dev.faultline.program.rewrite;
 
 import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+
 import dev.faultline.program.bridge.Advice;
 import dev.faultline.program.bridge.ClockAdvice;
 import dev.faultline.program.bridge.ObjectAdvice;
@@ -24,43 +25,94 @@ import org.objectweb.asm.tree.MethodNode;
 /** Inserts the calls of the methods that have {@link Advice}. */
 final class AdviceWeaver {
 
-private static final List<Method> ADVICE = Targets.methodsOf(ClockAdvice.class, ObjectAdvice.class, ReflectionAdvice.class, ThreadAdvice.class);
+  private static final List<Method> ADVICE =
+      Targets.methodsOf(
+          ClockAdvice.class, ObjectAdvice.class, ReflectionAdvice.class, ThreadAdvice.class);
 
-/** The code that implements virtual threads, and so has to see them instead of their facades. */
-private static final Pattern THREAD_INTERNALS = Pattern.compile("java/lang/(VirtualThread|System|Object|ScopedValue|StackStreamFactory)[.$].*" + "|java/lang/Thread\\.(?!<init>|activeCount|enumerate).*" + "|java/util/concurrent/locks/LockSupport\\.(?!unpark).*" + "|jdk/internal/(vm|misc)/.*");
+  /** The code that implements virtual threads, and so has to see them instead of their facades. */
+  private static final Pattern THREAD_INTERNALS =
+      Pattern.compile(
+          "java/lang/(VirtualThread|System|Object|ScopedValue|StackStreamFactory)[.$].*"
+              + "|java/lang/Thread\\.(?!<init>|activeCount|enumerate).*"
+              + "|java/util/concurrent/locks/LockSupport\\.(?!unpark).*"
+              + "|jdk/internal/(vm|misc)/.*");
 
-private static final Set<String> THREAD_CALLS = Set.of("currentThread", "park", "unpark");
+  private static final Set<String> THREAD_CALLS = Set.of("currentThread", "park", "unpark");
 
-private final Targets before = new Targets(ADVICE, Advice.class, Advice::before);
-private final Targets after = new Targets(ADVICE, Advice.class, Advice::after);
-private final Targets insteadOf = new Targets(ADVICE, Advice.class, Advice::insteadOf);
+  private final Targets before = new Targets(ADVICE, Advice.class, Advice::before);
+  private final Targets after = new Targets(ADVICE, Advice.class, Advice::after);
+  private final Targets insteadOf = new Targets(ADVICE, Advice.class, Advice::insteadOf);
 
-void weaveBody(String owner, MethodNode method) { List<Type> parameters = Bytecode.parameters(owner, method);
-before.match(owner, method.name, declared -> Bytecode.isPrefix(declared, parameters)).ifPresent(advice -> method.instructions.insert(call(advice, parameters, 0)));
-int results = method.desc.endsWith(")V") ? 0 : 1;
-after.match(owner, method.name, declared -> Bytecode.isPrefix(declared.subList(results, declared.size()), parameters)).ifPresent(advice -> Bytecode.returns(method).forEach(each -> method.instructions.insertBefore(each, call(advice, parameters, results)))); }
+  void weaveBody(String owner, MethodNode method) {
+    List<Type> parameters = Bytecode.parameters(owner, method);
+    before
+        .match(owner, method.name, declared -> Bytecode.isPrefix(declared, parameters))
+        .ifPresent(advice -> method.instructions.insert(call(advice, parameters, 0)));
+    int results = method.desc.endsWith(")V") ? 0 : 1;
+    after
+        .match(
+            owner,
+            method.name,
+            declared -> Bytecode.isPrefix(declared.subList(results, declared.size()), parameters))
+        .ifPresent(advice ->
+            Bytecode.returns(method)
+                .forEach(each ->
+                    method.instructions.insertBefore(each, call(advice, parameters, results))));
+  }
 
-private static InsnList call(Method advice, List<Type> parameters, int onStack) { InsnList code = Bytecode.load(parameters.subList(0, advice.getParameterCount() - onStack)); code.add(Bytecode.call(advice)); return code; }
+  private static InsnList call(Method advice, List<Type> parameters, int onStack) {
+    InsnList code = Bytecode.load(parameters.subList(0, advice.getParameterCount() - onStack));
+    code.add(Bytecode.call(advice));
+    return code;
+  }
 
-/** Redirects calls and method references; returns whether there were any. */
-boolean redirectCalls(String owner, MethodNode method) { boolean changed = false;
-for (AbstractInsnNode each : method.instructions.toArray()) {
-if (each instanceof MethodInsnNode call && !(THREAD_CALLS.contains(call.name) && THREAD_INTERNALS.matcher(owner + "." + method.name).matches())) {
-Optional<MethodInsnNode> advice = replacement(call.owner, call.name, call.desc, call.getOpcode() == INVOKESTATIC);
-advice.ifPresent(other -> method.instructions.set(call, other)); changed |= advice.isPresent(); }
-else if (each instanceof InvokeDynamicInsnNode dynamic) { changed |= redirectReferences(dynamic.bsmArgs); } }
-return changed; }
+  /** Redirects calls and method references; returns whether there were any. */
+  boolean redirectCalls(String owner, MethodNode method) {
+    boolean changed = false;
+    for (AbstractInsnNode each : method.instructions.toArray()) {
+      if (each instanceof MethodInsnNode call
+          && !(THREAD_CALLS.contains(call.name)
+              && THREAD_INTERNALS.matcher(owner + "." + method.name).matches())) {
+        Optional<MethodInsnNode> advice =
+            replacement(call.owner, call.name, call.desc, call.getOpcode() == INVOKESTATIC);
+        advice.ifPresent(other -> method.instructions.set(call, other));
+        changed |= advice.isPresent();
+      } else if (each instanceof InvokeDynamicInsnNode dynamic) {
+        changed |= redirectReferences(dynamic.bsmArgs);
+      }
+    }
+    return changed;
+  }
 
-private boolean redirectReferences(Object[] arguments) { boolean changed = false;
-for (int i = 0; i < arguments.length; i++) { if (arguments[i] instanceof Handle handle && handle.getTag() == H_INVOKESTATIC) {
-MethodInsnNode advice = replacement(handle.getOwner(), handle.getName(), handle.getDesc(), true).orElse(null);
-if (advice != null) { arguments[i] = new Handle(H_INVOKESTATIC, advice.owner, advice.name, advice.desc, false); changed = true; } } }
-return changed; }
+  private boolean redirectReferences(Object[] arguments) {
+    boolean changed = false;
+    for (int i = 0; i < arguments.length; i++) {
+      if (arguments[i] instanceof Handle handle && handle.getTag() == H_INVOKESTATIC) {
+        MethodInsnNode advice =
+            replacement(handle.getOwner(), handle.getName(), handle.getDesc(), true).orElse(null);
+        if (advice != null) {
+          arguments[i] = new Handle(H_INVOKESTATIC, advice.owner, advice.name, advice.desc, false);
+          changed = true;
+        }
+      }
+    }
+    return changed;
+  }
 
-private Optional<MethodInsnNode> replacement(String owner, String name, String descriptor, boolean isStatic) {
-// In a subclass of Thread, an unqualified call names the subclass.
-boolean isCurrentThread = isStatic && name.equals("currentThread") && descriptor.equals("()Ljava/lang/Thread;");
-return insteadOf.match(isCurrentThread ? "java/lang/Thread" : owner, name, declared -> declared.size() == Type.getArgumentCount(descriptor) + (isStatic ? 0 : 1)).map(Bytecode::call); }
+  private Optional<MethodInsnNode> replacement(
+      String owner, String name, String descriptor, boolean isStatic) {
+    // In a subclass of Thread, an unqualified call names the subclass.
+    boolean isCurrentThread =
+        isStatic && name.equals("currentThread") && descriptor.equals("()Ljava/lang/Thread;");
+    return insteadOf
+        .match(
+            isCurrentThread ? "java/lang/Thread" : owner,
+            name,
+            declared -> declared.size() == Type.getArgumentCount(descriptor) + (isStatic ? 0 : 1))
+        .map(Bytecode::call);
+  }
 
-Stream<String> unmatched() { return Stream.of(before, after, insteadOf).flatMap(each -> each.unmatched().stream()); }
+  Stream<String> unmatched() {
+    return Stream.of(before, after, insteadOf).flatMap(each -> each.unmatched().stream());
+  }
 }

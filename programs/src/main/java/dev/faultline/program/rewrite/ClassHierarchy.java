@@ -13,38 +13,69 @@ import org.objectweb.asm.tree.ClassNode;
 /** What rewriting needs to know about the other classes of a class path, without loading them. */
 public final class ClassHierarchy {
 
-/** The most classes with static state that a class path can have. */
-public static final int MAX_IDS = 1 << 17;
+  /** The most classes with static state that a class path can have. */
+  public static final int MAX_IDS = 1 << 17;
 
-/** The id of a class that needs no initialization. */
-public static final int STATELESS = -1;
+  /** The id of a class that needs no initialization. */
+  public static final int STATELESS = -1;
 
-/** A field, with the class that declares it. */
-record ResolvedField(String owner, int access) {}
+  /** A field, with the class that declares it. */
+  record ResolvedField(String owner, int access) {}
 
-private record Header(int id, List<String> supertypes, Map<String, Integer> fields) {}
+  private record Header(int id, List<String> supertypes, Map<String, Integer> fields) {}
 
-private final Function<String, Optional<byte[]>> source;
-private final Map<String, Optional<Header>> headers = new HashMap<>();
-private final List<String> names = new ArrayList<>();
+  private final Function<String, Optional<byte[]>> source;
+  private final Map<String, Optional<Header>> headers = new HashMap<>();
+  private final List<String> names = new ArrayList<>();
 
-/** Creates a hierarchy that reads class files by internal name. */
-public ClassHierarchy(Function<String, Optional<byte[]>> source) { this.source = source; }
+  /** Creates a hierarchy that reads class files by internal name. */
+  public ClassHierarchy(Function<String, Optional<byte[]>> source) {
+    this.source = source;
+  }
 
-/** Returns the id by which generated code initializes a class, or {@link #STATELESS}. */
-public int id(String internalName) { return header(internalName).map(Header::id).orElse(STATELESS); }
+  /** Returns the id by which generated code initializes a class, or {@link #STATELESS}. */
+  public int id(String internalName) {
+    return header(internalName).map(Header::id).orElse(STATELESS);
+  }
 
-public String binaryName(int id) { return names.get(id); }
+  public String binaryName(int id) {
+    return names.get(id);
+  }
 
-/** Resolves a field as JVMS 5.4.3.2 does; empty if it is not on the class path. */
-Optional<ResolvedField> resolve(String owner, String name) { return header(owner).flatMap(header -> Optional.ofNullable(header.fields().get(name)).map(access -> new ResolvedField(owner, access)).or(() -> header.supertypes().stream().flatMap(each -> resolve(each, name).stream()).findFirst())); }
+  /** Resolves a field as JVMS 5.4.3.2 does; empty if it is not on the class path. */
+  Optional<ResolvedField> resolve(String owner, String name) {
+    return header(owner)
+        .flatMap(header ->
+            Optional.ofNullable(header.fields().get(name))
+                .map(access -> new ResolvedField(owner, access))
+                .or(() ->
+                    header.supertypes().stream()
+                        .flatMap(each -> resolve(each, name).stream())
+                        .findFirst()));
+  }
 
-private Optional<Header> header(String name) { Optional<Header> header = headers.get(name);
-if (header == null) { header = source.apply(name).map(this::parse); headers.put(name, header); } return header; }
+  private Optional<Header> header(String name) {
+    Optional<Header> header = headers.get(name);
+    if (header == null) {
+      header = source.apply(name).map(this::parse);
+      headers.put(name, header);
+    }
+    return header;
+  }
 
-private Header parse(byte[] bytes) { ClassNode type = new ClassNode(); new ClassReader(bytes).accept(type, ClassReader.SKIP_CODE);
-int id = STATELESS;
-if (id(type.superName) != STATELESS || type.fields.stream().anyMatch(StaticInitRewriter::isState) || Bytecode.findMethod(type, "<clinit>", "()V").isPresent()) { id = names.size(); names.add(type.name.replace('/', '.')); }
-Map<String, Integer> fields = new HashMap<>(); type.fields.forEach(field -> fields.put(field.name, field.access));
-return new Header(id, Stream.concat(type.interfaces.stream(), Stream.of(type.superName)).toList(), fields); }
+  private Header parse(byte[] bytes) {
+    ClassNode type = new ClassNode();
+    new ClassReader(bytes).accept(type, ClassReader.SKIP_CODE);
+    int id = STATELESS;
+    if (id(type.superName) != STATELESS
+        || type.fields.stream().anyMatch(StaticInitRewriter::isState)
+        || Bytecode.findMethod(type, "<clinit>", "()V").isPresent()) {
+      id = names.size();
+      names.add(type.name.replace('/', '.'));
+    }
+    Map<String, Integer> fields = new HashMap<>();
+    type.fields.forEach(field -> fields.put(field.name, field.access));
+    return new Header(
+        id, Stream.concat(type.interfaces.stream(), Stream.of(type.superName)).toList(), fields);
+  }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.program.rewrite;
 
 import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
-import static org.objectweb.asm.Opcodes.ACC_STATIC;
+
 import dev.faultline.program.bridge.Hooks;
 import java.util.List;
 import java.util.Optional;
@@ -19,49 +19,94 @@ import org.objectweb.asm.tree.MethodNode;
 /** Rewrites the classes of a guest as they are loaded. */
 public final class GuestRewriter {
 
-/** The method that a static initializer becomes. */
-public static final String INITIALIZER = Hooks.PREFIX + "clinit";
+  /** The method that a static initializer becomes. */
+  public static final String INITIALIZER = Hooks.PREFIX + "clinit";
 
-/** The method that gives a class's static fields their default values. */
-public static final String RESET = Hooks.PREFIX + "reset";
+  /** The method that gives a class's static fields their default values. */
+  public static final String RESET = Hooks.PREFIX + "reset";
 
-/** The bootstrap methods whose call sites keep no objects of the process that linked them. */
-private static final Set<String> STATELESS_BOOTSTRAPS = Set.of("java/lang/invoke/LambdaMetafactory", "java/lang/invoke/StringConcatFactory", "java/lang/runtime/ObjectMethods", "java/lang/runtime/SwitchBootstraps");
+  /** The bootstrap methods whose call sites keep no objects of the process that linked them. */
+  private static final Set<String> STATELESS_BOOTSTRAPS =
+      Set.of(
+          "java/lang/invoke/LambdaMetafactory",
+          "java/lang/invoke/StringConcatFactory",
+          "java/lang/runtime/ObjectMethods",
+          "java/lang/runtime/SwitchBootstraps");
 
-/** A rewritten class, and whether resetting its static fields makes it as good as new. */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record Rewritten(byte[] bytes, boolean isReusable) {}
+  /** A rewritten class, and whether resetting its static fields makes it as good as new. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  public record Rewritten(byte[] bytes, boolean isReusable) {}
 
-private final AdviceWeaver advice = new AdviceWeaver();
-private final StaticIsolator streams = new StaticIsolator(List.of("java.lang.System.in", "java.lang.System.out", "java.lang.System.err"));
-private final StaticInitRewriter initialization;
-private final SwitchPointRewriter switchPoints;
+  private final AdviceWeaver advice = new AdviceWeaver();
+  private final StaticIsolator streams =
+      new StaticIsolator(
+          List.of("java.lang.System.in", "java.lang.System.out", "java.lang.System.err"));
+  private final StaticInitRewriter initialization;
+  private final SwitchPointRewriter switchPoints;
 
-public GuestRewriter(ClassHierarchy hierarchy) { this.initialization = new StaticInitRewriter(hierarchy); this.switchPoints = new SwitchPointRewriter(hierarchy); }
+  public GuestRewriter(ClassHierarchy hierarchy) {
+    this.initialization = new StaticInitRewriter(hierarchy);
+    this.switchPoints = new SwitchPointRewriter(hierarchy);
+  }
 
-/** Rewrites a class; the JVM still initializes one that the guest defines itself. */
-public Rewritten rewrite(byte[] bytes, boolean isOnClassPath) { ClassNode type = Bytecode.read(bytes);
-boolean isReusable = true;
-for (MethodNode method : type.methods) { if (method.instructions.size() > 0) {
-isReusable &= Stream.of(method.instructions.toArray()).noneMatch(GuestRewriter::cachesObjects);
-rewrite(type, method, isOnClassPath); } }
-if (isOnClassPath) { initialization.makeResettable(type); }
-if (!Bytecode.has(type.access, ACC_INTERFACE) && type.superName.startsWith("java/")) { IdentityHashes.addTo(type, hashesByIdentity(type.superName)); }
-return new Rewritten(Bytecode.write(type), isReusable); }
+  /** Rewrites a class; the JVM still initializes one that the guest defines itself. */
+  public Rewritten rewrite(byte[] bytes, boolean isOnClassPath) {
+    ClassNode type = Bytecode.read(bytes);
+    boolean isReusable = true;
+    for (MethodNode method : type.methods) {
+      if (method.instructions.size() > 0) {
+        isReusable &=
+            Stream.of(method.instructions.toArray()).noneMatch(GuestRewriter::cachesObjects);
+        rewrite(type, method, isOnClassPath);
+      }
+    }
+    if (isOnClassPath) {
+      initialization.makeResettable(type);
+    }
+    if (!Bytecode.has(type.access, ACC_INTERFACE) && type.superName.startsWith("java/")) {
+      IdentityHashes.addTo(type, hashesByIdentity(type.superName));
+    }
+    return new Rewritten(Bytecode.write(type), isReusable);
+  }
 
-private void rewrite(ClassNode type, MethodNode method, boolean isOnClassPath) {
-Optional<Integer> firstLine = Stream.of(method.instructions.toArray()).filter(LineNumberNode.class::isInstance).map(each -> ((LineNumberNode) each).line).findFirst();
-switchPoints.rewrite(type, method); initialization.guardUses(type, method);
-if (isOnClassPath) { initialization.guardEntry(type, method); }
-advice.redirectCalls(type.name, method); streams.redirectAccesses(method); IdentityHashes.replacePlainObjects(method);
-LabelNode entry = new LabelNode();
-firstLine.ifPresent(line -> method.instructions.insert(Bytecode.list(entry, new LineNumberNode(line, entry)))); }
+  private void rewrite(ClassNode type, MethodNode method, boolean isOnClassPath) {
+    Optional<Integer> firstLine =
+        Stream.of(method.instructions.toArray())
+            .filter(LineNumberNode.class::isInstance)
+            .map(each -> ((LineNumberNode) each).line)
+            .findFirst();
+    switchPoints.rewrite(type, method);
+    initialization.guardUses(type, method);
+    if (isOnClassPath) {
+      initialization.guardEntry(type, method);
+    }
+    advice.redirectCalls(type.name, method);
+    streams.redirectAccesses(method);
+    IdentityHashes.replacePlainObjects(method);
+    LabelNode entry = new LabelNode();
+    firstLine.ifPresent(
+        line -> method.instructions.insert(Bytecode.list(entry, new LineNumberNode(line, entry))));
+  }
 
-private static boolean cachesObjects(AbstractInsnNode instruction) { return switch (instruction) {
-case LdcInsnNode constant -> constant.cst instanceof ConstantDynamic;
-case InvokeDynamicInsnNode call -> !STATELESS_BOOTSTRAPS.contains(call.bsm.getOwner()) || call.bsm.getName().equals("enumSwitch") || Stream.of(call.bsmArgs).anyMatch(ConstantDynamic.class::isInstance);
-default -> false; }; }
+  private static boolean cachesObjects(AbstractInsnNode instruction) {
+    return switch (instruction) {
+      case LdcInsnNode constant -> constant.cst instanceof ConstantDynamic;
+      case InvokeDynamicInsnNode call ->
+          !STATELESS_BOOTSTRAPS.contains(call.bsm.getOwner())
+              || call.bsm.getName().equals("enumSwitch")
+              || Stream.of(call.bsmArgs).anyMatch(ConstantDynamic.class::isInstance);
+      default -> false;
+    };
+  }
 
-private static boolean hashesByIdentity(String jdkClass) { try { return Class.forName(jdkClass.replace('/', '.'), false, ClassLoader.getPlatformClassLoader()).getMethod("hashCode").getDeclaringClass() == Object.class; }
-catch (ReflectiveOperationException e) { return false; } }
+  private static boolean hashesByIdentity(String jdkClass) {
+    try {
+      return Class.forName(jdkClass.replace('/', '.'), false, ClassLoader.getPlatformClassLoader())
+              .getMethod("hashCode")
+              .getDeclaringClass()
+          == Object.class;
+    } catch (ReflectiveOperationException e) {
+      return false;
+    }
+  }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.program.rewrite;
 
-import dev.faultline.program.kernel.Intercept;
 import static org.objectweb.asm.Opcodes.AASTORE;
 import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
 import static org.objectweb.asm.Opcodes.ACC_BRIDGE;
@@ -17,7 +16,9 @@ import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.POP;
+
 import dev.faultline.program.bridge.Guest;
+import dev.faultline.program.kernel.Intercept;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -35,39 +36,101 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Makes methods of the JDK call their {@link Intercept} handlers in guests. A native method without a handler is refused, unless it is known to only compute. */
+/**
+ * Makes methods of the JDK call their {@link Intercept} handlers in guests. A native method without
+ * a handler is refused, unless it is known to only compute.
+ */
 final class Interceptor {
 
-/** The native methods that neither see nor change anything outside the JVM. */
-private static final Pattern HARMLESS = Pattern.compile("java/lang/(?!Process|Runtime\\.|Shutdown).*" + "|java/util/zip/.*|java/io/ObjectStreamClass\\..*" + "|jdk/internal/(misc/(?!Signal.(handle|raise))|vm/|reflect/|perf/|jimage/|loader/|util/).*" + "|sun/nio/ch/(IOUtil\\.(fdVal|setfdVal)|NativeThread\\.current0|Net\\.(is|can|should)\\w+)");
+  /** The native methods that neither see nor change anything outside the JVM. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "java/lang/(?!Process|Runtime\\.|Shutdown).*"
+              + "|java/util/zip/.*|java/io/ObjectStreamClass\\..*"
+              + "|jdk/internal/(misc/(?!Signal.(handle|raise))|vm/|reflect/|perf/|jimage/|loader/|util/).*"
+              + "|sun/nio/ch/(IOUtil\\.(fdVal|setfdVal)|NativeThread\\.current0|Net\\.(is|can|should)\\w+)");
 
-private final List<Method> handlers;
-private final Targets targets;
+  private final List<Method> handlers;
+  private final Targets targets;
 
-Interceptor(List<Method> handlers) { this.handlers = handlers; this.targets = new Targets(handlers, Intercept.class, Intercept::value); }
+  Interceptor(List<Method> handlers) {
+    this.handlers = handlers;
+    this.targets = new Targets(handlers, Intercept.class, Intercept::value);
+  }
 
-void intercept(ClassNode type, MethodNode method) { List<Type> parameters = Bytecode.parameters(type.name, method);
-Optional<Method> handler = Bytecode.has(method.access, ACC_ABSTRACT | ACC_BRIDGE) ? Optional.empty() : targets.match(type.name, method.name, declared -> Bytecode.isPrefix(declared, parameters));
-if (Bytecode.has(method.access, ACC_NATIVE) && (handler.isPresent() || !HARMLESS.matcher(type.name + "." + method.name).matches())) { wrapNative(type, method);
-if (handler.isEmpty()) { method.instructions.insert(Bytecode.list(new LdcInsnNode(Bytecode.memberName(type.name, method.name)), Bytecode.hook("unsupported"))); } }
-handler.ifPresent(found -> method.instructions.insert(callHandler(found, parameters, method.desc))); }
+  void intercept(ClassNode type, MethodNode method) {
+    List<Type> parameters = Bytecode.parameters(type.name, method);
+    Optional<Method> handler =
+        Bytecode.has(method.access, ACC_ABSTRACT | ACC_BRIDGE)
+            ? Optional.empty()
+            : targets.match(
+                type.name, method.name, declared -> Bytecode.isPrefix(declared, parameters));
+    if (Bytecode.has(method.access, ACC_NATIVE)
+        && (handler.isPresent() || !HARMLESS.matcher(type.name + "." + method.name).matches())) {
+      wrapNative(type, method);
+      if (handler.isEmpty()) {
+        method.instructions.insert(
+            Bytecode.list(
+                new LdcInsnNode(Bytecode.memberName(type.name, method.name)),
+                Bytecode.hook("unsupported")));
+      }
+    }
+    handler.ifPresent(
+        found -> method.instructions.insert(callHandler(found, parameters, method.desc)));
+  }
 
-/** Gives a native method a body that calls a native overload with one more parameter. JNI links by name, and the C function ignores the extra argument. */
-private static void wrapNative(ClassNode type, MethodNode method) { String overload = method.desc.replace(")", "Ljava/lang/Void;)"); int isStatic = method.access & ACC_STATIC;
-Bytecode.addMethod(type, ACC_PRIVATE | ACC_NATIVE | ACC_SYNTHETIC | isStatic, method.name, overload);
-method.access &= ~ACC_NATIVE;
-method.instructions = Bytecode.load(Bytecode.parameters(type.name, method));
-method.instructions.add(Bytecode.list(new InsnNode(ACONST_NULL), new MethodInsnNode(isStatic == 0 ? INVOKESPECIAL : INVOKESTATIC, type.name, method.name, overload), Bytecode.returning(method.desc))); }
+  /**
+   * Gives a native method a body that calls a native overload with one more parameter. JNI links by
+   * name, and the C function ignores the extra argument.
+   */
+  private static void wrapNative(ClassNode type, MethodNode method) {
+    String overload = method.desc.replace(")", "Ljava/lang/Void;)");
+    int isStatic = method.access & ACC_STATIC;
+    Bytecode.addMethod(
+        type, ACC_PRIVATE | ACC_NATIVE | ACC_SYNTHETIC | isStatic, method.name, overload);
+    method.access &= ~ACC_NATIVE;
+    method.instructions = Bytecode.load(Bytecode.parameters(type.name, method));
+    method.instructions.add(
+        Bytecode.list(
+            new InsnNode(ACONST_NULL),
+            new MethodInsnNode(
+                isStatic == 0 ? INVOKESPECIAL : INVOKESTATIC, type.name, method.name, overload),
+            Bytecode.returning(method.desc)));
+  }
 
-/** {@code if (isInGuest() && (result = call(id, arguments)) != Guest.class) return result;} */
-private InsnList callHandler(Method handler, List<Type> parameters, String descriptor) { LabelNode original = new LabelNode(); LabelNode declined = new LabelNode();
-InsnList code = Bytecode.list(Bytecode.hook("isInGuest"), new JumpInsnNode(IFEQ, original), new LdcInsnNode(handlers.indexOf(handler)), new LdcInsnNode(handler.getParameterCount()), new TypeInsnNode(ANEWARRAY, Bytecode.OBJECT.getInternalName()));
-int slot = 0;
-for (int i = 0; i < handler.getParameterCount(); i++) { Type type = parameters.get(i);
-code.add(Bytecode.list(new InsnNode(DUP), new LdcInsnNode(i), new VarInsnNode(type.getOpcode(ILOAD), slot))); code.add(Bytecode.box(type)); code.add(new InsnNode(AASTORE)); slot += type.getSize(); }
-code.add(Bytecode.list(Bytecode.hook("call"), new InsnNode(DUP), new LdcInsnNode(Type.getType(Guest.class)), new JumpInsnNode(IF_ACMPEQ, declined)));
-code.add(Bytecode.unbox(Type.getReturnType(descriptor)));
-code.add(Bytecode.list(Bytecode.returning(descriptor), declined, new InsnNode(POP), original)); return code; }
+  /** {@code if (isInGuest() && (result = call(id, arguments)) != Guest.class) return result;} */
+  private InsnList callHandler(Method handler, List<Type> parameters, String descriptor) {
+    LabelNode original = new LabelNode();
+    LabelNode declined = new LabelNode();
+    InsnList code =
+        Bytecode.list(
+            Bytecode.hook("isInGuest"),
+            new JumpInsnNode(IFEQ, original),
+            new LdcInsnNode(handlers.indexOf(handler)),
+            new LdcInsnNode(handler.getParameterCount()),
+            new TypeInsnNode(ANEWARRAY, Bytecode.OBJECT.getInternalName()));
+    int slot = 0;
+    for (int i = 0; i < handler.getParameterCount(); i++) {
+      Type type = parameters.get(i);
+      code.add(
+          Bytecode.list(
+              new InsnNode(DUP), new LdcInsnNode(i), new VarInsnNode(type.getOpcode(ILOAD), slot)));
+      code.add(Bytecode.box(type));
+      code.add(new InsnNode(AASTORE));
+      slot += type.getSize();
+    }
+    code.add(
+        Bytecode.list(
+            Bytecode.hook("call"),
+            new InsnNode(DUP),
+            new LdcInsnNode(Type.getType(Guest.class)),
+            new JumpInsnNode(IF_ACMPEQ, declined)));
+    code.add(Bytecode.unbox(Type.getReturnType(descriptor)));
+    code.add(Bytecode.list(Bytecode.returning(descriptor), declined, new InsnNode(POP), original));
+    return code;
+  }
 
-Set<String> unmatched() { return targets.unmatched(); }
+  Set<String> unmatched() {
+    return targets.unmatched();
+  }
 }

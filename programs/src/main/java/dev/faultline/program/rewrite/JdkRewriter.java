@@ -1,13 +1,13 @@
 package dev.faultline.program.rewrite;
 
 import dev.faultline.program.bridge.Advice;
-import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.bridge.ClockAdvice;
 import dev.faultline.program.bridge.Guest;
 import dev.faultline.program.bridge.Hooks;
 import dev.faultline.program.bridge.ObjectAdvice;
 import dev.faultline.program.bridge.ReflectionAdvice;
 import dev.faultline.program.bridge.ThreadAdvice;
+import dev.faultline.program.bridge.Vm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -25,55 +25,135 @@ import org.objectweb.asm.tree.MethodNode;
 /** Rewrites the classes of the JDK that it runs on, for {@code --patch-module}. */
 public final class JdkRewriter {
 
-private static final List<Class<?>> BRIDGE = Stream.of(Advice.class, ClockAdvice.class, Guest.class, Hooks.class, ObjectAdvice.class, ReflectionAdvice.class, ThreadAdvice.class, Vm.class).flatMap(type -> Stream.of(type.getNestMembers())).toList();
+  private static final List<Class<?>> BRIDGE =
+      Stream.of(
+              Advice.class,
+              ClockAdvice.class,
+              Guest.class,
+              Hooks.class,
+              ObjectAdvice.class,
+              ReflectionAdvice.class,
+              ThreadAdvice.class,
+              Vm.class)
+          .flatMap(type -> Stream.of(type.getNestMembers()))
+          .toList();
 
-/** Like static initializers, these methods do work once for all processes. */
-private static final Set<String> HOST_SECTIONS = Set.of(
-"java.lang.invoke.MethodHandleNatives.linkCallSite", "java.lang.invoke.MethodHandleNatives.linkMethod", "java.lang.invoke.MethodHandleNatives.linkMethodHandleConstant",
-"java.nio.Bits.reserveMemory",
-"jdk.internal.loader.BuiltinClassLoader.loadClassOrNull", "jdk.internal.loader.BuiltinClassLoader.findClassInModuleOrNull", "jdk.internal.loader.BuiltinClassLoader.findResource", "jdk.internal.loader.BuiltinClassLoader.findMiscResource", "jdk.internal.loader.BuiltinClassLoader.findResourceAsStream", "jdk.internal.loader.BootLoader.loadLibrary",
-"jdk.internal.logger.LazyLoggers$LazyLoggerAccessor.wrapped", "jdk.internal.logger.LazyLoggers$LazyLoggerAccessor.platform", "jdk.internal.logger.LoggerFinderLoader.service",
-"sun.security.jca.ProviderConfig.getProvider", "sun.security.jca.JCAUtil.getDefSecureRandom", "javax.crypto.JceSecurity.getVerificationResult");
+  /** Like static initializers, these methods do work once for all processes. */
+  private static final Set<String> HOST_SECTIONS =
+      Set.of(
+          "java.lang.invoke.MethodHandleNatives.linkCallSite",
+          "java.lang.invoke.MethodHandleNatives.linkMethod",
+          "java.lang.invoke.MethodHandleNatives.linkMethodHandleConstant",
+          "java.nio.Bits.reserveMemory",
+          "jdk.internal.loader.BuiltinClassLoader.loadClassOrNull",
+          "jdk.internal.loader.BuiltinClassLoader.findClassInModuleOrNull",
+          "jdk.internal.loader.BuiltinClassLoader.findResource",
+          "jdk.internal.loader.BuiltinClassLoader.findMiscResource",
+          "jdk.internal.loader.BuiltinClassLoader.findResourceAsStream",
+          "jdk.internal.loader.BootLoader.loadLibrary",
+          "jdk.internal.logger.LazyLoggers$LazyLoggerAccessor.wrapped",
+          "jdk.internal.logger.LazyLoggers$LazyLoggerAccessor.platform",
+          "jdk.internal.logger.LoggerFinderLoader.service",
+          "sun.security.jca.ProviderConfig.getProvider",
+          "sun.security.jca.JCAUtil.getDefSecureRandom",
+          "javax.crypto.JceSecurity.getVerificationResult");
 
-/** The JDK's classes of which programs keep many instances in hash tables. */
-private static final Set<String> HASHED = Set.of("java/lang/Thread", "java/net/Socket", "java/nio/channels/SelectionKey", "java/nio/channels/spi/AbstractInterruptibleChannel", "java/util/TimerTask", "java/util/concurrent/CompletableFuture", "java/util/concurrent/ForkJoinTask", "java/util/concurrent/FutureTask");
+  /** The JDK's classes of which programs keep many instances in hash tables. */
+  private static final Set<String> HASHED =
+      Set.of(
+          "java/lang/Thread",
+          "java/net/Socket",
+          "java/nio/channels/SelectionKey",
+          "java/nio/channels/spi/AbstractInterruptibleChannel",
+          "java/util/TimerTask",
+          "java/util/concurrent/CompletableFuture",
+          "java/util/concurrent/ForkJoinTask",
+          "java/util/concurrent/FutureTask");
 
-private final AccessorGenerator accessors = new AccessorGenerator(BRIDGE);
-private final AdviceWeaver advice = new AdviceWeaver();
-private final Interceptor interceptor;
-private final StaticIsolator statics;
-private final Set<String> unseenMembers = new TreeSet<>(HOST_SECTIONS);
+  private final AccessorGenerator accessors = new AccessorGenerator(BRIDGE);
+  private final AdviceWeaver advice = new AdviceWeaver();
+  private final Interceptor interceptor;
+  private final StaticIsolator statics;
+  private final Set<String> unseenMembers = new TreeSet<>(HOST_SECTIONS);
 
-/** Creates a rewriter for these handlers, which generated code identifies by their positions. */
-public JdkRewriter(List<Method> handlers, Set<String> processLocalFields) { this.interceptor = new Interceptor(handlers); this.statics = new StaticIsolator(processLocalFields); unseenMembers.addAll(processLocalFields); }
+  /** Creates a rewriter for these handlers, which generated code identifies by their positions. */
+  public JdkRewriter(List<Method> handlers, Set<String> processLocalFields) {
+    this.interceptor = new Interceptor(handlers);
+    this.statics = new StaticIsolator(processLocalFields);
+    unseenMembers.addAll(processLocalFields);
+  }
 
-/** Returns the classes that are added to {@code java.base}, by internal name. */
-public SortedMap<String, byte[]> bridge() throws IOException { SortedMap<String, byte[]> classes = new TreeMap<>();
-for (Class<?> each : BRIDGE) { try (InputStream in = each.getResourceAsStream("/" + Type.getInternalName(each) + ".class")) {
-ClassNode type = Bytecode.read(Objects.requireNonNull(in).readAllBytes()); accessors.implement(type); classes.put(type.name, Bytecode.write(type)); } }
-return classes; }
+  /** Returns the classes that are added to {@code java.base}, by internal name. */
+  public SortedMap<String, byte[]> bridge() throws IOException {
+    SortedMap<String, byte[]> classes = new TreeMap<>();
+    for (Class<?> each : BRIDGE) {
+      try (InputStream in = each.getResourceAsStream("/" + Type.getInternalName(each) + ".class")) {
+        ClassNode type = Bytecode.read(Objects.requireNonNull(in).readAllBytes());
+        accessors.implement(type);
+        classes.put(type.name, Bytecode.write(type));
+      }
+    }
+    return classes;
+  }
 
-/** Returns those classes of one module that change, by internal name. */
-public SortedMap<String, byte[]> rewrite(SortedMap<String, byte[]> module) {
-module.forEach((name, bytes) -> { if (StaticIsolator.isIsolated(name)) { statics.register(Bytecode.read(bytes)); } });
-SortedMap<String, byte[]> changed = new TreeMap<>();
-module.forEach((name, bytes) -> { ClassNode type = Bytecode.read(bytes); if (rewrite(type)) { changed.put(name, Bytecode.write(type)); } });
-return changed; }
+  /** Returns those classes of one module that change, by internal name. */
+  public SortedMap<String, byte[]> rewrite(SortedMap<String, byte[]> module) {
+    module.forEach((name, bytes) -> {
+      if (StaticIsolator.isIsolated(name)) {
+        statics.register(Bytecode.read(bytes));
+      }
+    });
+    SortedMap<String, byte[]> changed = new TreeMap<>();
+    module.forEach((name, bytes) -> {
+      ClassNode type = Bytecode.read(bytes);
+      if (rewrite(type)) {
+        changed.put(name, Bytecode.write(type));
+      }
+    });
+    return changed;
+  }
 
-private boolean rewrite(ClassNode type) { int size = size(type); boolean redirected = false;
-StaticIsolator.copyInitializer(type);
-type.fields.forEach(field -> unseenMembers.remove(Bytecode.memberName(type.name, field.name)));
-for (MethodNode method : List.copyOf(type.methods)) { String name = Bytecode.memberName(type.name, method.name); boolean isInitializer = method.name.equals("<clinit>");
-redirected |= advice.redirectCalls(type.name, method); advice.weaveBody(type.name, method);
-if (!isInitializer) { statics.redirectAccesses(method); }
-if (isInitializer || HOST_SECTIONS.contains(name)) { unseenMembers.remove(name); Bytecode.surround(method, Bytecode.list(Bytecode.hook("enterHost")), () -> Bytecode.list(Bytecode.hook("exitHost"))); }
-interceptor.intercept(type, method); }
-if (HASHED.contains(type.name)) { IdentityHashes.addTo(type, true); } else if (type.name.equals("java/lang/Class")) { IdentityHashes.addToClass(type); }
-accessors.expose(type);
-return redirected || size(type) != size; }
+  private boolean rewrite(ClassNode type) {
+    int size = size(type);
+    boolean redirected = false;
+    StaticIsolator.copyInitializer(type);
+    type.fields.forEach(field -> unseenMembers.remove(Bytecode.memberName(type.name, field.name)));
+    for (MethodNode method : List.copyOf(type.methods)) {
+      String name = Bytecode.memberName(type.name, method.name);
+      boolean isInitializer = method.name.equals("<clinit>");
+      redirected |= advice.redirectCalls(type.name, method);
+      advice.weaveBody(type.name, method);
+      if (!isInitializer) {
+        statics.redirectAccesses(method);
+      }
+      if (isInitializer || HOST_SECTIONS.contains(name)) {
+        unseenMembers.remove(name);
+        Bytecode.surround(
+            method,
+            Bytecode.list(Bytecode.hook("enterHost")),
+            () -> Bytecode.list(Bytecode.hook("exitHost")));
+      }
+      interceptor.intercept(type, method);
+    }
+    if (HASHED.contains(type.name)) {
+      IdentityHashes.addTo(type, true);
+    } else if (type.name.equals("java/lang/Class")) {
+      IdentityHashes.addToClass(type);
+    }
+    accessors.expose(type);
+    return redirected || size(type) != size;
+  }
 
-private static int size(ClassNode type) { return type.methods.stream().mapToInt(method -> method.instructions.size()).sum(); }
+  private static int size(ClassNode type) {
+    return type.methods.stream().mapToInt(method -> method.instructions.size()).sum();
+  }
 
-/** Returns the members that should have been rewritten, but that this JDK does not have. */
-public List<String> missingMembers() { return Stream.concat(advice.unmatched(), Stream.of(accessors.unmatched(), interceptor.unmatched(), unseenMembers).flatMap(Set::stream)).toList(); }
+  /** Returns the members that should have been rewritten, but that this JDK does not have. */
+  public List<String> missingMembers() {
+    return Stream.concat(
+            advice.unmatched(),
+            Stream.of(accessors.unmatched(), interceptor.unmatched(), unseenMembers)
+                .flatMap(Set::stream))
+        .toList();
+  }
 }

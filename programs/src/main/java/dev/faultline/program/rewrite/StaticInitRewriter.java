@@ -10,6 +10,7 @@ import static org.objectweb.asm.Opcodes.LCONST_0;
 import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
+
 import dev.faultline.program.bridge.ReflectionAdvice;
 import java.util.HashSet;
 import java.util.Set;
@@ -28,45 +29,113 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Takes class initialization away from the JVM. The static initializer becomes an ordinary method, which runs at the points of JLS 12.4.1. It can then block, which pins a virtual thread otherwise, and the next process can reuse the loaded and compiled class. */
+/**
+ * Takes class initialization away from the JVM. The static initializer becomes an ordinary method,
+ * which runs at the points of JLS 12.4.1. It can then block, which pins a virtual thread otherwise,
+ * and the next process can reuse the loaded and compiled class.
+ */
 final class StaticInitRewriter {
 
-private final ClassHierarchy hierarchy;
+  private final ClassHierarchy hierarchy;
 
-StaticInitRewriter(ClassHierarchy hierarchy) { this.hierarchy = hierarchy; }
+  StaticInitRewriter(ClassHierarchy hierarchy) {
+    this.hierarchy = hierarchy;
+  }
 
-static boolean isState(FieldNode field) { return Bytecode.has(field.access, ACC_STATIC) && (field.value == null || !Bytecode.has(field.access, ACC_FINAL)); }
+  static boolean isState(FieldNode field) {
+    return Bytecode.has(field.access, ACC_STATIC)
+        && (field.value == null || !Bytecode.has(field.access, ACC_FINAL));
+  }
 
-/** Adds the methods that initialize and reset the class. */
-void makeResettable(ClassNode type) { if (hierarchy.id(type.name) == ClassHierarchy.STATELESS) { return; }
-Bytecode.findMethod(type, "<clinit>", "()V").ifPresentOrElse(method -> { method.name = GuestRewriter.INITIALIZER; method.access = Bytecode.GENERATED; }, () -> Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.INITIALIZER, "()V").visitInsn(RETURN));
-InsnList reset = Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.RESET, "()V").instructions;
-for (FieldNode field : type.fields) { if (isState(field)) {
-field.access = Bytecode.has(field.access, ACC_FINAL) ? (field.access & ~ACC_FINAL) | ReflectionAdvice.WAS_FINAL : field.access & ~ReflectionAdvice.WAS_FINAL;
-reset.add(initialValue(field)); reset.add(new FieldInsnNode(PUTSTATIC, type.name, field.name, field.desc)); } }
-reset.add(new InsnNode(RETURN)); }
+  /** Adds the methods that initialize and reset the class. */
+  void makeResettable(ClassNode type) {
+    if (hierarchy.id(type.name) == ClassHierarchy.STATELESS) {
+      return;
+    }
+    Bytecode.findMethod(type, "<clinit>", "()V")
+        .ifPresentOrElse(
+            method -> {
+              method.name = GuestRewriter.INITIALIZER;
+              method.access = Bytecode.GENERATED;
+            },
+            () ->
+                Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.INITIALIZER, "()V")
+                    .visitInsn(RETURN));
+    InsnList reset =
+        Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.RESET, "()V").instructions;
+    for (FieldNode field : type.fields) {
+      if (isState(field)) {
+        field.access =
+            Bytecode.has(field.access, ACC_FINAL)
+                ? (field.access & ~ACC_FINAL) | ReflectionAdvice.WAS_FINAL
+                : field.access & ~ReflectionAdvice.WAS_FINAL;
+        reset.add(initialValue(field));
+        reset.add(new FieldInsnNode(PUTSTATIC, type.name, field.name, field.desc));
+      }
+    }
+    reset.add(new InsnNode(RETURN));
+  }
 
-private static AbstractInsnNode initialValue(FieldNode field) { if (field.value != null) { return new LdcInsnNode(field.value); }
-return new InsnNode(switch (Type.getType(field.desc).getSort()) { case Type.OBJECT, Type.ARRAY -> ACONST_NULL; case Type.LONG -> LCONST_0; case Type.FLOAT -> FCONST_0; case Type.DOUBLE -> DCONST_0; default -> ICONST_0; }); }
+  private static AbstractInsnNode initialValue(FieldNode field) {
+    if (field.value != null) {
+      return new LdcInsnNode(field.value);
+    }
+    return new InsnNode(
+        switch (Type.getType(field.desc).getSort()) {
+          case Type.OBJECT, Type.ARRAY -> ACONST_NULL;
+          case Type.LONG -> LCONST_0;
+          case Type.FLOAT -> FCONST_0;
+          case Type.DOUBLE -> DCONST_0;
+          default -> ICONST_0;
+        });
+  }
 
-/** Makes a static method or constructor initialize its class, however it is called. */
-void guardEntry(ClassNode type, MethodNode method) { if (impliesInitialization(method) && !method.name.equals("<clinit>")) { method.instructions.insert(guard(type.name)); } }
+  /** Makes a static method or constructor initialize its class, however it is called. */
+  void guardEntry(ClassNode type, MethodNode method) {
+    if (impliesInitialization(method) && !method.name.equals("<clinit>")) {
+      method.instructions.insert(guard(type.name));
+    }
+  }
 
-/** Makes allocations and accesses to static fields initialize their classes. */
-void guardUses(ClassNode type, MethodNode method) {
-// Without branches one guard for each class is enough, which keeps large tables under 64 KB.
-boolean isStraight = method.tryCatchBlocks.isEmpty();
-Set<String> initialized = new HashSet<>(impliesInitialization(method) ? Set.of(type.name) : Set.of());
-for (AbstractInsnNode each : method.instructions.toArray()) {
-isStraight &= !(each instanceof JumpInsnNode || each instanceof TableSwitchInsnNode || each instanceof LookupSwitchInsnNode);
-String used = usedClass(each);
-if (used != null && !initialized.contains(used)) { method.instructions.insertBefore(each, guard(used)); if (isStraight) { initialized.add(used); } } } }
+  /** Makes allocations and accesses to static fields initialize their classes. */
+  void guardUses(ClassNode type, MethodNode method) {
+    // Without branches one guard for each class is enough, which keeps large tables under 64 KB.
+    boolean isStraight = method.tryCatchBlocks.isEmpty();
+    Set<String> initialized =
+        new HashSet<>(impliesInitialization(method) ? Set.of(type.name) : Set.of());
+    for (AbstractInsnNode each : method.instructions.toArray()) {
+      isStraight &=
+          !(each instanceof JumpInsnNode
+              || each instanceof TableSwitchInsnNode
+              || each instanceof LookupSwitchInsnNode);
+      String used = usedClass(each);
+      if (used != null && !initialized.contains(used)) {
+        method.instructions.insertBefore(each, guard(used));
+        if (isStraight) {
+          initialized.add(used);
+        }
+      }
+    }
+  }
 
-private @Nullable String usedClass(AbstractInsnNode instruction) {
-if (instruction instanceof FieldInsnNode access && access.getOpcode() <= PUTSTATIC) { return hierarchy.resolve(access.owner, access.name).map(ClassHierarchy.ResolvedField::owner).orElse(null); }
-return instruction.getOpcode() == NEW ? ((TypeInsnNode) instruction).desc : null; }
+  private @Nullable String usedClass(AbstractInsnNode instruction) {
+    if (instruction instanceof FieldInsnNode access && access.getOpcode() <= PUTSTATIC) {
+      return hierarchy
+          .resolve(access.owner, access.name)
+          .map(ClassHierarchy.ResolvedField::owner)
+          .orElse(null);
+    }
+    return instruction.getOpcode() == NEW ? ((TypeInsnNode) instruction).desc : null;
+  }
 
-private static boolean impliesInitialization(MethodNode method) { return Bytecode.has(method.access, ACC_STATIC) || method.name.equals("<init>"); }
+  private static boolean impliesInitialization(MethodNode method) {
+    return Bytecode.has(method.access, ACC_STATIC) || method.name.equals("<init>");
+  }
 
-private InsnList guard(String className) { int id = hierarchy.id(className); return id == ClassHierarchy.STATELESS ? Bytecode.list() : Bytecode.list(new LdcInsnNode(id), Bytecode.hook("initialize")); }
+  private InsnList guard(String className) {
+    int id = hierarchy.id(className);
+    return id == ClassHierarchy.STATELESS
+        ? Bytecode.list()
+        : Bytecode.list(new LdcInsnNode(id), Bytecode.hook("initialize"));
+  }
 }

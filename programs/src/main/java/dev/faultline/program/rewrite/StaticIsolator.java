@@ -9,6 +9,7 @@ import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.IFEQ;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
+
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,50 +24,98 @@ import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Gives each process its own copy of some static fields of the JDK: those with a {@link ProcessLocal} handler, and all of the isolated classes, whose initializers each process runs again. */
+/**
+ * Gives each process its own copy of some static fields of the JDK: those with a {@link
+ * ProcessLocal} handler, and all of the isolated classes, whose initializers each process runs
+ * again.
+ */
 final class StaticIsolator {
 
-/** The JDK's classes that keep counters, caches, threads or a program's settings in static fields. */
-private static final Pattern ISOLATED = Pattern.compile(String.join("|",
-"java/lang/(Strict)?Math\\$RandomNumberGeneratorHolder",
-"java/(io/File\\$TempDirectory|nio/file/TempFileHelper|sql/DriverManager)",
-"java/net/(Authenticator|CookieHandler|ProxySelector|ResponseCache)",
-"java/util/(Timer|concurrent/Executors\\$DefaultThreadFactory)",
-"java/util/logging/(?!Level).*",
-"javax/management/MBeanServerFactory",
-"javax/net/ssl/(HttpsURLConnection|SSL(Server)?SocketFactory.*)",
-"jdk/internal/net/http/(?!hpack/).*",
-"sun/net/(httpserver|www/http|www/protocol/https?)/.*",
-"sun/nio/ch/(FileLockTable|Invoker|ThreadPool.*|LinuxAsynchronousChannelProvider)",
-"sun/security/provider/(SecureRandom|AbstractDrbg)\\$(SeederHolder|NonceProvider)",
-"sun/security/rsa/RSACore",
-"sun/security/ssl/(SSLContextImpl\\$Default\\w+Holder|TrustStoreManager|SessionTicketExtension\\$\\w*Key\\w*)"));
+  /**
+   * The JDK's classes that keep counters, caches, threads or a program's settings in static fields.
+   */
+  private static final Pattern ISOLATED =
+      Pattern.compile(
+          String.join(
+              "|",
+              "java/lang/(Strict)?Math\\$RandomNumberGeneratorHolder",
+              "java/(io/File\\$TempDirectory|nio/file/TempFileHelper|sql/DriverManager)",
+              "java/net/(Authenticator|CookieHandler|ProxySelector|ResponseCache)",
+              "java/util/(Timer|concurrent/Executors\\$DefaultThreadFactory)",
+              "java/util/logging/(?!Level).*",
+              "javax/management/MBeanServerFactory",
+              "javax/net/ssl/(HttpsURLConnection|SSL(Server)?SocketFactory.*)",
+              "jdk/internal/net/http/(?!hpack/).*",
+              "sun/net/(httpserver|www/http|www/protocol/https?)/.*",
+              "sun/nio/ch/(FileLockTable|Invoker|ThreadPool.*|LinuxAsynchronousChannelProvider)",
+              "sun/security/provider/(SecureRandom|AbstractDrbg)\\$(SeederHolder|NonceProvider)",
+              "sun/security/rsa/RSACore",
+              "sun/security/ssl/(SSLContextImpl\\$Default\\w+Holder|TrustStoreManager|SessionTicketExtension\\$\\w*Key\\w*)"));
 
-private final Set<String> fields;
+  private final Set<String> fields;
 
-/** Creates an isolator for these fields, to which {@link #register} adds. */
-StaticIsolator(Collection<String> fields) { this.fields = new HashSet<>(fields); }
+  /** Creates an isolator for these fields, to which {@link #register} adds. */
+  StaticIsolator(Collection<String> fields) {
+    this.fields = new HashSet<>(fields);
+  }
 
-static boolean isIsolated(String className) { return ISOLATED.matcher(className).matches(); }
+  static boolean isIsolated(String className) {
+    return ISOLATED.matcher(className).matches();
+  }
 
-/** Adds the fields of an isolated class. */
-void register(ClassNode type) { if (hasState(type)) { type.fields.stream().filter(field -> Bytecode.has(field.access, ACC_STATIC) && field.value == null).forEach(field -> fields.add(Bytecode.memberName(type.name, field.name))); } }
+  /** Adds the fields of an isolated class. */
+  void register(ClassNode type) {
+    if (hasState(type)) {
+      type.fields.stream()
+          .filter(field -> Bytecode.has(field.access, ACC_STATIC) && field.value == null)
+          .forEach(field -> fields.add(Bytecode.memberName(type.name, field.name)));
+    }
+  }
 
-private static boolean hasState(ClassNode type) { return !Bytecode.has(type.access, ACC_ENUM | ACC_INTERFACE | ACC_SYNTHETIC); }
+  private static boolean hasState(ClassNode type) {
+    return !Bytecode.has(type.access, ACC_ENUM | ACC_INTERFACE | ACC_SYNTHETIC);
+  }
 
-/** Adds a copy of the static initializer, which may be empty, to an isolated class. */
-static void copyInitializer(ClassNode type) { if (hasState(type) && isIsolated(type.name)) {
-MethodNode copy = Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.INITIALIZER, "()V");
-Bytecode.findMethod(type, "<clinit>", "()V").ifPresentOrElse(original -> { original.accept(copy); original.instructions.resetLabels(); }, () -> copy.visitInsn(RETURN)); } }
+  /** Adds a copy of the static initializer, which may be empty, to an isolated class. */
+  static void copyInitializer(ClassNode type) {
+    if (hasState(type) && isIsolated(type.name)) {
+      MethodNode copy =
+          Bytecode.addMethod(type, Bytecode.GENERATED, GuestRewriter.INITIALIZER, "()V");
+      Bytecode.findMethod(type, "<clinit>", "()V")
+          .ifPresentOrElse(
+              original -> {
+                original.accept(copy);
+                original.instructions.resetLabels();
+              },
+              () -> copy.visitInsn(RETURN));
+    }
+  }
 
-void redirectAccesses(MethodNode method) { for (AbstractInsnNode each : method.instructions.toArray()) {
-if (each instanceof FieldInsnNode access && each.getOpcode() <= PUTSTATIC && fields.contains(Bytecode.memberName(access.owner, access.name))) { redirect(method.instructions, access); } } }
+  void redirectAccesses(MethodNode method) {
+    for (AbstractInsnNode each : method.instructions.toArray()) {
+      if (each instanceof FieldInsnNode access
+          && each.getOpcode() <= PUTSTATIC
+          && fields.contains(Bytecode.memberName(access.owner, access.name))) {
+        redirect(method.instructions, access);
+      }
+    }
+  }
 
-private static void redirect(InsnList code, FieldInsnNode access) { Type type = Type.getType(access.desc);
-InsnList local = Bytecode.box(type); local.add(new LdcInsnNode(Bytecode.memberName(access.owner, access.name)));
-if (access.getOpcode() == GETSTATIC) { local.add(Bytecode.hook("getStatic")); local.add(Bytecode.unbox(type)); code.insert(access, local); }
-else { LabelNode shared = new LabelNode(); LabelNode done = new LabelNode();
-local.insert(Bytecode.list(Bytecode.hook("isInGuest"), new JumpInsnNode(IFEQ, shared)));
-local.add(Bytecode.list(Bytecode.hook("putStatic"), new JumpInsnNode(GOTO, done), shared));
-code.insertBefore(access, local); code.insert(access, done); } }
+  private static void redirect(InsnList code, FieldInsnNode access) {
+    Type type = Type.getType(access.desc);
+    InsnList local = Bytecode.box(type);
+    local.add(new LdcInsnNode(Bytecode.memberName(access.owner, access.name)));
+    if (access.getOpcode() == GETSTATIC) {
+      local.add(Bytecode.hook("getStatic"));
+      local.add(Bytecode.unbox(type));
+      code.insert(access, local);
+    } else {
+      LabelNode shared = new LabelNode();
+      LabelNode done = new LabelNode();
+      local.insert(Bytecode.list(Bytecode.hook("isInGuest"), new JumpInsnNode(IFEQ, shared)));
+      local.add(Bytecode.list(Bytecode.hook("putStatic"), new JumpInsnNode(GOTO, done), shared));
+      code.insertBefore(access, local);
+      code.insert(access, done);
+    }
+  }
 }

@@ -8,6 +8,7 @@ import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 import static org.objectweb.asm.Opcodes.MONITOREXIT;
+
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -27,38 +28,94 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Inserts the points at which the scheduler can preempt, stop or unwind a guest's thread. */
 final class SwitchPointRewriter {
 
-/** The calls that synchronize, and those with which a loop waits for time to pass or for I/O. */
-private static final Pattern SWITCHING_CALL = Pattern.compile("java/util/concurrent/(?!TimeUnit|ThreadLocalRandom)[^.]+\\.(?!<init>).*" + "|java/lang/invoke/VarHandle\\..*" + "|sun/misc/Unsafe\\.(compareAnd|getAnd|putOrdered|.*Volatile).*" + "|java/util/(Map|Queue|Deque)\\.(get|put|remove|containsKey|poll|offer|peek|isEmpty)" + "|java/lang/Thread\\.(start|onSpinWait|isAlive|isInterrupted|interrupted|getState)" + "|java/lang/System\\.(nanoTime|currentTimeMillis)|java/time/\\w+\\.(now|instant|millis)" + "|java/nio/channels/\\w+\\.(selectNow|read|write|accept|finishConnect)|java/io/\\w+\\.(available|ready)");
+  /** The calls that synchronize, and those with which a loop waits for time to pass or for I/O. */
+  private static final Pattern SWITCHING_CALL =
+      Pattern.compile(
+          "java/util/concurrent/(?!TimeUnit|ThreadLocalRandom)[^.]+\\.(?!<init>).*"
+              + "|java/lang/invoke/VarHandle\\..*"
+              + "|sun/misc/Unsafe\\.(compareAnd|getAnd|putOrdered|.*Volatile).*"
+              + "|java/util/(Map|Queue|Deque)\\.(get|put|remove|containsKey|poll|offer|peek|isEmpty)"
+              + "|java/lang/Thread\\.(start|onSpinWait|isAlive|isInterrupted|interrupted|getState)"
+              + "|java/lang/System\\.(nanoTime|currentTimeMillis)|java/time/\\w+\\.(now|instant|millis)"
+              + "|java/nio/channels/\\w+\\.(selectNow|read|write|accept|finishConnect)|java/io/\\w+\\.(available|ready)");
 
-private static final Set<String> CATCH_ALL = Set.of("java/lang/Throwable", "java/lang/Error");
+  private static final Set<String> CATCH_ALL = Set.of("java/lang/Throwable", "java/lang/Error");
 
-private final ClassHierarchy hierarchy;
+  private final ClassHierarchy hierarchy;
 
-SwitchPointRewriter(ClassHierarchy hierarchy) { this.hierarchy = hierarchy; }
+  SwitchPointRewriter(ClassHierarchy hierarchy) {
+    this.hierarchy = hierarchy;
+  }
 
-void rewrite(ClassNode type, MethodNode method) {
-if (Bytecode.has(method.access, ACC_SYNCHRONIZED)) { lockExplicitly(type, method); }
-rethrowUnwinding(method);
-Set<LabelNode> passed = new HashSet<>();
-for (AbstractInsnNode each : method.instructions.toArray()) {
-if (each instanceof LabelNode label) { passed.add(label); }
-else if (each instanceof JumpInsnNode jump && passed.contains(jump.label)) { method.instructions.insertBefore(each, Bytecode.hook("iterate")); }
-else if (isSwitchPoint(type, each)) { method.instructions.insertBefore(each, Bytecode.hook("switchPoint")); } } }
+  void rewrite(ClassNode type, MethodNode method) {
+    if (Bytecode.has(method.access, ACC_SYNCHRONIZED)) {
+      lockExplicitly(type, method);
+    }
+    rethrowUnwinding(method);
+    Set<LabelNode> passed = new HashSet<>();
+    for (AbstractInsnNode each : method.instructions.toArray()) {
+      if (each instanceof LabelNode label) {
+        passed.add(label);
+      } else if (each instanceof JumpInsnNode jump && passed.contains(jump.label)) {
+        method.instructions.insertBefore(each, Bytecode.hook("iterate"));
+      } else if (isSwitchPoint(type, each)) {
+        method.instructions.insertBefore(each, Bytecode.hook("switchPoint"));
+      }
+    }
+  }
 
-private boolean isSwitchPoint(ClassNode type, AbstractInsnNode instruction) { return switch (instruction) {
-case MethodInsnNode call -> SWITCHING_CALL.matcher(call.owner + "." + call.name).matches();
-case FieldInsnNode access -> isVolatile(type, access);
-default -> instruction.getOpcode() == MONITORENTER; }; }
+  private boolean isSwitchPoint(ClassNode type, AbstractInsnNode instruction) {
+    return switch (instruction) {
+      case MethodInsnNode call -> SWITCHING_CALL.matcher(call.owner + "." + call.name).matches();
+      case FieldInsnNode access -> isVolatile(type, access);
+      default -> instruction.getOpcode() == MONITORENTER;
+    };
+  }
 
-/** A class that is not on the class path, such as one in a nested jar, knows only its own fields. */
-private boolean isVolatile(ClassNode type, FieldInsnNode access) { return hierarchy.resolve(access.owner, access.name).map(field -> Bytecode.has(field.access(), ACC_VOLATILE)).orElseGet(() -> access.owner.equals(type.name) && type.fields.stream().anyMatch(field -> field.name.equals(access.name) && Bytecode.has(field.access, ACC_VOLATILE))); }
+  /**
+   * A class that is not on the class path, such as one in a nested jar, knows only its own fields.
+   */
+  private boolean isVolatile(ClassNode type, FieldInsnNode access) {
+    return hierarchy
+        .resolve(access.owner, access.name)
+        .map(field -> Bytecode.has(field.access(), ACC_VOLATILE))
+        .orElseGet(() ->
+            access.owner.equals(type.name)
+                && type.fields.stream()
+                    .anyMatch(field ->
+                        field.name.equals(access.name)
+                            && Bytecode.has(field.access, ACC_VOLATILE)));
+  }
 
-/** The JVM locks a synchronized method's monitor before its first instruction could switch. */
-private static void lockExplicitly(ClassNode type, MethodNode method) { int monitor = method.maxLocals++; method.access &= ~ACC_SYNCHRONIZED;
-InsnList lock = Bytecode.list(Bytecode.has(method.access, ACC_STATIC) ? new LdcInsnNode(Type.getObjectType(type.name)) : new VarInsnNode(ALOAD, 0), new InsnNode(DUP), new VarInsnNode(ASTORE, monitor), new InsnNode(MONITORENTER));
-Bytecode.surround(method, lock, () -> Bytecode.list(new VarInsnNode(ALOAD, monitor), new InsnNode(MONITOREXIT))); }
+  /** The JVM locks a synchronized method's monitor before its first instruction could switch. */
+  private static void lockExplicitly(ClassNode type, MethodNode method) {
+    int monitor = method.maxLocals++;
+    method.access &= ~ACC_SYNCHRONIZED;
+    InsnList lock =
+        Bytecode.list(
+            Bytecode.has(method.access, ACC_STATIC)
+                ? new LdcInsnNode(Type.getObjectType(type.name))
+                : new VarInsnNode(ALOAD, 0),
+            new InsnNode(DUP),
+            new VarInsnNode(ASTORE, monitor),
+            new InsnNode(MONITORENTER));
+    Bytecode.surround(
+        method,
+        lock,
+        () -> Bytecode.list(new VarInsnNode(ALOAD, monitor), new InsnNode(MONITOREXIT)));
+  }
 
-/** Keeps a guest from catching the error that unwinds the threads of a dead process. */
-private static void rethrowUnwinding(MethodNode method) { InsnList code = method.instructions;
-method.tryCatchBlocks.stream().filter(block -> block.type != null && CATCH_ALL.contains(block.type) && code.indexOf(block.handler) >= code.indexOf(block.end)).map(block -> block.handler).distinct().toList().forEach(handler -> code.insert(handler, Bytecode.hook("requireAlive"))); }
+  /** Keeps a guest from catching the error that unwinds the threads of a dead process. */
+  private static void rethrowUnwinding(MethodNode method) {
+    InsnList code = method.instructions;
+    method.tryCatchBlocks.stream()
+        .filter(block ->
+            block.type != null
+                && CATCH_ALL.contains(block.type)
+                && code.indexOf(block.handler) >= code.indexOf(block.end))
+        .map(block -> block.handler)
+        .distinct()
+        .toList()
+        .forEach(handler -> code.insert(handler, Bytecode.hook("requireAlive")));
+  }
 }

@@ -21,53 +21,123 @@ import java.util.IdentityHashMap;
 /** How a process starts and exits. */
 public final class Lifecycle {
 
-private final Kernel kernel;
-private final ClassLoader loader;
-private final StandardStreams streams;
-private final TcpStack network;
-private final ThreadGroup group = new ThreadGroup("main");
-private boolean isExiting;
+  private final Kernel kernel;
+  private final ClassLoader loader;
+  private final StandardStreams streams;
+  private final TcpStack network;
+  private final ThreadGroup group = new ThreadGroup("main");
+  private boolean isExiting;
 
-public interface Task { void run() throws Throwable; }
+  public interface Task {
+    void run() throws Throwable;
+  }
 
-public Lifecycle(Kernel kernel, ClassLoader loader, StandardStreams streams, TcpStack network) { this.kernel = kernel; this.loader = loader; this.streams = streams; this.network = network; }
+  public Lifecycle(Kernel kernel, ClassLoader loader, StandardStreams streams, TcpStack network) {
+    this.kernel = kernel;
+    this.loader = loader;
+    this.streams = streams;
+    this.network = network;
+  }
 
-/** Starts a thread in which any exception ends the run. */
-public Thread spawn(String name, Task task) { Thread thread = new Thread(group, () -> { try { task.run(); } catch (Throwable thrown) { kernel.fail(ThreadAdvice.currentThread(), thrown); } }, name, 0, false);
-thread.setDaemon(false); thread.setContextClassLoader(loader); thread.start(); return thread; }
+  /** Starts a thread in which any exception ends the run. */
+  public Thread spawn(String name, Task task) {
+    Thread thread =
+        new Thread(
+            group,
+            () -> {
+              try {
+                task.run();
+              } catch (Throwable thrown) {
+                kernel.fail(ThreadAdvice.currentThread(), thrown);
+              }
+            },
+            name,
+            0,
+            false);
+    thread.setDaemon(false);
+    thread.setContextClassLoader(loader);
+    thread.start();
+    return thread;
+  }
 
-public void startMain() { kernel.scheduler().onLastNonDaemon(() -> exitFromOutside("exited because main returned and only daemon threads are left")); spawn("main", this::runMain); }
+  public void startMain() {
+    kernel
+        .scheduler()
+        .onLastNonDaemon(
+            () -> exitFromOutside("exited because main returned and only daemon threads are left"));
+    spawn("main", this::runMain);
+  }
 
-/** Calls {@code main} in any of the forms that the {@code java} launcher accepts. */
-private void runMain() throws Throwable { Class<?> type = Class.forName(kernel.spec().entryPoint(), true, loader); Method main = Vm.findMain(type);
-if (main == null) { throw new NoSuchMethodException(type.getName() + ".main"); }
-main.setAccessible(true);
-Object receiver = Modifier.isStatic(main.getModifiers()) ? null : Vm.trustedLookup().unreflectConstructor(type.getDeclaredConstructor()).invoke();
-try { main.invoke(receiver, Arrays.copyOf(new Object[] {kernel.spec().arguments().toArray(String[]::new)}, main.getParameterCount())); }
-catch (InvocationTargetException e) { throw e.getTargetException(); } }
+  /** Calls {@code main} in any of the forms that the {@code java} launcher accepts. */
+  private void runMain() throws Throwable {
+    Class<?> type = Class.forName(kernel.spec().entryPoint(), true, loader);
+    Method main = Vm.findMain(type);
+    if (main == null) {
+      throw new NoSuchMethodException(type.getName() + ".main");
+    }
+    main.setAccessible(true);
+    Object receiver =
+        Modifier.isStatic(main.getModifiers())
+            ? null
+            : Vm.trustedLookup().unreflectConstructor(type.getDeclaredConstructor()).invoke();
+    try {
+      main.invoke(
+          receiver,
+          Arrays.copyOf(
+              new Object[] {kernel.spec().arguments().toArray(String[]::new)},
+              main.getParameterCount()));
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
+  }
 
-/** Handles SIGTERM. */
-public void stop() { exitFromOutside("exited on SIGTERM"); }
+  /** Handles SIGTERM. */
+  public void stop() {
+    exitFromOutside("exited on SIGTERM");
+  }
 
-private void exitFromOutside(String reason) { if (!isExiting) { spawn("shutdown", () -> exit(withLastException(reason), "")); } }
+  private void exitFromOutside(String reason) {
+    if (!isExiting) {
+      spawn("shutdown", () -> exit(withLastException(reason), ""));
+    }
+  }
 
-@ProcessLocal("java.lang.ApplicationShutdownHooks.hooks")
-IdentityHashMap<Thread, Thread> hooks() { return new IdentityHashMap<>(); }
+  @ProcessLocal("java.lang.ApplicationShutdownHooks.hooks")
+  IdentityHashMap<Thread, Thread> hooks() {
+    return new IdentityHashMap<>();
+  }
 
-@Intercept("java.lang.Runtime.exit")
-void exit(Runtime runtime, int status) { exit(withLastException("exited with status " + status), Stacks.current()); }
+  @Intercept("java.lang.Runtime.exit")
+  void exit(Runtime runtime, int status) {
+    exit(withLastException("exited with status " + status), Stacks.current());
+  }
 
-private void exit(String reason, String stack) { // As in the JDK, a second call never returns.
-new WaitQueue(kernel).await(() -> !isExiting, WaitQueue.FOREVER);
-isExiting = true; Vm.runShutdownHooks(); halt(reason, stack); }
+  private void exit(String reason, String stack) { // As in the JDK, a second call never returns.
+    new WaitQueue(kernel).await(() -> !isExiting, WaitQueue.FOREVER);
+    isExiting = true;
+    Vm.runShutdownHooks();
+    halt(reason, stack);
+  }
 
-@Intercept("java.lang.Runtime.halt")
-void halt(Runtime runtime, int status) { halt(withLastException("halted with status " + status), Stacks.current()); }
+  @Intercept("java.lang.Runtime.halt")
+  void halt(Runtime runtime, int status) {
+    halt(withLastException("halted with status " + status), Stacks.current());
+  }
 
-private void halt(String reason, String stack) { kernel.descriptors().closeAll(); network.abortAll(); kernel.emit(new Output.Exit(reason, stack)); kernel.kill(); throw new ProcessDeath(); }
+  private void halt(String reason, String stack) {
+    kernel.descriptors().closeAll();
+    network.abortAll();
+    kernel.emit(new Output.Exit(reason, stack));
+    kernel.kill();
+    throw new ProcessDeath();
+  }
 
-private String withLastException(String reason) { return reason + streams.lastException().map(each -> "; it last logged " + each).orElse(""); }
+  private String withLastException(String reason) {
+    return reason + streams.lastException().map(each -> "; it last logged " + each).orElse("");
+  }
 
-@Intercept("java.lang.ProcessImpl.start")
-void startProcess() throws IOException { throw new IOException(kernel.unsupported("a child process")); }
+  @Intercept("java.lang.ProcessImpl.start")
+  void startProcess() throws IOException {
+    throw new IOException(kernel.unsupported("a child process"));
+  }
 }

@@ -13,44 +13,75 @@ import java.util.stream.Stream;
 /** Hides the garbage collector, and frees a process's native memory when it ends. */
 public final class MemoryCalls {
 
-static final long HEAP_BYTES = 1L << 30;
+  static final long HEAP_BYTES = 1L << 30;
 
-private static final String RUNTIME = "java.lang.Runtime.";
-private static final String UNSAFE = "sun.misc.Unsafe.";
+  private static final String RUNTIME = "java.lang.Runtime.";
+  private static final String UNSAFE = "sun.misc.Unsafe.";
 
-private final Set<Long> allocated = new HashSet<>();
+  private final Set<Long> allocated = new HashSet<>();
 
-@Intercept({RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
-long heap() { return HEAP_BYTES; }
+  @Intercept({RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
+  long heap() {
+    return HEAP_BYTES;
+  }
 
-@Intercept(RUNTIME + "freeMemory")
-long freeHeap() { return HEAP_BYTES / 2; }
+  @Intercept(RUNTIME + "freeMemory")
+  long freeHeap() {
+    return HEAP_BYTES / 2;
+  }
 
-@Intercept({RUNTIME + "gc", RUNTIME + "runFinalization", "jdk.internal.ref.CleanerImpl.start"})
-void collectGarbage() {}
+  @Intercept({RUNTIME + "gc", RUNTIME + "runFinalization", "jdk.internal.ref.CleanerImpl.start"})
+  void collectGarbage() {}
 
-/** A cleanup runs only on request, except for the JDK's own, which release real resources. */
-@Intercept("java.lang.ref.Cleaner.register")
-Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) { String type = action.getClass().getName();
-if (Stream.of("java.util.zip.", "java.lang.", "jdk.internal.foreign.", "sun.nio.fs.").anyMatch(type::startsWith)) { throw new Passthrough(); }
-AtomicBoolean isDone = new AtomicBoolean(); return () -> { if (!isDone.getAndSet(true)) { action.run(); } }; }
+  /** A cleanup runs only on request, except for the JDK's own, which release real resources. */
+  @Intercept("java.lang.ref.Cleaner.register")
+  Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
+    String type = action.getClass().getName();
+    if (Stream.of("java.util.zip.", "java.lang.", "jdk.internal.foreign.", "sun.nio.fs.")
+        .anyMatch(type::startsWith)) {
+      throw new Passthrough();
+    }
+    AtomicBoolean isDone = new AtomicBoolean();
+    return () -> {
+      if (!isDone.getAndSet(true)) {
+        action.run();
+      }
+    };
+  }
 
-@Intercept(UNSAFE + "allocateMemory")
-long allocate(Object unsafe, long bytes) { return resize(0, bytes); }
+  @Intercept(UNSAFE + "allocateMemory")
+  long allocate(Object unsafe, long bytes) {
+    return resize(0, bytes);
+  }
 
-@Intercept(UNSAFE + "reallocateMemory")
-long reallocate(Object unsafe, long address, long bytes) { return resize(address, bytes); }
+  @Intercept(UNSAFE + "reallocateMemory")
+  long reallocate(Object unsafe, long address, long bytes) {
+    return resize(address, bytes);
+  }
 
-@Intercept(UNSAFE + "freeMemory")
-void free(Object unsafe, long address) { resize(address, 0); }
+  @Intercept(UNSAFE + "freeMemory")
+  void free(Object unsafe, long address) {
+    resize(address, 0);
+  }
 
-@Intercept("sun.nio.ch.EPoll.allocatePollArray")
-long allocatePollArray(int events) { return resize(0, (long) events * Vm.epollEventSize()); }
+  @Intercept("sun.nio.ch.EPoll.allocatePollArray")
+  long allocatePollArray(int events) {
+    return resize(0, (long) events * Vm.epollEventSize());
+  }
 
-@Intercept("sun.nio.ch.EPoll.freePollArray")
-void freePollArray(long address) { resize(address, 0); }
+  @Intercept("sun.nio.ch.EPoll.freePollArray")
+  void freePollArray(long address) {
+    resize(address, 0);
+  }
 
-private long resize(long address, long bytes) { long resized = Vm.reallocate(Vm.unsafe(), address, bytes); allocated.remove(address); allocated.add(resized); return resized; }
+  private long resize(long address, long bytes) {
+    long resized = Vm.reallocate(Vm.unsafe(), address, bytes);
+    allocated.remove(address);
+    allocated.add(resized);
+    return resized;
+  }
 
-public void freeAll() { List.copyOf(allocated).forEach(address -> resize(address, 0)); }
+  public void freeAll() {
+    List.copyOf(allocated).forEach(address -> resize(address, 0));
+  }
 }

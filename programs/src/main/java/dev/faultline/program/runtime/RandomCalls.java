@@ -11,40 +11,75 @@ import org.jspecify.annotations.Nullable;
 /** Seeds all of the JDK's random generators from the run's seed. */
 public final class RandomCalls {
 
-private static final String NATIVE = "sun.security.provider.NativePRNG$RandomIO.";
-private static final String SEEDS = "sun.security.provider.SeedGenerator.";
-private static final String LOCAL = "java.util.concurrent.ThreadLocalRandom.";
-private static final int SHA1_BYTES = 20;
+  private static final String NATIVE = "sun.security.provider.NativePRNG$RandomIO.";
+  private static final String SEEDS = "sun.security.provider.SeedGenerator.";
+  private static final String LOCAL = "java.util.concurrent.ThreadLocalRandom.";
+  private static final int SHA1_BYTES = 20;
 
-private final Kernel kernel;
+  private final Kernel kernel;
 
-public RandomCalls(Kernel kernel) { this.kernel = kernel; }
+  public RandomCalls(Kernel kernel) {
+    this.kernel = kernel;
+  }
 
-@Intercept({"java.util.Random.seedUniquifier", "jdk.internal.util.random.RandomSupport.initialSeed"})
-long seed() { return ofCaller().nextLong(); }
+  @Intercept({
+    "java.util.Random.seedUniquifier",
+    "jdk.internal.util.random.RandomSupport.initialSeed"
+  })
+  long seed() {
+    return ofCaller().nextLong();
+  }
 
-@ProcessLocal({LOCAL + "seeder", "java.util.SplittableRandom.defaultGen"})
-AtomicLong seeder() { return new AtomicLong(seed()); }
+  @ProcessLocal({LOCAL + "seeder", "java.util.SplittableRandom.defaultGen"})
+  AtomicLong seeder() {
+    return new AtomicLong(seed());
+  }
 
-@ProcessLocal(LOCAL + "probeGenerator")
-AtomicInteger probes() { return new AtomicInteger(); }
+  @ProcessLocal(LOCAL + "probeGenerator")
+  AtomicInteger probes() {
+    return new AtomicInteger();
+  }
 
-@Intercept(NATIVE + "implNextBytes")
-void nextBytes(Object source, byte[] bytes) { fill(bytes); }
+  @Intercept(NATIVE + "implNextBytes")
+  void nextBytes(Object source, byte[] bytes) {
+    fill(bytes);
+  }
 
-@Intercept(NATIVE + "implGenerateSeed")
-byte[] generateSeed(@Nullable Object source, int length) { byte[] bytes = new byte[length]; fill(bytes); return bytes; }
+  @Intercept(NATIVE + "implGenerateSeed")
+  byte[] generateSeed(@Nullable Object source, int length) {
+    byte[] bytes = new byte[length];
+    fill(bytes);
+    return bytes;
+  }
 
-/** The original writes to the real /dev/random. */
-@Intercept(NATIVE + "implSetSeed")
-void addEntropy() {}
+  /** The original writes to the real /dev/random. */
+  @Intercept(NATIVE + "implSetSeed")
+  void addEntropy() {}
 
-@Intercept(SEEDS + "generateSeed")
-void fill(byte[] bytes) { ofCaller().nextBytes(bytes); }
+  @Intercept(SEEDS + "generateSeed")
+  void fill(byte[] bytes) {
+    ofCaller().nextBytes(bytes);
+  }
 
-@Intercept(SEEDS + "getSystemEntropy")
-byte[] systemEntropy() { return generateSeed(null, SHA1_BYTES); }
+  @Intercept(SEEDS + "getSystemEntropy")
+  byte[] systemEntropy() {
+    return generateSeed(null, SHA1_BYTES);
+  }
 
-/** Each class has its own generator, so that what the JDK draws only once changes no other draw. */
-private SplittableRandom ofCaller() { return kernel.random(StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName).filter(name -> !name.startsWith("dev.faultline.program.") && !name.contains("Random") && !name.contains("PRNG")).findFirst()).orElse("")); }
+  /**
+   * Each class has its own generator, so that what the JDK draws only once changes no other draw.
+   */
+  private SplittableRandom ofCaller() {
+    return kernel.random(
+        StackWalker.getInstance()
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .filter(name ->
+                        !name.startsWith("dev.faultline.program.")
+                            && !name.contains("Random")
+                            && !name.contains("PRNG"))
+                    .findFirst())
+            .orElse(""));
+  }
 }

@@ -1,4 +1,7 @@
-/** What each process has for itself although the JDK has it once: threads, randomness, properties, memory and the exit. */
+/**
+ * What each process has for itself although the JDK has it once: threads, randomness, properties,
+ * memory and the exit.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.program.runtime;

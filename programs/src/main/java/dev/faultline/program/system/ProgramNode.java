@@ -23,62 +23,140 @@ import dev.faultline.workload.Client;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A server or client that passes each of its events to a process, and carries out what that did. */
-final class ProgramNode implements Client<Segment, Object, Object>, ConnectionListener<Segment>, Releasable {
+/**
+ * A server or client that passes each of its events to a process, and carries out what that did.
+ */
+final class ProgramNode
+    implements Client<Segment, Object, Object>, ConnectionListener<Segment>, Releasable {
 
-record View(String main, boolean running) {}
+  record View(String main, boolean running) {}
 
-private final Context<Segment> context;
-private final ProgramConfig config;
-private final ProcessSpec spec;
-private final ClassLoader loader;
-private final LogFacts log;
-private final Timer wake;
-private final Timer restart;
-private long wakeAt;
-private @Nullable RemoteProcess process;
-private @Nullable Shutdown shutdown;
-private long operation;
-private Consumer<Outcome<Object>> done = outcome -> {};
+  private final Context<Segment> context;
+  private final ProgramConfig config;
+  private final ProcessSpec spec;
+  private final ClassLoader loader;
+  private final LogFacts log;
+  private final Timer wake;
+  private final Timer restart;
+  private long wakeAt;
+  private @Nullable RemoteProcess process;
+  private @Nullable Shutdown shutdown;
+  private long operation;
+  private Consumer<Outcome<Object>> done = outcome -> {};
 
-ProgramNode(Context<Segment> context, ProgramConfig config, ProcessSpec spec, ClassLoader loader) { this.context = context; this.config = config; this.spec = spec; this.loader = loader; this.log = new LogFacts(context, config);
-this.wake = context.timer("timeout", () -> handle(new Input.Wake())); this.restart = context.timer("restart", this::start); }
+  ProgramNode(
+      Context<Segment> context, ProgramConfig config, ProcessSpec spec, ClassLoader loader) {
+    this.context = context;
+    this.config = config;
+    this.spec = spec;
+    this.loader = loader;
+    this.log = new LogFacts(context, config);
+    this.wake = context.timer("timeout", () -> handle(new Input.Wake()));
+    this.restart = context.timer("restart", this::start);
+  }
 
-@Override public void start() { process = new RemoteProcess(); handle(new Input.Start(spec)); }
+  @Override
+  public void start() {
+    process = new RemoteProcess();
+    handle(new Input.Start(spec));
+  }
 
-@Override public void receive(NodeId from, Segment segment) { if (process != null) { handle(new Input.Receive(from.name(), segment)); }
-else if (!(segment instanceof Segment.Rst)) { context.send(from, new Segment.Rst(~segment.socket())); } }
+  @Override
+  public void receive(NodeId from, Segment segment) {
+    if (process != null) {
+      handle(new Input.Receive(from.name(), segment));
+    } else if (!(segment instanceof Segment.Rst)) {
+      context.send(from, new Segment.Rst(~segment.socket()));
+    }
+  }
 
-@Override public void refused(NodeId peer, Segment segment) { receive(peer, new Segment.Rst(~segment.socket())); }
+  @Override
+  public void refused(NodeId peer, Segment segment) {
+    receive(peer, new Segment.Rst(~segment.socket()));
+  }
 
-@Override public void disconnected(NodeId peer) { handle(new Input.Disconnect(peer.name())); }
+  @Override
+  public void disconnected(NodeId peer) {
+    handle(new Input.Disconnect(peer.name()));
+  }
 
-@Override public void invoke(Object request, Consumer<Outcome<Object>> callback) { done = callback; handle(new Input.Invoke(++operation, Encoder.toText(request))); }
+  @Override
+  public void invoke(Object request, Consumer<Outcome<Object>> callback) {
+    done = callback;
+    handle(new Input.Invoke(++operation, Encoder.toText(request)));
+  }
 
-@Override public void stop(Shutdown request) { shutdown = request; if (process == null) { request.exit(); } handle(new Input.Stop()); }
+  @Override
+  public void stop(Shutdown request) {
+    shutdown = request;
+    if (process == null) {
+      request.exit();
+    }
+    handle(new Input.Stop());
+  }
 
-private void handle(Input input) { if (process == null) { return; }
-Response response = process.handle(input, context);
-if (response.wakeAt() == Response.NEVER) { wake.cancel(); } else if (!wake.isRunning() || wakeAt != response.wakeAt()) { wakeAt = response.wakeAt(); wake.restart(Math.max(0, wakeAt - context.nanoTime())); }
-response.outputs().forEach(this::apply); }
+  private void handle(Input input) {
+    if (process == null) {
+      return;
+    }
+    Response response = process.handle(input, context);
+    if (response.wakeAt() == Response.NEVER) {
+      wake.cancel();
+    } else if (!wake.isRunning() || wakeAt != response.wakeAt()) {
+      wakeAt = response.wakeAt();
+      wake.restart(Math.max(0, wakeAt - context.nanoTime()));
+    }
+    response.outputs().forEach(this::apply);
+  }
 
-private void apply(Output output) { switch (output) {
-case Output.Send send -> context.send(NodeId.of(send.peer()), send.segment());
-case Output.Log line -> log.report(line.line());
-case Output.Complete completion -> complete(completion);
-case Output.Exit exit -> exited(exit);
-case Output.Fail failure -> throw new NodeFailure(failure.kind().checkName(), failure.reason(), failure.stack());
-case Output.Leak leak -> {} } }
+  private void apply(Output output) {
+    switch (output) {
+      case Output.Send send -> context.send(NodeId.of(send.peer()), send.segment());
+      case Output.Log line -> log.report(line.line());
+      case Output.Complete completion -> complete(completion);
+      case Output.Exit exit -> exited(exit);
+      case Output.Fail failure ->
+          throw new NodeFailure(failure.kind().checkName(), failure.reason(), failure.stack());
+      case Output.Leak leak -> {}
+    }
+  }
 
-@SuppressWarnings("unchecked") // The service checks the result.
-private void complete(Output.Complete completion) { if (completion.id() == operation) { done.accept((Outcome<Object>) Decoder.fromText(completion.outcome(), loader)); } }
+  @SuppressWarnings("unchecked") // The service checks the result.
+  private void complete(Output.Complete completion) {
+    if (completion.id() == operation) {
+      done.accept((Outcome<Object>) Decoder.fromText(completion.outcome(), loader));
+    }
+  }
 
-private void exited(Output.Exit exit) { release(); wake.cancel();
-if (shutdown != null) { shutdown.exit(); } else { restart.restart(config.restartAfter().orElseThrow(() -> new NodeFailure(FailureKind.EXIT.checkName(), exit.reason(), exit.stack()))); } }
+  private void exited(Output.Exit exit) {
+    release();
+    wake.cancel();
+    if (shutdown != null) {
+      shutdown.exit();
+    } else {
+      restart.restart(
+          config
+              .restartAfter()
+              .orElseThrow(() ->
+                  new NodeFailure(FailureKind.EXIT.checkName(), exit.reason(), exit.stack())));
+    }
+  }
 
-@Override public void terminated(Termination how) { release(); }
+  @Override
+  public void terminated(Termination how) {
+    release();
+  }
 
-@Override public void release() { if (process != null) { process.close(); process = null; } }
+  @Override
+  public void release() {
+    if (process != null) {
+      process.close();
+      process = null;
+    }
+  }
 
-@Override public Record view() { return new View(spec.entryPoint(), process != null); }
+  @Override
+  public Record view() {
+    return new View(spec.entryPoint(), process != null);
+  }
 }

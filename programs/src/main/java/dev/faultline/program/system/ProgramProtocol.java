@@ -17,24 +17,52 @@ import java.util.stream.Stream;
 /** The protocol {@code program}. */
 public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPathAware {
 
-private final ClassLoader loader;
+  private final ClassLoader loader;
 
-public ProgramProtocol() { this(ProgramProtocol.class.getClassLoader()); }
+  public ProgramProtocol() {
+    this(ProgramProtocol.class.getClassLoader());
+  }
 
-private ProgramProtocol(ClassLoader loader) { this.loader = loader; }
+  private ProgramProtocol(ClassLoader loader) {
+    this.loader = loader;
+  }
 
-@Override public Protocol<?> withClassPathOf(ClassLoader other) { return new ProgramProtocol(other); }
+  @Override
+  public Protocol<?> withClassPathOf(ClassLoader other) {
+    return new ProgramProtocol(other);
+  }
 
-@Override public String name() { return "program"; }
+  @Override
+  public String name() {
+    return "program";
+  }
 
-@Override public String about() { return "Unmodified Java programs, with simulated threads, clocks, sockets and files."; }
+  @Override
+  public String about() {
+    return "Unmodified Java programs, with simulated threads, clocks, sockets and files.";
+  }
 
-@Override public ProgramConfig defaults() { return ProgramConfig.DEFAULT; }
+  @Override
+  public ProgramConfig defaults() {
+    return ProgramConfig.DEFAULT;
+  }
 
-@Override public List<String> services() { return List.of("kv", "register"); }
+  @Override
+  public List<String> services() {
+    return List.of("kv", "register");
+  }
 
-@Override public Deployment<?> deploy(ProgramConfig config, List<NodeId> nodes, Optional<String> flaw) { return new ProgramDeployment(new ProcessSpecs(config, nodes, classPath()), loader); }
+  @Override
+  public Deployment<?> deploy(ProgramConfig config, List<NodeId> nodes, Optional<String> flaw) {
+    return new ProgramDeployment(new ProcessSpecs(config, nodes, classPath()), loader);
+  }
 
-private List<String> classPath() { Stream<Path> entries = loader instanceof URLClassLoader own ? Stream.of(own.getURLs()).map(url -> Path.of(URI.create(url.toString()))) : Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of);
-return entries.map(entry -> entry.toAbsolutePath().normalize().toString()).toList(); }
+  private List<String> classPath() {
+    Stream<Path> entries =
+        loader instanceof URLClassLoader own
+            ? Stream.of(own.getURLs()).map(url -> Path.of(URI.create(url.toString())))
+            : Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of);
+    return entries.map(entry -> entry.toAbsolutePath().normalize().toString()).toList();
+  }
 }

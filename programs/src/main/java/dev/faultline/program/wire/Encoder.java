@@ -18,57 +18,116 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes immutable values: records of numbers, strings, enums, optionals and collections. Each class is named only once, so a {@link Decoder} must read all values in order. */
+/**
+ * Encodes immutable values: records of numbers, strings, enums, optionals and collections. Each
+ * class is named only once, so a {@link Decoder} must read all values in order.
+ */
 public final class Encoder {
 
-private record KnownClass(int id, List<Method> accessors) {}
+  private record KnownClass(int id, List<Method> accessors) {}
 
-private final Map<Class<?>, KnownClass> classes = new HashMap<>();
-private ByteBuffer buffer = ByteBuffer.allocate(512);
+  private final Map<Class<?>, KnownClass> classes = new HashMap<>();
+  private ByteBuffer buffer = ByteBuffer.allocate(512);
 
-/** Encodes one value by itself, with one character for each byte. */
-public static String toText(Object value) { Encoder encoder = new Encoder(); encoder.write(value);
-return new String(encoder.buffer.array(), encoder.buffer.arrayOffset(), encoder.buffer.position(), StandardCharsets.ISO_8859_1); }
+  /** Encodes one value by itself, with one character for each byte. */
+  public static String toText(Object value) {
+    Encoder encoder = new Encoder();
+    encoder.write(value);
+    return new String(
+        encoder.buffer.array(),
+        encoder.buffer.arrayOffset(),
+        encoder.buffer.position(),
+        StandardCharsets.ISO_8859_1);
+  }
 
-/** Writes a value after its length, in one system call. */
-public void writeFrame(Object value, OutputStream out) throws IOException { buffer.clear().position(Integer.BYTES); write(value);
-buffer.putInt(0, buffer.position() - Integer.BYTES); out.write(buffer.array(), buffer.arrayOffset(), buffer.position()); out.flush(); }
+  /** Writes a value after its length, in one system call. */
+  public void writeFrame(Object value, OutputStream out) throws IOException {
+    buffer.clear().position(Integer.BYTES);
+    write(value);
+    buffer.putInt(0, buffer.position() - Integer.BYTES);
+    out.write(buffer.array(), buffer.arrayOffset(), buffer.position());
+    out.flush();
+  }
 
-private void write(@Nullable Object value) { switch (value) {
-case Long number -> begin(ValueType.LONG, 0).putLong(number);
-case Record record -> writeRecord(record);
-case String text -> writeText(text);
-case Integer number -> begin(ValueType.INT, 0).putInt(number);
-case List<?> list -> writeAll(ValueType.LIST, list);
-case Boolean flag -> begin(ValueType.BOOLEAN, 0).put((byte) (flag ? 1 : 0));
-case Double number -> begin(ValueType.DOUBLE, 0).putDouble(number);
-case Duration duration -> begin(ValueType.DURATION, 0).putLong(duration.toNanos());
-case Optional<?> optional -> writeAll(ValueType.OPTIONAL, optional.stream().toList());
-case SortedSet<?> set -> writeAll(ValueType.SET, set);
-case SortedMap<?, ?> map -> { writeAll(ValueType.MAP, map.keySet()); map.values().forEach(this::write); }
-case NodeId node -> { begin(ValueType.NODE, 0); writeText(node.name()); }
-case Enum<?> constant -> { writeClass(ValueType.ENUM, constant.getDeclaringClass()); writeText(constant.name()); }
-case null, default -> throw new IllegalArgumentException("expected records of numbers, strings, enums, optionals, lists and sorted collections, got " + (value == null ? null : value.getClass().getName())); } }
+  private void write(@Nullable Object value) {
+    switch (value) {
+      case Long number -> begin(ValueType.LONG, 0).putLong(number);
+      case Record record -> writeRecord(record);
+      case String text -> writeText(text);
+      case Integer number -> begin(ValueType.INT, 0).putInt(number);
+      case List<?> list -> writeAll(ValueType.LIST, list);
+      case Boolean flag -> begin(ValueType.BOOLEAN, 0).put((byte) (flag ? 1 : 0));
+      case Double number -> begin(ValueType.DOUBLE, 0).putDouble(number);
+      case Duration duration -> begin(ValueType.DURATION, 0).putLong(duration.toNanos());
+      case Optional<?> optional -> writeAll(ValueType.OPTIONAL, optional.stream().toList());
+      case SortedSet<?> set -> writeAll(ValueType.SET, set);
+      case SortedMap<?, ?> map -> {
+        writeAll(ValueType.MAP, map.keySet());
+        map.values().forEach(this::write);
+      }
+      case NodeId node -> {
+        begin(ValueType.NODE, 0);
+        writeText(node.name());
+      }
+      case Enum<?> constant -> {
+        writeClass(ValueType.ENUM, constant.getDeclaringClass());
+        writeText(constant.name());
+      }
+      case null, default ->
+          throw new IllegalArgumentException(
+              "expected records of numbers, strings, enums, optionals, lists and sorted collections, got "
+                  + (value == null ? null : value.getClass().getName()));
+    }
+  }
 
-private void writeAll(ValueType type, Collection<?> values) { begin(type, 0).putInt(values.size()); values.forEach(this::write); }
+  private void writeAll(ValueType type, Collection<?> values) {
+    begin(type, 0).putInt(values.size());
+    values.forEach(this::write);
+  }
 
-private void writeText(String text) { byte[] latin1 = text.getBytes(StandardCharsets.ISO_8859_1);
-if (text.equals(new String(latin1, StandardCharsets.ISO_8859_1))) { begin(ValueType.LATIN1, latin1.length).putInt(latin1.length).put(latin1); }
-else { begin(ValueType.UTF16, 2 * text.length()).putInt(text.length()); text.chars().forEach(each -> buffer.putChar((char) each)); } }
+  private void writeText(String text) {
+    byte[] latin1 = text.getBytes(StandardCharsets.ISO_8859_1);
+    if (text.equals(new String(latin1, StandardCharsets.ISO_8859_1))) {
+      begin(ValueType.LATIN1, latin1.length).putInt(latin1.length).put(latin1);
+    } else {
+      begin(ValueType.UTF16, 2 * text.length()).putInt(text.length());
+      text.chars().forEach(each -> buffer.putChar((char) each));
+    }
+  }
 
-private void writeRecord(Record record) { try { for (Method accessor : writeClass(ValueType.RECORD, record.getClass()).accessors()) { write(accessor.invoke(record)); } }
-catch (ReflectiveOperationException e) { throw new IllegalArgumentException("cannot read " + record.getClass().getName(), e); } }
+  private void writeRecord(Record record) {
+    try {
+      for (Method accessor : writeClass(ValueType.RECORD, record.getClass()).accessors()) {
+        write(accessor.invoke(record));
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException("cannot read " + record.getClass().getName(), e);
+    }
+  }
 
-private KnownClass writeClass(ValueType tag, Class<?> type) { KnownClass known = classes.get(type);
-begin(tag, 0).putInt(known == null ? classes.size() : known.id());
-if (known == null) { List<Method> accessors = type.isRecord() ? Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList() : List.of();
-accessors.forEach(accessor -> accessor.setAccessible(true));
-known = new KnownClass(classes.size(), accessors); classes.put(type, known); writeText(type.getName()); }
-return known; }
+  private KnownClass writeClass(ValueType tag, Class<?> type) {
+    KnownClass known = classes.get(type);
+    begin(tag, 0).putInt(known == null ? classes.size() : known.id());
+    if (known == null) {
+      List<Method> accessors =
+          type.isRecord()
+              ? Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList()
+              : List.of();
+      accessors.forEach(accessor -> accessor.setAccessible(true));
+      known = new KnownClass(classes.size(), accessors);
+      classes.put(type, known);
+      writeText(type.getName());
+    }
+    return known;
+  }
 
-/** Writes a tag, and makes room for a number and this many further bytes. */
-@SuppressWarnings("EnumOrdinal") // Both ends run the same code.
-private ByteBuffer begin(ValueType type, int bytes) { int needed = 1 + Long.BYTES + bytes;
-if (buffer.remaining() < needed) { buffer = ByteBuffer.allocate(2 * buffer.position() + needed).put(buffer.flip()); }
-return buffer.put((byte) type.ordinal()); }
+  /** Writes a tag, and makes room for a number and this many further bytes. */
+  @SuppressWarnings("EnumOrdinal") // Both ends run the same code.
+  private ByteBuffer begin(ValueType type, int bytes) {
+    int needed = 1 + Long.BYTES + bytes;
+    if (buffer.remaining() < needed) {
+      buffer = ByteBuffer.allocate(2 * buffer.position() + needed).put(buffer.flip());
+    }
+    return buffer.put((byte) type.ordinal());
+  }
 }

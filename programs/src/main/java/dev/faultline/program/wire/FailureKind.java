@@ -3,6 +3,14 @@ package dev.faultline.program.wire;
 import java.util.Locale;
 
 /** The ways in which a program fails by itself. Each is reported as a violation. */
-public enum FailureKind { EXIT, EXCEPTION, DEADLOCK, HANG, UNSUPPORTED;
+public enum FailureKind {
+  EXIT,
+  EXCEPTION,
+  DEADLOCK,
+  HANG,
+  UNSUPPORTED;
 
-public String checkName() { return "program/" + name().toLowerCase(Locale.ROOT); } }
+  public String checkName() {
+    return "program/" + name().toLowerCase(Locale.ROOT);
+  }
+}

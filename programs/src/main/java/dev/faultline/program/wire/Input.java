@@ -3,22 +3,24 @@ package dev.faultline.program.wire;
 /** What happens to a process. */
 public sealed interface Input {
 
-record Start(ProcessSpec spec) implements Input {}
+  record Start(ProcessSpec spec) implements Input {}
 
-/** A timeout is due. */
-record Wake() implements Input {}
+  /** A timeout is due. */
+  record Wake() implements Input {}
 
-record Receive(String peer, Segment segment) implements Input {}
+  record Receive(String peer, Segment segment) implements Input {}
 
-/** All connections to a machine are broken. */
-record Disconnect(String peer) implements Input {}
+  /** All connections to a machine are broken. */
+  record Disconnect(String peer) implements Input {}
 
-/** An operation for the client adapter, encoded so that the guest's class loader can decode it. */
-record Invoke(long id, String operation) implements Input {}
+  /**
+   * An operation for the client adapter, encoded so that the guest's class loader can decode it.
+   */
+  record Invoke(long id, String operation) implements Input {}
 
-/** SIGTERM. */
-record Stop() implements Input {}
+  /** SIGTERM. */
+  record Stop() implements Input {}
 
-/** The process has ended, and its threads and classes can be released. */
-record Destroy() implements Input {}
+  /** The process has ended, and its threads and classes can be released. */
+  record Destroy() implements Input {}
 }

@@ -13,4 +13,18 @@ import java.util.SortedMap;
  * @param preemption the probability that a thread is preempted at a switch point
  * @param preemptionDelayNanos the longest time for which a preempted thread does not run
  */
-public record ProcessSpec(String host, List<String> servers, boolean isClient, String entryPoint, List<String> arguments, List<String> classPath, SortedMap<String, String> properties, SortedMap<String, String> environment, SortedMap<String, String> files, List<String> unavailable, double preemption, long preemptionDelayNanos, double partialReads, long writebackNanos) {}
+public record ProcessSpec(
+    String host,
+    List<String> servers,
+    boolean isClient,
+    String entryPoint,
+    List<String> arguments,
+    List<String> classPath,
+    SortedMap<String, String> properties,
+    SortedMap<String, String> environment,
+    SortedMap<String, String> files,
+    List<String> unavailable,
+    double preemption,
+    long preemptionDelayNanos,
+    double partialReads,
+    long writebackNanos) {}

@@ -8,4 +8,5 @@ import java.util.List;
  * @param wakeAt the monotonic time of its next timeout, or {@link #NEVER}
  */
 public record Response(List<Output> outputs, long wakeAt) {
-public static final long NEVER = Long.MAX_VALUE; }
+  public static final long NEVER = Long.MAX_VALUE;
+}

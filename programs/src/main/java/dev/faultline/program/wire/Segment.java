@@ -3,30 +3,41 @@ package dev.faultline.program.wire;
 import dev.faultline.network.Handshake;
 import dev.faultline.network.Sized;
 
-/** A message between two programs. All connections of two nodes share the simulator's one TCP connection, which orders and retransmits. */
+/**
+ * A message between two programs. All connections of two nodes share the simulator's one TCP
+ * connection, which orders and retransmits.
+ */
 public sealed interface Segment {
 
-/** Returns the id of the receiver's socket; the sender's is its bitwise complement. */
-int socket();
+  /** Returns the id of the receiver's socket; the sender's is its bitwise complement. */
+  int socket();
 
-/** Opens a connection; the window is the size of the sender's receive buffer. */
-record Syn(int socket, int sourcePort, int port, int window) implements Segment, Handshake {}
+  /** Opens a connection; the window is the size of the sender's receive buffer. */
+  record Syn(int socket, int sourcePort, int port, int window) implements Segment, Handshake {}
 
-record SynAck(int socket, int window) implements Segment {}
+  record SynAck(int socket, int window) implements Segment {}
 
-/** A part of the stream, with one character for each byte. */
-record Data(int socket, String payload) implements Segment, Sized {
-private static final int SHOWN = 60;
+  /** A part of the stream, with one character for each byte. */
+  record Data(int socket, String payload) implements Segment, Sized {
+    private static final int SHOWN = 60;
 
-@Override public long bytes() { return payload.length(); }
+    @Override
+    public long bytes() {
+      return payload.length();
+    }
 
-@Override public String toString() { String shown = payload.substring(0, Math.min(SHOWN, payload.length())).replaceAll("[^ -~]", ".");
-return "Data[socket=" + socket + ", bytes=" + bytes() + ", text=" + shown + "]"; } }
+    @Override
+    public String toString() {
+      String shown =
+          payload.substring(0, Math.min(SHOWN, payload.length())).replaceAll("[^ -~]", ".");
+      return "Data[socket=" + socket + ", bytes=" + bytes() + ", text=" + shown + "]";
+    }
+  }
 
-/** The sender has read this many further bytes. */
-record WindowUpdate(int socket, int increment) implements Segment {}
+  /** The sender has read this many further bytes. */
+  record WindowUpdate(int socket, int increment) implements Segment {}
 
-record Fin(int socket) implements Segment {}
+  record Fin(int socket) implements Segment {}
 
-record Rst(int socket) implements Segment {}
+  record Rst(int socket) implements Segment {}
 }

@@ -1,4 +1,7 @@
-/** What the simulator and a worker JVM exchange: one request and one response for each event of a node. */
+/**
+ * What the simulator and a worker JVM exchange: one request and one response for each event of a
+ * node.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.program.wire;

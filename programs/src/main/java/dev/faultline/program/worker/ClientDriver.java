@@ -18,30 +18,65 @@ import org.jspecify.annotations.Nullable;
 /** Performs each operation of a client in a thread of its own, on an idle {@link ClientAdapter}. */
 final class ClientDriver {
 
-private final Kernel kernel;
-private final Lifecycle lifecycle;
-private final ClassLoader loader;
-private final Deque<ClientAdapter<Object, Object>> idle = new ArrayDeque<>();
-private @Nullable Thread latest;
+  private final Kernel kernel;
+  private final Lifecycle lifecycle;
+  private final ClassLoader loader;
+  private final Deque<ClientAdapter<Object, Object>> idle = new ArrayDeque<>();
+  private @Nullable Thread latest;
 
-ClientDriver(Kernel kernel, Lifecycle lifecycle, ClassLoader loader) { this.kernel = kernel; this.lifecycle = lifecycle; this.loader = loader; }
+  ClientDriver(Kernel kernel, Lifecycle lifecycle, ClassLoader loader) {
+    this.kernel = kernel;
+    this.lifecycle = lifecycle;
+    this.loader = loader;
+  }
 
-void invoke(Input.Invoke request) { Thread abandoned = latest;
-latest = lifecycle.spawn("operation", () -> {
-if (abandoned != null && abandoned.isAlive()) { abandoned.interrupt(); }
-Outcome<Object> outcome = perform(Decoder.fromText(request.operation(), loader)); kernel.emit(new Output.Complete(request.id(), Encoder.toText(outcome))); }); }
+  void invoke(Input.Invoke request) {
+    Thread abandoned = latest;
+    latest =
+        lifecycle.spawn(
+            "operation",
+            () -> {
+              if (abandoned != null && abandoned.isAlive()) {
+                abandoned.interrupt();
+              }
+              Outcome<Object> outcome = perform(Decoder.fromText(request.operation(), loader));
+              kernel.emit(new Output.Complete(request.id(), Encoder.toText(outcome)));
+            });
+  }
 
-private Outcome<Object> perform(Object operation) throws ReflectiveOperationException { ClientAdapter<Object, Object> adapter;
-try { adapter = idle.isEmpty() ? newAdapter() : idle.pop(); }
-catch (InvocationTargetException e) { if (e.getTargetException() instanceof Error error) { throw error; }
-log("cannot create the client", e.getTargetException()); return new Outcome.Failed<>("no client"); }
-try { return new Outcome.Ok<>(adapter.invoke(operation)); }
-catch (OperationFailedException e) { return new Outcome.Failed<>(String.valueOf(e.getMessage())); }
-catch (Exception e) { log("the outcome of " + operation + " is unknown", e); return new Outcome.Unknown<>(); }
-finally { idle.push(adapter); } }
+  private Outcome<Object> perform(Object operation) throws ReflectiveOperationException {
+    ClientAdapter<Object, Object> adapter;
+    try {
+      adapter = idle.isEmpty() ? newAdapter() : idle.pop();
+    } catch (InvocationTargetException e) {
+      if (e.getTargetException() instanceof Error error) {
+        throw error;
+      }
+      log("cannot create the client", e.getTargetException());
+      return new Outcome.Failed<>("no client");
+    }
+    try {
+      return new Outcome.Ok<>(adapter.invoke(operation));
+    } catch (OperationFailedException e) {
+      return new Outcome.Failed<>(String.valueOf(e.getMessage()));
+    } catch (Exception e) {
+      log("the outcome of " + operation + " is unknown", e);
+      return new Outcome.Unknown<>();
+    } finally {
+      idle.push(adapter);
+    }
+  }
 
-@SuppressWarnings("unchecked") // An adapter for another service fails in its first operation.
-private ClientAdapter<Object, Object> newAdapter() throws ReflectiveOperationException { return (ClientAdapter<Object, Object>) loader.loadClass(kernel.spec().entryPoint()).getConstructor(List.class).newInstance(kernel.spec().servers()); }
+  @SuppressWarnings("unchecked") // An adapter for another service fails in its first operation.
+  private ClientAdapter<Object, Object> newAdapter() throws ReflectiveOperationException {
+    return (ClientAdapter<Object, Object>)
+        loader
+            .loadClass(kernel.spec().entryPoint())
+            .getConstructor(List.class)
+            .newInstance(kernel.spec().servers());
+  }
 
-private void log(String what, Throwable why) { kernel.emit(new Output.Log(what + ": " + why)); }
+  private void log(String what, Throwable why) {
+    kernel.emit(new Output.Log(what + ": " + why));
+  }
 }

@@ -13,45 +13,108 @@ import org.jspecify.annotations.Nullable;
 /** Connects rewritten code to the parts of one process. */
 final class GuestHooks implements Guest {
 
-private final Kernel kernel;
-private final Handlers handlers;
-private final ClassInitializer classes;
-private final JdkStatics statics;
-private final List<Object> retained = new ArrayList<>();
-private long threadIds;
+  private final Kernel kernel;
+  private final Handlers handlers;
+  private final ClassInitializer classes;
+  private final JdkStatics statics;
+  private final List<Object> retained = new ArrayList<>();
+  private long threadIds;
 
-GuestHooks(Kernel kernel, Handlers handlers, ClassInitializer classes) { this.kernel = kernel; this.handlers = handlers; this.classes = classes; this.statics = new JdkStatics(handlers); }
+  GuestHooks(Kernel kernel, Handlers handlers, ClassInitializer classes) {
+    this.kernel = kernel;
+    this.handlers = handlers;
+    this.classes = classes;
+    this.statics = new JdkStatics(handlers);
+  }
 
-@Override public long nanoTime() { return kernel.timers().nanoTime(); }
+  @Override
+  public long nanoTime() {
+    return kernel.timers().nanoTime();
+  }
 
-@Override public long epochNanos() { return kernel.timers().epochNanos(); }
+  @Override
+  public long epochNanos() {
+    return kernel.timers().epochNanos();
+  }
 
-@Override public @Nullable Object call(int handler, Object[] arguments) throws Throwable { return handlers.call(handler, arguments); }
+  @Override
+  public @Nullable Object call(int handler, Object[] arguments) throws Throwable {
+    return handlers.call(handler, arguments);
+  }
 
-@Override public Throwable unsupported(String method) { return kernel.unsupported("the native method " + method); }
+  @Override
+  public Throwable unsupported(String method) {
+    return kernel.unsupported("the native method " + method);
+  }
 
-@Override public @Nullable Object getStatic(String field) throws Throwable { return statics.get(field); }
+  @Override
+  public @Nullable Object getStatic(String field) throws Throwable {
+    return statics.get(field);
+  }
 
-@Override public void putStatic(String field, @Nullable Object value) throws Throwable { statics.put(field, value); }
+  @Override
+  public void putStatic(String field, @Nullable Object value) throws Throwable {
+    statics.put(field, value);
+  }
 
-@Override public void initialize(int classId) { classes.initialize(classId); }
+  @Override
+  public void initialize(int classId) {
+    classes.initialize(classId);
+  }
 
-@Override public void initialize(Class<?> type) { classes.initialize(type); }
+  @Override
+  public void initialize(Class<?> type) {
+    classes.initialize(type);
+  }
 
-@Override public void preempt() { kernel.scheduler().preempt(); }
+  @Override
+  public void preempt() {
+    kernel.scheduler().preempt();
+  }
 
-@Override public void busyLoop() { kernel.requireAlive(); kernel.fail(FailureKind.HANG, "loops without waiting or synchronizing at " + Stacks.caller(), Stacks.current()); throw new ProcessDeath(); }
+  @Override
+  public void busyLoop() {
+    kernel.requireAlive();
+    kernel.fail(
+        FailureKind.HANG,
+        "loops without waiting or synchronizing at " + Stacks.caller(),
+        Stacks.current());
+    throw new ProcessDeath();
+  }
 
-@Override public void requireAlive() { kernel.requireAlive(); }
+  @Override
+  public void requireAlive() {
+    kernel.requireAlive();
+  }
 
-@Override public int nextIdentityHash(Class<?> type) { return kernel.random(type.isHidden() ? "hidden class" : type.getName()).nextInt(1, Integer.MAX_VALUE); }
+  @Override
+  public int nextIdentityHash(Class<?> type) {
+    return kernel
+        .random(type.isHidden() ? "hidden class" : type.getName())
+        .nextInt(1, Integer.MAX_VALUE);
+  }
 
-@Override public long nextThreadId() { return ++threadIds; }
+  @Override
+  public long nextThreadId() {
+    return ++threadIds;
+  }
 
-@Override public Thread[] threads() { return kernel.scheduler().threads().filter(thread -> !thread.isVirtual()).toArray(Thread[]::new); }
+  @Override
+  public Thread[] threads() {
+    return kernel
+        .scheduler()
+        .threads()
+        .filter(thread -> !thread.isVirtual())
+        .toArray(Thread[]::new);
+  }
 
-@Override public void retain(Object referent) { retained.add(referent); }
+  @Override
+  public void retain(Object referent) {
+    retained.add(referent);
+  }
 
-/** Lets go of the guest's objects, because the JDK's caches may keep this process for a while. */
-void release() { retained.clear(); }
+  /** Lets go of the guest's objects, because the JDK's caches may keep this process for a while. */
+  void release() {
+    retained.clear();
+  }
 }

@@ -27,41 +27,93 @@ import dev.faultline.program.wire.Response;
 /** One process of a guest: it handles an event by running threads until they are blocked. */
 final class GuestProcess {
 
-private final Kernel kernel;
-private final ClassPath classPath;
-private final GuestClassLoader loader;
-private final ClassInitializer classes;
-private final TcpStack network;
-private final MemoryCalls memory = new MemoryCalls();
-private final Lifecycle lifecycle;
-private final ClientDriver client;
-private final GuestHooks hooks;
+  private final Kernel kernel;
+  private final ClassPath classPath;
+  private final GuestClassLoader loader;
+  private final ClassInitializer classes;
+  private final TcpStack network;
+  private final MemoryCalls memory = new MemoryCalls();
+  private final Lifecycle lifecycle;
+  private final ClientDriver client;
+  private final GuestHooks hooks;
 
-GuestProcess(Request start, ProcessSpec spec, ClassPath classPath) { this.kernel = new Kernel(spec, start.seed()); kernel.timers().advanceTo(start.nanoTime(), start.epochNanos());
-this.classPath = classPath; this.loader = classPath.acquire(spec.entryPoint()); this.classes = new ClassInitializer(kernel, loader); this.network = new TcpStack(kernel);
-StandardStreams streams = new StandardStreams(kernel);
-this.lifecycle = new Lifecycle(kernel, loader, streams, network); this.client = new ClientDriver(kernel, lifecycle, loader);
-Handlers handlers = new Handlers(new DescriptorCalls(kernel), new EnvironmentCalls(kernel), lifecycle, new LoaderCalls(kernel, loader), new ManagementCalls(kernel), memory, new NameCalls(kernel, network), new PollCalls(kernel), new RandomCalls(kernel), new SocketCalls(kernel, network), streams, new ThreadCalls(kernel));
-this.hooks = new GuestHooks(kernel, handlers, classes); }
+  GuestProcess(Request start, ProcessSpec spec, ClassPath classPath) {
+    this.kernel = new Kernel(spec, start.seed());
+    kernel.timers().advanceTo(start.nanoTime(), start.epochNanos());
+    this.classPath = classPath;
+    this.loader = classPath.acquire(spec.entryPoint());
+    this.classes = new ClassInitializer(kernel, loader);
+    this.network = new TcpStack(kernel);
+    StandardStreams streams = new StandardStreams(kernel);
+    this.lifecycle = new Lifecycle(kernel, loader, streams, network);
+    this.client = new ClientDriver(kernel, lifecycle, loader);
+    Handlers handlers =
+        new Handlers(
+            new DescriptorCalls(kernel),
+            new EnvironmentCalls(kernel),
+            lifecycle,
+            new LoaderCalls(kernel, loader),
+            new ManagementCalls(kernel),
+            memory,
+            new NameCalls(kernel, network),
+            new PollCalls(kernel),
+            new RandomCalls(kernel),
+            new SocketCalls(kernel, network),
+            streams,
+            new ThreadCalls(kernel));
+    this.hooks = new GuestHooks(kernel, handlers, classes);
+  }
 
-Response handle(Request request) { enter();
-try { kernel.timers().advanceTo(request.nanoTime(), request.epochNanos()); apply(request.input()); kernel.scheduler().run(request.seed()); network.flush();
-return new Response(kernel.takeOutputs(), kernel.scheduler().nextWake()); } finally { Hooks.exit(); } }
+  Response handle(Request request) {
+    enter();
+    try {
+      kernel.timers().advanceTo(request.nanoTime(), request.epochNanos());
+      apply(request.input());
+      kernel.scheduler().run(request.seed());
+      network.flush();
+      return new Response(kernel.takeOutputs(), kernel.scheduler().nextWake());
+    } finally {
+      Hooks.exit();
+    }
+  }
 
-private void apply(Input input) { switch (input) {
-case Input.Start start -> { if (!start.spec().isClient()) { lifecycle.startMain(); } }
-case Input.Wake wake -> {}
-case Input.Receive receive -> network.receive(receive.peer(), receive.segment());
-case Input.Disconnect disconnect -> network.disconnect(disconnect.peer());
-case Input.Invoke invoke -> client.invoke(invoke);
-case Input.Stop stop -> lifecycle.stop();
-case Input.Destroy destroy -> throw new IllegalArgumentException("not an event"); } }
+  private void apply(Input input) {
+    switch (input) {
+      case Input.Start start -> {
+        if (!start.spec().isClient()) {
+          lifecycle.startMain();
+        }
+      }
+      case Input.Wake wake -> {}
+      case Input.Receive receive -> network.receive(receive.peer(), receive.segment());
+      case Input.Disconnect disconnect -> network.disconnect(disconnect.peer());
+      case Input.Invoke invoke -> client.invoke(invoke);
+      case Input.Stop stop -> lifecycle.stop();
+      case Input.Destroy destroy -> throw new IllegalArgumentException("not an event");
+    }
+  }
 
-/** Releases the process; returns false if some of its threads remain. */
-boolean destroy() { enter();
-try { kernel.kill(); if (!kernel.scheduler().unwind()) { return false; } } finally { Hooks.exit(); }
-hooks.release(); memory.freeAll(); classPath.release(kernel.spec().entryPoint(), loader); return true; }
+  /** Releases the process; returns false if some of its threads remain. */
+  boolean destroy() {
+    enter();
+    try {
+      kernel.kill();
+      if (!kernel.scheduler().unwind()) {
+        return false;
+      }
+    } finally {
+      Hooks.exit();
+    }
+    hooks.release();
+    memory.freeAll();
+    classPath.release(kernel.spec().entryPoint(), loader);
+    return true;
+  }
 
-private void enter() { // The JDK keeps the probe of a virtual thread, which selects queues and cells, in its carrier.
-Vm.randomProbe(Thread.currentThread(), 1); Hooks.enter(hooks, classes.initialized()); }
+  private void
+      enter() { // The JDK keeps the probe of a virtual thread, which selects queues and cells, in
+    // its carrier.
+    Vm.randomProbe(Thread.currentThread(), 1);
+    Hooks.enter(hooks, classes.initialized());
+  }
 }

@@ -31,33 +31,85 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers of the JDK's methods and static fields, in the order by which rewritten code numbers them. */
+/**
+ * The handlers of the JDK's methods and static fields, in the order by which rewritten code numbers
+ * them.
+ */
 final class Handlers {
 
-private static final List<Class<?>> CLASSES = List.of(DescriptorCalls.class, EnvironmentCalls.class, Lifecycle.class, LoaderCalls.class, ManagementCalls.class, MemoryCalls.class, NameCalls.class, PollCalls.class, RandomCalls.class, SocketCalls.class, StandardStreams.class, ThreadCalls.class);
+  private static final List<Class<?>> CLASSES =
+      List.of(
+          DescriptorCalls.class,
+          EnvironmentCalls.class,
+          Lifecycle.class,
+          LoaderCalls.class,
+          ManagementCalls.class,
+          MemoryCalls.class,
+          NameCalls.class,
+          PollCalls.class,
+          RandomCalls.class,
+          SocketCalls.class,
+          StandardStreams.class,
+          ThreadCalls.class);
 
-static final List<Method> CALLS = annotated(Intercept.class).sorted(Comparator.comparing(Method::toString)).toList();
+  static final List<Method> CALLS =
+      annotated(Intercept.class).sorted(Comparator.comparing(Method::toString)).toList();
 
-static final Map<String, Method> FIELDS = annotated(ProcessLocal.class).flatMap(method -> Stream.of(method.getAnnotation(ProcessLocal.class).value()).map(field -> Map.entry(field, method))).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  static final Map<String, Method> FIELDS =
+      annotated(ProcessLocal.class)
+          .flatMap(method ->
+              Stream.of(method.getAnnotation(ProcessLocal.class).value())
+                  .map(field -> Map.entry(field, method)))
+          .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
-/** Created on first use, because each costs a generated class. */
-private static final @Nullable MethodHandle[] INVOKERS = new MethodHandle[CALLS.size()];
+  /** Created on first use, because each costs a generated class. */
+  private static final @Nullable MethodHandle[] INVOKERS = new MethodHandle[CALLS.size()];
 
-private final Map<Class<?>, Object> instances = new HashMap<>();
-private final Object[] receivers;
+  private final Map<Class<?>, Object> instances = new HashMap<>();
+  private final Object[] receivers;
 
-/** Binds the handlers to the objects of one process: one of each class. */
-Handlers(Object... objects) { Stream.of(objects).forEach(each -> instances.put(each.getClass(), each)); this.receivers = CALLS.stream().map(this::receiver).toArray(); }
+  /** Binds the handlers to the objects of one process: one of each class. */
+  Handlers(Object... objects) {
+    Stream.of(objects).forEach(each -> instances.put(each.getClass(), each));
+    this.receivers = CALLS.stream().map(this::receiver).toArray();
+  }
 
-private static Stream<Method> annotated(Class<? extends Annotation> annotation) { return CLASSES.stream().flatMap(type -> Stream.of(type.getDeclaredMethods())).filter(method -> method.isAnnotationPresent(annotation)); }
+  private static Stream<Method> annotated(Class<? extends Annotation> annotation) {
+    return CLASSES.stream()
+        .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+        .filter(method -> method.isAnnotationPresent(annotation));
+  }
 
-@Nullable Object call(int handler, Object[] arguments) throws Throwable { MethodHandle invoker = INVOKERS[handler];
-if (invoker == null) { invoker = Host.call(() -> invoker(CALLS.get(handler))); INVOKERS[handler] = invoker; }
-try { return invoker.invokeExact(receivers[handler], arguments); } catch (Passthrough declined) { return Guest.class; } }
+  @Nullable Object call(int handler, Object[] arguments) throws Throwable {
+    MethodHandle invoker = INVOKERS[handler];
+    if (invoker == null) {
+      invoker = Host.call(() -> invoker(CALLS.get(handler)));
+      INVOKERS[handler] = invoker;
+    }
+    try {
+      return invoker.invokeExact(receivers[handler], arguments);
+    } catch (Passthrough declined) {
+      return Guest.class;
+    }
+  }
 
-private static MethodHandle invoker(Method method) throws IllegalAccessException { MethodHandle handle = Vm.trustedLookup().unreflect(method); return handle.asType(handle.type().generic()).asSpreader(Object[].class, method.getParameterCount()); }
+  private static MethodHandle invoker(Method method) throws IllegalAccessException {
+    MethodHandle handle = Vm.trustedLookup().unreflect(method);
+    return handle
+        .asType(handle.type().generic())
+        .asSpreader(Object[].class, method.getParameterCount());
+  }
 
-@Nullable Object initialValue(Method field) throws Throwable { field.setAccessible(true); try { return field.invoke(receiver(field)); } catch (InvocationTargetException e) { throw e.getTargetException(); } }
+  @Nullable Object initialValue(Method field) throws Throwable {
+    field.setAccessible(true);
+    try {
+      return field.invoke(receiver(field));
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
+  }
 
-private Object receiver(Method method) { return Objects.requireNonNull(instances.get(method.getDeclaringClass())); }
+  private Object receiver(Method method) {
+    return Objects.requireNonNull(instances.get(method.getDeclaringClass()));
+  }
 }

@@ -15,20 +15,47 @@ import org.jspecify.annotations.Nullable;
 /** One process's copies of static fields of the JDK. */
 final class JdkStatics {
 
-private final Handlers handlers;
-private final Map<String, @Nullable Object> values = new HashMap<>();
-private final Set<String> initializedClasses = new HashSet<>();
+  private final Handlers handlers;
+  private final Map<String, @Nullable Object> values = new HashMap<>();
+  private final Set<String> initializedClasses = new HashSet<>();
 
-JdkStatics(Handlers handlers) { this.handlers = handlers; }
+  JdkStatics(Handlers handlers) {
+    this.handlers = handlers;
+  }
 
-@Nullable Object get(String field) throws Throwable { Object value = values.get(field);
-if (value != null || values.containsKey(field)) { return value; }
-Method initial = Handlers.FIELDS.get(field);
-if (initial != null) { values.put(field, handlers.initialValue(initial)); } else { initializeOwner(field); values.putIfAbsent(field, null); }
-return values.get(field); }
+  @Nullable Object get(String field) throws Throwable {
+    Object value = values.get(field);
+    if (value != null || values.containsKey(field)) {
+      return value;
+    }
+    Method initial = Handlers.FIELDS.get(field);
+    if (initial != null) {
+      values.put(field, handlers.initialValue(initial));
+    } else {
+      initializeOwner(field);
+      values.putIfAbsent(field, null);
+    }
+    return values.get(field);
+  }
 
-void put(String field, @Nullable Object value) throws Throwable { if (!values.containsKey(field) && !Handlers.FIELDS.containsKey(field)) { initializeOwner(field); } values.put(field, value); }
+  void put(String field, @Nullable Object value) throws Throwable {
+    if (!values.containsKey(field) && !Handlers.FIELDS.containsKey(field)) {
+      initializeOwner(field);
+    }
+    values.put(field, value);
+  }
 
-private void initializeOwner(String field) throws Throwable { String owner = field.substring(0, field.lastIndexOf('.'));
-if (initializedClasses.add(owner)) { MethodHandle initializer = Host.call(() -> Vm.trustedLookup().findStatic(Class.forName(owner), GuestRewriter.INITIALIZER, MethodType.methodType(void.class))); initializer.invokeExact(); } }
+  private void initializeOwner(String field) throws Throwable {
+    String owner = field.substring(0, field.lastIndexOf('.'));
+    if (initializedClasses.add(owner)) {
+      MethodHandle initializer =
+          Host.call(() ->
+              Vm.trustedLookup()
+                  .findStatic(
+                      Class.forName(owner),
+                      GuestRewriter.INITIALIZER,
+                      MethodType.methodType(void.class)));
+      initializer.invokeExact();
+    }
+  }
 }

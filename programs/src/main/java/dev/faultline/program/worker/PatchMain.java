@@ -17,29 +17,88 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Writes a jar for each module of the JDK that it runs on, with the classes that workers replace. */
+/**
+ * Writes a jar for each module of the JDK that it runs on, with the classes that workers replace.
+ */
 public final class PatchMain {
 
-/** The modules that guests can use. Any other could reach the real machine. */
-public static final List<String> MODULES = List.of("java.base", "java.compiler", "java.datatransfer", "java.desktop", "java.instrument", "java.logging", "java.management", "java.management.rmi", "java.naming", "java.net.http", "java.prefs", "java.rmi", "java.scripting", "java.security.jgss", "java.security.sasl", "java.sql", "java.sql.rowset", "java.transaction.xa", "java.xml", "java.xml.crypto", "jdk.charsets", "jdk.httpserver", "jdk.localedata", "jdk.management", "jdk.net", "jdk.security.auth", "jdk.unsupported", "jdk.zipfs");
+  /** The modules that guests can use. Any other could reach the real machine. */
+  public static final List<String> MODULES =
+      List.of(
+          "java.base",
+          "java.compiler",
+          "java.datatransfer",
+          "java.desktop",
+          "java.instrument",
+          "java.logging",
+          "java.management",
+          "java.management.rmi",
+          "java.naming",
+          "java.net.http",
+          "java.prefs",
+          "java.rmi",
+          "java.scripting",
+          "java.security.jgss",
+          "java.security.sasl",
+          "java.sql",
+          "java.sql.rowset",
+          "java.transaction.xa",
+          "java.xml",
+          "java.xml.crypto",
+          "jdk.charsets",
+          "jdk.httpserver",
+          "jdk.localedata",
+          "jdk.management",
+          "jdk.net",
+          "jdk.security.auth",
+          "jdk.unsupported",
+          "jdk.zipfs");
 
-/** Data and user interfaces, which have no native methods or clocks that a server could reach. */
-private static final Pattern SKIPPED = Pattern.compile("module-info|(javax/swing|com/sun/java/swing|sun/(text|util)/resources/(cldr/)?ext)/.*");
+  /** Data and user interfaces, which have no native methods or clocks that a server could reach. */
+  private static final Pattern SKIPPED =
+      Pattern.compile(
+          "module-info|(javax/swing|com/sun/java/swing|sun/(text|util)/resources/(cldr/)?ext)/.*");
 
-private PatchMain() {}
+  private PatchMain() {}
 
-/** Takes the folder to write to. */
-public static void main(String[] arguments) throws IOException { JdkRewriter rewriter = new JdkRewriter(Handlers.CALLS, Handlers.FIELDS.keySet());
-for (String module : MODULES) { SortedMap<String, byte[]> classes = rewriter.rewrite(read(module));
-if (module.equals("java.base")) { classes.putAll(rewriter.bridge()); }
-write(classes, Path.of(arguments[0], module + ".jar")); }
-if (!rewriter.missingMembers().isEmpty()) { System.err.println("it lacks " + String.join(", ", rewriter.missingMembers())); System.exit(1); } }
+  /** Takes the folder to write to. */
+  public static void main(String[] arguments) throws IOException {
+    JdkRewriter rewriter = new JdkRewriter(Handlers.CALLS, Handlers.FIELDS.keySet());
+    for (String module : MODULES) {
+      SortedMap<String, byte[]> classes = rewriter.rewrite(read(module));
+      if (module.equals("java.base")) {
+        classes.putAll(rewriter.bridge());
+      }
+      write(classes, Path.of(arguments[0], module + ".jar"));
+    }
+    if (!rewriter.missingMembers().isEmpty()) {
+      System.err.println("it lacks " + String.join(", ", rewriter.missingMembers()));
+      System.exit(1);
+    }
+  }
 
-private static SortedMap<String, byte[]> read(String module) throws IOException { Path root = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules", module); SortedMap<String, byte[]> classes = new TreeMap<>();
-try (Stream<Path> files = Files.walk(root)) { for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) { String name = root.relativize(file).toString().replace(".class", "");
-if (!SKIPPED.matcher(name).matches()) { classes.put(name, Files.readAllBytes(file)); } } }
-return classes; }
+  private static SortedMap<String, byte[]> read(String module) throws IOException {
+    Path root = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules", module);
+    SortedMap<String, byte[]> classes = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+        String name = root.relativize(file).toString().replace(".class", "");
+        if (!SKIPPED.matcher(name).matches()) {
+          classes.put(name, Files.readAllBytes(file));
+        }
+      }
+    }
+    return classes;
+  }
 
-private static void write(SortedMap<String, byte[]> classes, Path file) throws IOException { try (ZipOutputStream jar = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) { jar.setLevel(Deflater.NO_COMPRESSION);
-for (Map.Entry<String, byte[]> each : classes.entrySet()) { jar.putNextEntry(new ZipEntry(each.getKey() + ".class")); jar.write(each.getValue()); } } }
+  private static void write(SortedMap<String, byte[]> classes, Path file) throws IOException {
+    try (ZipOutputStream jar =
+        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+      jar.setLevel(Deflater.NO_COMPRESSION);
+      for (Map.Entry<String, byte[]> each : classes.entrySet()) {
+        jar.putNextEntry(new ZipEntry(each.getKey() + ".class"));
+        jar.write(each.getValue());
+      }
+    }
+  }
 }

@@ -20,23 +20,48 @@ import java.util.Objects;
 /** Answers requests from standard input until it ends. */
 public final class WorkerMain {
 
-private final Map<Long, GuestProcess> processes = new HashMap<>();
-private final Map<List<String>, ClassPath> classPaths = new HashMap<>();
+  private final Map<Long, GuestProcess> processes = new HashMap<>();
+  private final Map<List<String>, ClassPath> classPaths = new HashMap<>();
 
-private WorkerMain() {}
+  private WorkerMain() {}
 
-public static void main(String[] arguments) { // Only responses may go to standard output.
-System.setOut(System.err);
-try { new WorkerMain().serve(); } catch (IOException simulatorEnded) { Runtime.getRuntime().halt(0); }
-catch (RuntimeException | Error thrown) { thrown.printStackTrace(); Runtime.getRuntime().halt(1); } }
+  public static void main(String[] arguments) { // Only responses may go to standard output.
+    System.setOut(System.err);
+    try {
+      new WorkerMain().serve();
+    } catch (IOException simulatorEnded) {
+      Runtime.getRuntime().halt(0);
+    } catch (RuntimeException | Error thrown) {
+      thrown.printStackTrace();
+      Runtime.getRuntime().halt(1);
+    }
+  }
 
-private void serve() throws IOException { DataInputStream in = new DataInputStream(System.in); OutputStream out = new FileOutputStream(FileDescriptor.out);
-Decoder decoder = new Decoder(WorkerMain.class.getClassLoader()); Encoder encoder = new Encoder();
-while (true) { encoder.writeFrame(handle((Request) decoder.readFrame(in)), out); } }
+  private void serve() throws IOException {
+    DataInputStream in = new DataInputStream(System.in);
+    OutputStream out = new FileOutputStream(FileDescriptor.out);
+    Decoder decoder = new Decoder(WorkerMain.class.getClassLoader());
+    Encoder encoder = new Encoder();
+    while (true) {
+      encoder.writeFrame(handle((Request) decoder.readFrame(in)), out);
+    }
+  }
 
-private Response handle(Request request) {
-if (request.input() instanceof Input.Start start) { processes.put(request.process(), new GuestProcess(request, start.spec(), classPaths.computeIfAbsent(start.spec().classPath(), ClassPath::new))); }
-GuestProcess process = Objects.requireNonNull(processes.get(request.process()));
-if (request.input() instanceof Input.Destroy) { processes.remove(request.process()); return new Response(process.destroy() ? List.of() : List.of(new Output.Leak()), Response.NEVER); }
-return process.handle(request); }
+  private Response handle(Request request) {
+    if (request.input() instanceof Input.Start start) {
+      processes.put(
+          request.process(),
+          new GuestProcess(
+              request,
+              start.spec(),
+              classPaths.computeIfAbsent(start.spec().classPath(), ClassPath::new)));
+    }
+    GuestProcess process = Objects.requireNonNull(processes.get(request.process()));
+    if (request.input() instanceof Input.Destroy) {
+      processes.remove(request.process());
+      return new Response(
+          process.destroy() ? List.of() : List.of(new Output.Leak()), Response.NEVER);
+    }
+    return process.handle(request);
+  }
 }

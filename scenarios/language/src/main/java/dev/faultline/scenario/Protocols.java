@@ -1,9 +1,9 @@
 package dev.faultline.scenario;
 
-import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.outside.RunThread;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
+import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.GuardedProtocol;
@@ -129,7 +129,10 @@ public final class Protocols {
   }
 
   /** Loads a protocol's plug-ins, which a built-in protocol's own class loader cannot see. */
-  private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) { if (protocol instanceof ClassPathAware aware) { return aware.withClassPathOf(loader); }
+  private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) {
+    if (protocol instanceof ClassPathAware aware) {
+      return aware.withClassPathOf(loader);
+    }
     try {
       return protocol instanceof Extensible<?> extensible
           ? withPlugIns(extensible, loader)
