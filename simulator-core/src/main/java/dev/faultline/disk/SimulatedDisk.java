@@ -8,6 +8,7 @@ import dev.faultline.random.Choices;
 import dev.faultline.random.Corruption;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Draws;
+import dev.faultline.random.KeyedRandom;
 import dev.faultline.random.Ordinals;
 import dev.faultline.random.Sampler;
 import dev.faultline.values.Share;
@@ -17,6 +18,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +35,8 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private static final byte NOTIFY_NEXT = 1;
 
-  private record Waiter(Runnable durable, @Nullable Runnable failed, long cause) {}
+  private record Waiter(
+      @Nullable Runnable persist, Runnable durable, @Nullable Runnable failed, long cause) {}
 
   private record SyncResult(Waiter waiter, boolean success) {}
 
@@ -42,6 +47,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   private final DiskSettings settings;
   private Sampler syncTime;
   private final Map<String, DiskStore<?>> stores = new TreeMap<>();
+  private final Map<String, Volume> volumes = new TreeMap<>();
   private final Deque<UnsyncedWrite> unsyncedWrites = new ArrayDeque<>();
 
   private List<Waiter> waiting = new ArrayList<>();
@@ -103,12 +109,26 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   @Override
   public void sync(Runnable durable) {
-    waitFor(new Waiter(durable, null, host.currentEvent()));
+    waitFor(new Waiter(null, durable, null, host.currentEvent()));
   }
 
   @Override
   public void sync(Runnable durable, Runnable failed) {
-    waitFor(new Waiter(durable, failed, host.currentEvent()));
+    waitFor(new Waiter(null, durable, failed, host.currentEvent()));
+  }
+
+  /** Syncs a volume's writes: {@code persist} runs at the moment when they become durable. */
+  public void sync(Runnable persist, Runnable durable, Runnable failed) {
+    waitFor(new Waiter(persist, durable, failed, host.currentEvent()));
+  }
+
+  /**
+   * Returns the volume with this name, which a blank disk creates from its settings and the virtual
+   * time.
+   */
+  public <V extends Volume> V volume(
+      String name, Class<V> type, BiFunction<DiskSettings, LongSupplier, V> format) {
+    return type.cast(volumes.computeIfAbsent(name, first -> format.apply(settings, engine::now)));
   }
 
   private void waitFor(Waiter waiter) {
@@ -165,6 +185,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     boolean succeeds = failing == 0 && allFit(writes);
     if (succeeds) {
       writes.forEach(write -> write.store().persist(write));
+      persistVolumes();
     } else {
       persistRandomly(writes, true);
     }
@@ -194,6 +215,15 @@ public final class SimulatedDisk implements Disk, Receiver {
       }
     }
     currentWaiters.clear();
+  }
+
+  private void persistVolumes() {
+    for (int i = 0; i < currentWaiters.size(); i++) {
+      Runnable persist = currentWaiters.get(i).persist();
+      if (persist != null) {
+        persist.run();
+      }
+    }
   }
 
   private void notifyNext() {
@@ -226,7 +256,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return true;
   }
 
-  boolean hasRoom() {
+  public boolean hasRoom() {
     return full == 0;
   }
 
@@ -237,6 +267,14 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Simulates a power loss, and returns how many unsynced writes were lost or torn. */
   public int crash() {
+    int lost = endIncarnation();
+    for (Volume volume : volumes.values()) {
+      lost += volume.crash(generator(Decision.CRASHED_WRITE));
+    }
+    return lost;
+  }
+
+  private int endIncarnation() {
     incarnation++;
     busy = false;
     running = null;
@@ -256,7 +294,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     if (failing == 0 && allFit(List.copyOf(unsyncedWrites))) {
       settle();
     }
-    return crash();
+    return endIncarnation();
   }
 
   /** Makes all writes durable immediately; the node must not be running. */
@@ -268,6 +306,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   /** Erases the disk; the node must be down. */
   public void wipe() {
     stores.values().forEach(DiskStore::wipe);
+    volumes.clear();
   }
 
   /**
@@ -335,6 +374,10 @@ public final class SimulatedDisk implements Disk, Receiver {
         : Corruption.alter(value, draw(Decision.DISK_CORRUPTION, store.key() ^ 2)).orElse(null);
   }
 
+  private RandomGenerator generator(Decision decision) {
+    return new KeyedRandom(draw(decision, 0));
+  }
+
   private long draw(Decision decision, long store) {
     long who = host.id().key() ^ store;
     long now = engine.now();
@@ -346,6 +389,9 @@ public final class SimulatedDisk implements Disk, Receiver {
     boolean damagedAny = false;
     for (DiskStore<?> store : stores.values()) {
       damagedAny |= store.rot(share);
+    }
+    for (Volume volume : volumes.values()) {
+      damagedAny |= volume.rot(share, generator(Decision.DISK_CORRUPTION));
     }
     return damagedAny;
   }

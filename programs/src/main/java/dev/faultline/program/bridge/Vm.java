@@ -207,6 +207,9 @@ public final class Vm {
   @Accessor(UNSAFE + "putInt")
   public static native void putInt(Object unsafe, Object object, long offset, int value);
 
+  @Accessor(UNSAFE + "putLong")
+  public static native void putLong(Object unsafe, Object object, long offset, long value);
+
   @Accessor(UNSAFE + "putReference")
   public static native void putReference(
       Object unsafe, Object object, long offset, @Nullable Object value);
@@ -225,6 +228,15 @@ public final class Vm {
 
   @Accessor("java.io.FileDescriptor.fd")
   public static native void number(FileDescriptor descriptor, int number);
+
+  @Accessor("java.io.FileDescriptor.append")
+  public static native void appends(FileDescriptor descriptor, boolean appends);
+
+  @Accessor("sun.nio.fs.UnixException.<init>")
+  public static native Exception unixException(int errno);
+
+  @Accessor("sun.nio.fs.UnixMountEntry.<init>")
+  public static native Object newMountEntry();
 
   @Accessor("java.net.NetworkInterface.<init>")
   public static native NetworkInterface newInterface(

@@ -47,7 +47,10 @@ public final class Stacks {
   }
 
   private static String format(String heading, StackTraceElement[] frames) {
+    // Of the innermost frames of the JDK, only the method that the guest called is of interest.
+    long inJdk = visible(frames).takeWhile(frame -> frame.getModuleName() != null).count();
     return visible(frames)
+        .skip(inJdk == visible(frames).count() ? 0 : Math.max(0, inJdk - 1))
         .limit(MAX_FRAMES)
         .map(frame -> "  at " + format(frame) + "\n")
         .collect(Collectors.joining("", heading + "\n", ""));

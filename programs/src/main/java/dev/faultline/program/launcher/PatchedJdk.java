@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -69,6 +71,10 @@ public final class PatchedJdk {
           .map(PatchedJdk::location)
           .distinct()
           .toList();
+
+  /** The class files that decide how the JDK is rewritten. */
+  private static final Pattern PATCHER =
+      Pattern.compile("/((bridge|rewrite)/[^/]*|PatchMain)\\.class$");
 
   private final Path patches;
 
@@ -131,8 +137,13 @@ public final class PatchedJdk {
     CRC32 digest = new CRC32();
     digest.update(
         (HOME + " " + Files.size(HOME.resolve("lib/modules"))).getBytes(StandardCharsets.UTF_8));
-    try (Stream<Path> files = Files.walk(CODE.getFirst())) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+    digest.update(PatchMain.hooks().getBytes(StandardCharsets.UTF_8));
+    Path code = CODE.getFirst();
+    try (java.nio.file.FileSystem jar =
+            Files.isDirectory(code) ? null : FileSystems.newFileSystem(code);
+        Stream<Path> files = Files.walk(jar == null ? code : jar.getPath("/"))) {
+      for (Path file :
+          files.filter(each -> PATCHER.matcher(each.toString()).find()).sorted().toList()) {
         digest.update(Files.readAllBytes(file));
       }
     }

@@ -27,15 +27,16 @@ public final class RemoteProcess implements AutoCloseable {
   }
 
   /** Runs the process for the current event of its node. */
-  public Response handle(Input input, Context<?> context) {
+  public Response handle(Input input, Context<?> context, boolean isDiskFull) {
     long epochNanos = Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
     return lease.worker.call(
-        new Request(id, context.nanoTime(), epochNanos, context.random().nextLong(), input));
+        new Request(
+            id, context.nanoTime(), epochNanos, context.random().nextLong(), isDiskFull, input));
   }
 
   @Override
   public void close() {
-    lease.worker.call(new Request(id, 0, 0, 0, new Input.Destroy()));
+    lease.worker.call(new Request(id, 0, 0, 0, false, new Input.Destroy()));
     WorkerPool.SHARED.release(lease);
   }
 }

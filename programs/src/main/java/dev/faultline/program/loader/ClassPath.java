@@ -9,18 +9,22 @@ import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,7 @@ public final class ClassPath {
   final URLClassLoader resources;
   final ClassHierarchy hierarchy = new ClassHierarchy(name -> locate(name).map(ClassPath::read));
   final GuestRewriter rewriter = new GuestRewriter(hierarchy);
+  private final Set<String> readableRoots = new HashSet<>();
 
   private final Map<String, Optional<ClassFile>> classes = new HashMap<>();
   private final Map<String, Optional<Manifest>> manifests = new HashMap<>();
@@ -50,6 +55,31 @@ public final class ClassPath {
   public ClassPath(List<String> entries) {
     this.resources =
         new URLClassLoader(entries.stream().map(ClassPath::url).toArray(URL[]::new), null);
+    readableRoots.add(System.getProperty("java.home"));
+    entries.forEach(entry -> addRoot(Path.of(entry)));
+  }
+
+  /** Returns the real files and folders that a guest may read: the JDK and the class path. */
+  public Set<String> readableRoots() {
+    return readableRoots;
+  }
+
+  private void addRoot(Path entry) {
+    if (!readableRoots.add(entry.toString()) || !Files.isRegularFile(entry)) {
+      return;
+    }
+    try (JarFile jar = new JarFile(entry.toFile(), false)) {
+      Optional.ofNullable(jar.getManifest())
+          .map(manifest -> manifest.getMainAttributes().getValue("Class-Path"))
+          .stream()
+          .flatMap(list -> Stream.of(list.split(" ")))
+          .filter(name -> !name.isEmpty())
+          .map(entry.toUri()::resolve)
+          .filter(uri -> "file".equals(uri.getScheme()))
+          .forEach(uri -> addRoot(Path.of(uri)));
+    } catch (IOException | IllegalArgumentException ignored) {
+      // The JVM also skips an entry that it cannot open.
+    }
   }
 
   /**

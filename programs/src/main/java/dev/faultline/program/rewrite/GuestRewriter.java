@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
@@ -52,6 +53,8 @@ public final class GuestRewriter {
   /** Rewrites a class; the JVM still initializes one that the guest defines itself. */
   public Rewritten rewrite(byte[] bytes, boolean isOnClassPath) {
     ClassNode type = Bytecode.read(bytes);
+    // Older formats have no static methods in interfaces, and no class constants.
+    type.version = (type.version & 0xFFFF) < Opcodes.V1_8 ? Opcodes.V1_8 : type.version;
     boolean isReusable = true;
     for (MethodNode method : type.methods) {
       if (method.instructions.size() > 0) {

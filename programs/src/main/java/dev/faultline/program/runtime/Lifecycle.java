@@ -10,13 +10,17 @@ import dev.faultline.program.kernel.ProcessLocal;
 import dev.faultline.program.kernel.Stacks;
 import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.net.TcpStack;
+import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.Output;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 
 /** How a process starts and exits. */
 public final class Lifecycle {
@@ -26,6 +30,7 @@ public final class Lifecycle {
   private final StandardStreams streams;
   private final TcpStack network;
   private final ThreadGroup group = new ThreadGroup("main");
+  private final SequencedSet<File> deleteOnExit = new LinkedHashSet<>();
   private boolean isExiting;
 
   public interface Task {
@@ -87,7 +92,12 @@ public final class Lifecycle {
               new Object[] {kernel.spec().arguments().toArray(String[]::new)},
               main.getParameterCount()));
     } catch (InvocationTargetException e) {
-      throw e.getTargetException();
+      Throwable thrown = e.getTargetException();
+      if (thrown instanceof Error) {
+        throw thrown;
+      }
+      thrown.printStackTrace();
+      halt(FailureKind.EXCEPTION, "threw " + thrown + " in the thread \"main\"", Stacks.of(thrown));
     }
   }
 
@@ -107,6 +117,11 @@ public final class Lifecycle {
     return new IdentityHashMap<>();
   }
 
+  @Intercept("java.io.File.deleteOnExit")
+  void deleteOnExit(File file) {
+    deleteOnExit.add(file);
+  }
+
   @Intercept("java.lang.Runtime.exit")
   void exit(Runtime runtime, int status) {
     exit(withLastException("exited with status " + status), Stacks.current());
@@ -116,18 +131,19 @@ public final class Lifecycle {
     new WaitQueue(kernel).await(() -> !isExiting, WaitQueue.FOREVER);
     isExiting = true;
     Vm.runShutdownHooks();
-    halt(reason, stack);
+    deleteOnExit.reversed().forEach(File::delete);
+    halt(FailureKind.EXIT, reason, stack);
   }
 
   @Intercept("java.lang.Runtime.halt")
   void halt(Runtime runtime, int status) {
-    halt(withLastException("halted with status " + status), Stacks.current());
+    halt(FailureKind.EXIT, withLastException("halted with status " + status), Stacks.current());
   }
 
-  private void halt(String reason, String stack) {
+  private void halt(FailureKind kind, String reason, String stack) {
     kernel.descriptors().closeAll();
     network.abortAll();
-    kernel.emit(new Output.Exit(reason, stack));
+    kernel.emit(new Output.Exit(kind, reason, stack));
     kernel.kill();
     throw new ProcessDeath();
   }

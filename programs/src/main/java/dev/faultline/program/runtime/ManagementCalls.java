@@ -99,6 +99,7 @@ public final class ManagementCalls {
     OS + "getTotalSwapSpaceSize",
     OS + "getFreeSwapSpaceSize",
     "sun.management.BaseOperatingSystemImpl.getSystemLoadAverage",
+    "jdk.internal.platform.CgroupMetrics.isUseContainerSupport",
     VM + "getDaemonThreadCount",
     VM + "getTotalClassCount",
     VM + "getUnloadedClassCount",

@@ -12,7 +12,6 @@ import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.launcher.RemoteProcess;
 import dev.faultline.program.wire.Decoder;
 import dev.faultline.program.wire.Encoder;
-import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.Input;
 import dev.faultline.program.wire.Output;
 import dev.faultline.program.wire.ProcessSpec;
@@ -20,6 +19,9 @@ import dev.faultline.program.wire.Response;
 import dev.faultline.program.wire.Segment;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class ProgramNode
     implements Client<Segment, Object, Object>, ConnectionListener<Segment>, Releasable {
 
+  /** How often a process that has exited because of a disk fault checks whether it can restart. */
+  private static final Duration DISK_POLL = Duration.ofMillis(100);
+
   record View(String main, boolean running) {}
 
   private final Context<Segment> context;
@@ -36,9 +41,11 @@ final class ProgramNode
   private final ProcessSpec spec;
   private final ClassLoader loader;
   private final LogFacts log;
+  private final NodeFiles files;
   private final Timer wake;
   private final Timer restart;
   private long wakeAt;
+  private boolean hasSeenDiskError;
   private @Nullable RemoteProcess process;
   private @Nullable Shutdown shutdown;
   private long operation;
@@ -50,6 +57,7 @@ final class ProgramNode
     this.config = config;
     this.spec = spec;
     this.loader = loader;
+    this.files = new NodeFiles(context);
     this.log = new LogFacts(context, config);
     this.wake = context.timer("timeout", () -> handle(new Input.Wake()));
     this.restart = context.timer("restart", this::start);
@@ -57,8 +65,13 @@ final class ProgramNode
 
   @Override
   public void start() {
+    if (hasSeenDiskError && files.isBroken()) {
+      restart.restart(DISK_POLL);
+      return;
+    }
+    hasSeenDiskError = false;
     process = new RemoteProcess();
-    handle(new Input.Start(spec));
+    handle(new Input.Start(spec, files.open(spec)));
   }
 
   @Override
@@ -99,7 +112,7 @@ final class ProgramNode
     if (process == null) {
       return;
     }
-    Response response = process.handle(input, context);
+    Response response = process.handle(input, context, files.isFull());
     if (response.wakeAt() == Response.NEVER) {
       wake.cancel();
     } else if (!wake.isRunning() || wakeAt != response.wakeAt()) {
@@ -112,6 +125,9 @@ final class ProgramNode
   private void apply(Output output) {
     switch (output) {
       case Output.Send send -> context.send(NodeId.of(send.peer()), send.segment());
+      case Output.Change change -> files.write(change.change());
+      case Output.Sync sync -> sync(sync);
+      case Output.DiskError error -> hasSeenDiskError = true;
       case Output.Log line -> log.report(line.line());
       case Output.Complete completion -> complete(completion);
       case Output.Exit exit -> exited(exit);
@@ -128,6 +144,17 @@ final class ProgramNode
     }
   }
 
+  private void sync(Output.Sync request) {
+    RemoteProcess caller = process;
+    files.sync(
+        request,
+        result -> {
+          if (Objects.equals(process, caller)) {
+            handle(result);
+          }
+        });
+  }
+
   private void exited(Output.Exit exit) {
     release();
     wake.cancel();
@@ -137,8 +164,9 @@ final class ProgramNode
       restart.restart(
           config
               .restartAfter()
-              .orElseThrow(() ->
-                  new NodeFailure(FailureKind.EXIT.checkName(), exit.reason(), exit.stack())));
+              .or(() -> hasSeenDiskError ? Optional.of(DISK_POLL) : Optional.empty())
+              .orElseThrow(
+                  () -> new NodeFailure(exit.kind().checkName(), exit.reason(), exit.stack())));
     }
   }
 

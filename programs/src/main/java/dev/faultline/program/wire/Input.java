@@ -1,9 +1,14 @@
 package dev.faultline.program.wire;
 
+import java.util.List;
+
 /** What happens to a process. */
 public sealed interface Input {
 
-  record Start(ProcessSpec spec) implements Input {}
+  record Start(ProcessSpec spec, List<FileChange> files) implements Input {}
+
+  /** The result of an {@link Output.Sync}. */
+  record Synced(long id, boolean isDurable) implements Input {}
 
   /** A timeout is due. */
   record Wake() implements Input {}

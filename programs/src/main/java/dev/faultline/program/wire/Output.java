@@ -5,6 +5,14 @@ public sealed interface Output {
 
   record Send(String peer, Segment segment) implements Output {}
 
+  record Change(FileChange change) implements Output {}
+
+  /** An fsync of one file or directory. */
+  record Sync(long id, int inode) implements Output {}
+
+  /** The process has noticed a disk fault, which is a legitimate reason to exit. */
+  record DiskError() implements Output {}
+
   /** A line on standard output or standard error. */
   record Log(String line) implements Output {}
 
@@ -16,7 +24,7 @@ public sealed interface Output {
    *
    * @param reason a phrase that follows the node's name
    */
-  record Exit(String reason, String stack) implements Output {}
+  record Exit(FailureKind kind, String reason, String stack) implements Output {}
 
   /**
    * The run cannot continue.

@@ -8,7 +8,7 @@ import java.util.SortedMap;
  *
  * @param entryPoint the main class of a server, or the adapter of a client
  * @param classPath absolute paths
- * @param files the text of the files that exist at each start, by path
+ * @param files the configured files by path, with one character for each byte
  * @param unavailable the calls that throw instead of ending the run
  * @param preemption the probability that a thread is preempted at a switch point
  * @param preemptionDelayNanos the longest time for which a preempted thread does not run

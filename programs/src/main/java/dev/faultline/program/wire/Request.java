@@ -5,4 +5,5 @@ package dev.faultline.program.wire;
  *
  * @param seed decides the order of threads during this event
  */
-public record Request(long process, long nanoTime, long epochNanos, long seed, Input input) {}
+public record Request(
+    long process, long nanoTime, long epochNanos, long seed, boolean isDiskFull, Input input) {}

@@ -2,6 +2,12 @@ package dev.faultline.program.worker;
 
 import dev.faultline.program.bridge.Hooks;
 import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.fs.AttributeCalls;
+import dev.faultline.program.fs.ChannelCalls;
+import dev.faultline.program.fs.FileCalls;
+import dev.faultline.program.fs.FileSystem;
+import dev.faultline.program.fs.PathCalls;
+import dev.faultline.program.fs.StreamCalls;
 import dev.faultline.program.io.DescriptorCalls;
 import dev.faultline.program.io.PollCalls;
 import dev.faultline.program.io.StandardStreams;
@@ -32,23 +38,31 @@ final class GuestProcess {
   private final GuestClassLoader loader;
   private final ClassInitializer classes;
   private final TcpStack network;
+  private final FileSystem files;
   private final MemoryCalls memory = new MemoryCalls();
   private final Lifecycle lifecycle;
   private final ClientDriver client;
   private final GuestHooks hooks;
 
-  GuestProcess(Request start, ProcessSpec spec, ClassPath classPath) {
+  GuestProcess(Request start, Input.Start input, ClassPath classPath) {
+    ProcessSpec spec = input.spec();
     this.kernel = new Kernel(spec, start.seed());
     kernel.timers().advanceTo(start.nanoTime(), start.epochNanos());
     this.classPath = classPath;
     this.loader = classPath.acquire(spec.entryPoint());
     this.classes = new ClassInitializer(kernel, loader);
     this.network = new TcpStack(kernel);
+    this.files = new FileSystem(kernel, input.files(), classPath.readableRoots());
     StandardStreams streams = new StandardStreams(kernel);
     this.lifecycle = new Lifecycle(kernel, loader, streams, network);
     this.client = new ClientDriver(kernel, lifecycle, loader);
     Handlers handlers =
         new Handlers(
+            new AttributeCalls(files),
+            new ChannelCalls(kernel, files),
+            new FileCalls(files),
+            new PathCalls(kernel, files),
+            new StreamCalls(files),
             new DescriptorCalls(kernel),
             new EnvironmentCalls(kernel),
             lifecycle,
@@ -68,6 +82,7 @@ final class GuestProcess {
     enter();
     try {
       kernel.timers().advanceTo(request.nanoTime(), request.epochNanos());
+      files.setFull(request.isDiskFull());
       apply(request.input());
       kernel.scheduler().run(request.seed());
       network.flush();
@@ -84,6 +99,7 @@ final class GuestProcess {
           lifecycle.startMain();
         }
       }
+      case Input.Synced result -> files.synced(result);
       case Input.Wake wake -> {}
       case Input.Receive receive -> network.receive(receive.peer(), receive.segment());
       case Input.Disconnect disconnect -> network.disconnect(disconnect.peer());

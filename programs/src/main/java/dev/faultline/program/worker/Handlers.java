@@ -2,6 +2,11 @@ package dev.faultline.program.worker;
 
 import dev.faultline.program.bridge.Guest;
 import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.fs.AttributeCalls;
+import dev.faultline.program.fs.ChannelCalls;
+import dev.faultline.program.fs.FileCalls;
+import dev.faultline.program.fs.PathCalls;
+import dev.faultline.program.fs.StreamCalls;
 import dev.faultline.program.io.DescriptorCalls;
 import dev.faultline.program.io.PollCalls;
 import dev.faultline.program.io.StandardStreams;
@@ -39,6 +44,11 @@ final class Handlers {
 
   private static final List<Class<?>> CLASSES =
       List.of(
+          AttributeCalls.class,
+          ChannelCalls.class,
+          FileCalls.class,
+          PathCalls.class,
+          StreamCalls.class,
           DescriptorCalls.class,
           EnvironmentCalls.class,
           Lifecycle.class,

@@ -1,5 +1,6 @@
 package dev.faultline.program.worker;
 
+import dev.faultline.program.kernel.Intercept;
 import dev.faultline.program.rewrite.JdkRewriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -7,11 +8,14 @@ import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -60,6 +64,14 @@ public final class PatchMain {
           "module-info|(javax/swing|com/sun/java/swing|sun/(text|util)/resources/(cldr/)?ext)/.*");
 
   private PatchMain() {}
+
+  /** Describes the handlers as far as the rewritten classes depend on them. */
+  public static String hooks() {
+    return Handlers.CALLS.stream()
+            .map(method -> method + Arrays.toString(method.getAnnotation(Intercept.class).value()))
+            .collect(Collectors.joining())
+        + new TreeSet<>(Handlers.FIELDS.keySet());
+  }
 
   /** Takes the folder to write to. */
   public static void main(String[] arguments) throws IOException {

@@ -53,7 +53,7 @@ public final class WorkerMain {
           request.process(),
           new GuestProcess(
               request,
-              start.spec(),
+              start,
               classPaths.computeIfAbsent(start.spec().classPath(), ClassPath::new)));
     }
     GuestProcess process = Objects.requireNonNull(processes.get(request.process()));

@@ -1,0 +1,295 @@
+package dev.faultline.program.fs;
+
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.kernel.Descriptor;
+import dev.faultline.program.kernel.Host;
+import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.Passthrough;
+import dev.faultline.program.kernel.WaitQueue;
+import dev.faultline.program.storage.FileTree;
+import dev.faultline.program.storage.Inode;
+import dev.faultline.program.storage.PathNames;
+import dev.faultline.program.wire.FileChange;
+import dev.faultline.program.wire.Input;
+import dev.faultline.program.wire.Output;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a process. It has a copy of its node's page cache, and reports each change to the
+ * node. The JDK and the class path are real files, which it can only read.
+ */
+public final class FileSystem {
+
+  // The flags of open(2).
+  static final int O_RDONLY = 0;
+  static final int O_WRONLY = 1;
+  static final int O_RDWR = 2;
+  static final int O_CREAT = 0100;
+  static final int O_EXCL = 0200;
+  static final int O_TRUNC = 01000;
+  static final int O_APPEND = 02000;
+  static final int O_DSYNC = 010000;
+
+  static final int NAME_MAX = 255;
+  static final long CAPACITY_BYTES = 1L << 40;
+  private static final int PATH_MAX = 4096;
+  private static final int PERMISSIONS = 07777;
+  private static final int UMASK = 022;
+
+  /** A name in a directory, and what it refers to. */
+  private record Entry(int parent, String name, @Nullable Inode inode) {
+    Inode existing() throws IOException {
+      if (inode == null) {
+        throw Errno.ENOENT.exception();
+      }
+      return inode;
+    }
+  }
+
+  private final Kernel kernel;
+  private final FileTree tree;
+  private final Set<String> realRoots;
+  private final WaitQueue syncing;
+  private final Map<Long, Boolean> syncResults = new HashMap<>();
+  private long syncs;
+  private boolean isFull;
+
+  public FileSystem(Kernel kernel, List<FileChange> files, Set<String> realRoots) {
+    this.kernel = kernel;
+    this.tree = new FileTree(files);
+    this.realRoots = realRoots;
+    this.syncing = new WaitQueue(kernel);
+  }
+
+  public void setFull(boolean full) {
+    isFull = full;
+  }
+
+  long freeBytes() {
+    if (isFull) {
+      kernel.emit(new Output.DiskError());
+    }
+    return isFull ? 0 : CAPACITY_BYTES;
+  }
+
+  void requireSpace() throws IOException {
+    if (freeBytes() == 0) {
+      throw Errno.ENOSPC.exception();
+    }
+  }
+
+  /** Returns the inode at a path, or throws why there is none. */
+  Inode get(String path) throws IOException {
+    return resolve(path).existing();
+  }
+
+  Optional<Inode> find(String path) {
+    Optional<Inode> inode = Optional.of(tree.root());
+    for (String name : PathNames.split(path)) {
+      inode = inode.map(parent -> parent.child(name));
+    }
+    return inode;
+  }
+
+  boolean isReal(String path) {
+    for (String each = PathNames.canonical(path);
+        !each.isEmpty();
+        each = each.substring(0, each.lastIndexOf('/'))) {
+      if (realRoots.contains(each)) {
+        return find(path).isEmpty();
+      }
+    }
+    return false;
+  }
+
+  /** Lets a call that only reads see the JDK and the class path. */
+  void passIfReal(String path) {
+    if (isReal(path)) {
+      throw new Passthrough();
+    }
+  }
+
+  private Entry resolve(String path) throws IOException {
+    Entry entry = new Entry(0, "", tree.root());
+    for (String name : PathNames.split(path)) {
+      if (name.length() > NAME_MAX || path.length() >= PATH_MAX) {
+        throw Errno.ENAMETOOLONG.exception();
+      }
+      if (entry.inode() == null && isReal(path)) {
+        throw Errno.EROFS.exception();
+      }
+      Inode directory = directory(entry.existing());
+      entry = new Entry(directory.number(), name, directory.child(name));
+    }
+    return entry;
+  }
+
+  private static Inode directory(Inode inode) throws IOException {
+    if (!inode.isDirectory()) {
+      throw Errno.ENOTDIR.exception();
+    }
+    return inode;
+  }
+
+  private Entry vacant(String path) throws IOException {
+    Entry entry = resolve(path);
+    if (entry.inode() != null) {
+      throw Errno.EEXIST.exception();
+    }
+    requireSpace();
+    return entry;
+  }
+
+  /** Lists a directory in alphabetical order, even a real one. */
+  List<String> list(String path) throws IOException {
+    if (isReal(path)) {
+      return Host.call(() -> Optional.ofNullable(new File(path).list()))
+          .map(names -> Stream.of(names).sorted().toList())
+          .orElseThrow(Errno.ENOENT::exception);
+    }
+    return directory(get(path)).names();
+  }
+
+  /** Returns a new file descriptor. */
+  int open(String path, int flags, int mode) throws IOException {
+    Optional<Descriptor> device = Device.open(kernel, path);
+    if (device.isPresent()) {
+      return kernel.descriptors().add(device.get());
+    }
+    boolean changes = (flags & (O_WRONLY | O_RDWR | O_CREAT | O_TRUNC)) != 0;
+    if (!changes) {
+      passIfReal(path);
+    }
+    if ((flags & O_CREAT) != 0 && ((flags & O_EXCL) != 0 || find(path).isEmpty())) {
+      create(path, Inode.REGULAR | mode);
+    }
+    Inode inode = get(path);
+    if (changes && inode.isDirectory()) {
+      throw Errno.EISDIR.exception();
+    }
+    OpenFile file = new OpenFile(kernel, this, inode, flags);
+    if ((flags & O_TRUNC) != 0 && file.size() > 0) {
+      file.truncate(0);
+    }
+    return kernel.descriptors().add(file);
+  }
+
+  void create(String path, int mode) throws IOException {
+    Entry entry = vacant(path);
+    change(
+        new FileChange.Create(
+            entry.parent(), entry.name(), tree.nextNumber(), mode & ~UMASK, now()));
+  }
+
+  void link(String existing, String path) throws IOException {
+    Inode inode = get(existing);
+    if (inode.isDirectory()) {
+      throw Errno.EPERM.exception();
+    }
+    Entry entry = vacant(path);
+    change(new FileChange.Link(entry.parent(), entry.name(), inode.number()));
+  }
+
+  void remove(String path, boolean isDirectory) throws IOException {
+    Entry entry = resolve(path);
+    requireRemovable(entry.existing(), isDirectory);
+    change(new FileChange.Unlink(entry.parent(), entry.name()));
+  }
+
+  private void requireRemovable(Inode inode, boolean isDirectory) throws IOException {
+    if (inode.isDirectory() != isDirectory) {
+      throw (isDirectory ? Errno.ENOTDIR : Errno.EISDIR).exception();
+    }
+    if (inode.equals(tree.root())) {
+      throw Errno.EBUSY.exception();
+    }
+    if (!inode.names().isEmpty()) {
+      throw Errno.ENOTEMPTY.exception();
+    }
+  }
+
+  void rename(String from, String to) throws IOException {
+    Entry source = resolve(from);
+    Entry target = resolve(to);
+    Inode moved = source.existing();
+    if (moved.equals(target.inode())) {
+      return;
+    }
+    if (Collections.indexOfSubList(PathNames.split(to), PathNames.split(from)) == 0) {
+      throw Errno.EINVAL.exception();
+    }
+    if (target.inode() != null) {
+      requireRemovable(target.existing(), moved.isDirectory());
+    }
+    change(new FileChange.Rename(source.parent(), source.name(), target.parent(), target.name()));
+  }
+
+  void setPermissions(Inode inode, int permissions) {
+    change(
+        new FileChange.SetAttributes(
+            inode.number(),
+            (inode.mode() & ~PERMISSIONS) | (permissions & PERMISSIONS),
+            inode.modifiedNanos()));
+  }
+
+  void setModified(Inode inode, long epochNanos) {
+    change(new FileChange.SetAttributes(inode.number(), inode.mode(), epochNanos));
+  }
+
+  private void change(FileChange.Metadata change) {
+    tree.apply(change);
+    kernel.emit(new Output.Change(change));
+  }
+
+  /** Changes an open file, which need not be in the tree any more. */
+  void change(Inode file, FileChange.Content change) {
+    file.apply(change);
+    kernel.emit(new Output.Change(change));
+  }
+
+  long now() {
+    return kernel.timers().epochNanos();
+  }
+
+  /** Blocks until the node's disk has synced a file. */
+  void sync(Inode inode) throws IOException {
+    long id = ++syncs;
+    kernel.emit(new Output.Sync(id, inode.number()));
+    syncing.await(() -> syncResults.containsKey(id), WaitQueue.FOREVER);
+    if (Boolean.FALSE.equals(syncResults.remove(id))) {
+      kernel.emit(new Output.DiskError());
+      throw Errno.EIO.exception();
+    }
+  }
+
+  public void synced(Input.Synced result) {
+    syncResults.put(result.id(), result.isDurable());
+    syncing.wakeAll();
+  }
+
+  /** Returns an open file, or throws {@link Passthrough} for a real one. */
+  OpenFile file(FileDescriptor fd) throws IOException {
+    return file(Vm.number(fd));
+  }
+
+  OpenFile file(int fd) throws IOException {
+    if (kernel.descriptors().get(fd) instanceof OpenFile file) {
+      return file;
+    }
+    throw Errno.EINVAL.exception();
+  }
+
+  boolean isFile(FileDescriptor fd) {
+    return kernel.descriptors().get(fd) instanceof OpenFile;
+  }
+}

@@ -1,0 +1,139 @@
+package dev.faultline.program.fs;
+
+import static dev.faultline.program.fs.Unix.CALL;
+import static dev.faultline.program.fs.Unix.path;
+
+import dev.faultline.program.bridge.Vm;
+import dev.faultline.program.kernel.Intercept;
+import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.Passthrough;
+import dev.faultline.program.storage.Inode;
+import dev.faultline.program.storage.PathNames;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The system calls with which {@code java.nio.file} opens, copies, moves and lists files. */
+public final class PathCalls {
+  private final Kernel kernel;
+  private final FileSystem files;
+  private final Map<Long, Iterator<String>> listings = new HashMap<>();
+  private long lastListing;
+
+  public PathCalls(Kernel kernel, FileSystem files) {
+    this.kernel = kernel;
+    this.files = files;
+  }
+
+  @Intercept(CALL + "open0")
+  int open(long path, int flags, int mode) throws Exception {
+    return Unix.call(() -> files.open(path(path), flags, mode));
+  }
+
+  @Intercept(CALL + "close0")
+  void close(int fd) {
+    kernel.descriptors().close(fd);
+  }
+
+  @Intercept(CALL + "mkdir0")
+  void createDirectory(long path, int mode) throws Exception {
+    Unix.run(() -> files.create(path(path), Inode.DIRECTORY | mode));
+  }
+
+  @Intercept(CALL + "rmdir0")
+  void removeDirectory(long path) throws Exception {
+    Unix.run(() -> files.remove(path(path), true));
+  }
+
+  @Intercept(CALL + "unlink0")
+  void unlink(long path) throws Exception {
+    Unix.run(() -> files.remove(path(path), false));
+  }
+
+  @Intercept(CALL + "link0")
+  void link(long existing, long path) throws Exception {
+    Unix.run(() -> files.link(path(existing), path(path)));
+  }
+
+  @Intercept(CALL + "rename0")
+  void rename(long from, long to) throws Exception {
+    Unix.run(() -> files.rename(path(from), path(to)));
+  }
+
+  @Intercept(CALL + "realpath0")
+  byte[] realPath(long address) throws Exception {
+    String path = path(address);
+    if (!files.isReal(path)) {
+      Unix.run(() -> files.get(path));
+    }
+    return Unix.bytes(PathNames.canonical(path));
+  }
+
+  @Intercept(CALL + "readlink0")
+  void readLink(long path) throws Exception {
+    Unix.run(() -> {
+      files.get(path(path));
+      throw Errno.EINVAL.exception();
+    });
+  }
+
+  /**
+   * Without these features, the JDK lists directories by path and copies no extended attributes.
+   */
+  @Intercept({
+    CALL + "openatSupported",
+    CALL + "xattrSupported",
+    CALL + "fchmodatNoFollowSupported",
+    CALL + "flistxattr"
+  })
+  boolean hasOptionalFeature() {
+    return false;
+  }
+
+  @Intercept(CALL + "opendir0")
+  long openDirectory(long path) throws Exception {
+    listings.put(++lastListing, Unix.call(() -> files.list(path(path))).iterator());
+    return lastListing;
+  }
+
+  @Intercept(CALL + "readdir0")
+  byte @Nullable [] readDirectory(long listing) {
+    Iterator<String> names = Objects.requireNonNull(listings.get(listing));
+    return names.hasNext() ? Unix.bytes(names.next()) : null;
+  }
+
+  @Intercept(CALL + "closedir")
+  void closeDirectory(long listing) {
+    listings.remove(listing);
+  }
+
+  /** The source may be a real file. */
+  @Intercept("sun.nio.fs.LinuxFileSystem.directCopy")
+  int copy(Object fs, int target, int source) throws Exception {
+    FileDescriptor from = new FileDescriptor();
+    Vm.number(from, source);
+    Unix.run(
+        () -> files.file(target).write(ByteBuffer.wrap(new FileInputStream(from).readAllBytes())));
+    return 0;
+  }
+
+  @Intercept(CALL + "strerror")
+  void describeError() {
+    throw new Passthrough();
+  }
+
+  @Intercept(CALL + "symlink0")
+  void symbolicLink() {
+    throw kernel.unsupported("a symbolic link");
+  }
+
+  @Intercept("sun.nio.fs.LinuxFileSystem.newWatchService")
+  void watch() {
+    throw kernel.unsupported("a WatchService");
+  }
+}
