@@ -16,6 +16,7 @@ import dev.faultline.random.Decision;
 import dev.faultline.random.Distribution;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.KernelSignalNames;
+import dev.faultline.trace.LogTape;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
@@ -216,6 +217,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     Tape tape = recorder.tape();
     if (tape != null) {
       tape.stopped(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
+    }
+    if (tape instanceof LogTape logs) {
+      logs.terminated(recorder.events(), world.engine().now(), id, how.inWords(lostWrites));
     }
     world.hooks().stopped(id);
     if (container != null) {

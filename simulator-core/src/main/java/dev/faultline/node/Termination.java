@@ -10,5 +10,14 @@ public enum Termination {
   /** The process was killed: unsynced writes survive, and its connections are reset. */
   KILL,
   /** The process exited after it was asked to stop; otherwise like a kill. */
-  EXIT
+  EXIT;
+
+  String inWords(int lostWrites) {
+    String loss = ", losing " + lostWrites + " unsynced " + (lostWrites == 1 ? "write" : "writes");
+    return switch (this) {
+      case CRASH -> "crashed" + (lostWrites == 0 ? "" : loss);
+      case KILL -> "was killed";
+      case EXIT -> "stopped";
+    };
+  }
 }

@@ -4,7 +4,10 @@ import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Happening.Told;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.LogLine;
+import dev.faultline.trace.LogMark;
+import dev.faultline.trace.LogTape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * An in-memory record of a run, for explanations, charts and exports. It is made by replaying the
  * seed, so runs that are never inspected pay nothing for it.
  */
-public class Recording implements Tape {
+public class Recording implements LogTape {
   /**
    * The maximum number of events kept, far more than users browse. When it is reached, the older
    * half is dropped, except for facts and for the starts and stops of nodes.
@@ -49,6 +52,7 @@ public class Recording implements Tape {
   private final List<Wait> waits = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
   private final Map<Class<?>, long[]> skippedFacts = new HashMap<>();
+  private final SortedMap<NodeId, NodeLog> logs = new TreeMap<>();
   private long skipped;
   private long droppedSteps;
   private long droppedEntries;
@@ -187,7 +191,7 @@ public class Recording implements Tape {
     if (isSkipping()) {
       states.skip(node, view);
     } else {
-      Tape.super.acted(event, node, view);
+      LogTape.super.acted(event, node, view);
     }
   }
 
@@ -216,7 +220,28 @@ public class Recording implements Tape {
     }
   }
 
+  @Override
+  public void logged(long event, long time, NodeId node, Fact entry) {
+    String session = node.equals(node.machine()) ? "" : node + ": ";
+    String text = entry instanceof LogLine line ? line.text() : entry.inWords();
+    logs.computeIfAbsent(node.machine(), NodeLog::new)
+        .add(event, time, session + text, entry instanceof LogMark);
+  }
+
+  @Override
+  public void terminated(long event, long time, NodeId node, String how) {
+    NodeLog log = logs.get(node);
+    if (log != null) {
+      log.terminate(event, time, how);
+    }
+  }
+
   // Queries.
+
+  /** Returns the logs, sorted by node. Only nodes that run programs have one. */
+  public List<NodeLog> logs() {
+    return List.copyOf(logs.values());
+  }
 
   /** Returns how many old entries were dropped from the start of {@link #happenings}. */
   public long forgotten() {

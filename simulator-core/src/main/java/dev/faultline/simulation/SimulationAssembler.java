@@ -27,6 +27,9 @@ import dev.faultline.service.Services;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
+import dev.faultline.trace.LogLine;
+import dev.faultline.trace.LogMark;
+import dev.faultline.trace.LogTape;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
@@ -178,6 +181,9 @@ final class SimulationAssembler {
       int before = judges.violationCount();
       judges.on(fact, node, time, event);
       Tape tape = recorder.tape();
+      if (tape instanceof LogTape logs && (fact instanceof LogLine || fact instanceof LogMark)) {
+        logs.logged(event, time, node, fact);
+      }
       // Traces and explanations have to show the step that violated an invariant.
       if (tape != null && judges.violationCount() > before) {
         tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));
@@ -194,6 +200,9 @@ final class SimulationAssembler {
     @Override
     public void threw(NodeId node, String handler, Throwable thrown) {
       if (thrown instanceof NodeFailure failure) {
+        if (recorder.tape() instanceof LogTape logs) {
+          logs.terminated(recorder.events(), engine.now(), node, "failed: " + failure.check());
+        }
         judges.add(
             new Violation(
                 failure.check(),

@@ -17,6 +17,7 @@ import dev.faultline.program.wire.Output;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.program.wire.Response;
 import dev.faultline.program.wire.Segment;
+import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -69,6 +70,7 @@ final class ProgramNode
       restart.restart(DISK_POLL);
       return;
     }
+    context.report(new LogMark("started " + spec.entryPoint()));
     hasSeenDiskError = false;
     process = new RemoteProcess();
     handle(new Input.Start(spec, files.open(spec)));
@@ -156,6 +158,7 @@ final class ProgramNode
   }
 
   private void exited(Output.Exit exit) {
+    context.report(new LogMark(exit.reason()));
     release();
     wake.cancel();
     if (shutdown != null) {

@@ -8,6 +8,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.RecordingRerunResult;
 import dev.faultline.execution.ReplayDivergence;
 import dev.faultline.execution.RunRecording;
+import dev.faultline.recording.NodeLog;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
@@ -118,6 +119,11 @@ public final class RunFolder {
           .with(RecordingRerunResult.of(run, execution, trace, progress), trace, version, replay);
     }
 
+    /** Returns the nodes' logs, which are recorded together with the page. */
+    public List<NodeLog> logs() {
+      return page.map(shown -> shown.account().recording().logs()).orElse(List.of());
+    }
+
     /** Returns a copy without the page, which releases its recording. */
     public Contents withoutPage() {
       return new Contents(run, json, yaml, service, trace, Optional.empty(), divergence);
@@ -175,6 +181,7 @@ public final class RunFolder {
         fresh -> {
           Files.writeString(fresh.resolve(SCENARIO), yaml, StandardCharsets.UTF_8);
           if (page.isPresent()) {
+            LogFiles.write(fresh, page.get().account().recording().logs());
             PageRuns.write(fresh, page.get());
           }
         });
@@ -195,6 +202,7 @@ public final class RunFolder {
     CompletedRun run = contents.run();
     Files.writeString(fresh.resolve(RESULT), contents.json(), StandardCharsets.UTF_8);
     Files.writeString(fresh.resolve(SCENARIO), contents.yaml(), StandardCharsets.UTF_8);
+    LogFiles.write(fresh, contents.logs());
     CheckpointFile.write(fresh.resolve(CHECKPOINTS), run);
     if (contents.service().isPresent() && run.result().hasHistory()) {
       HistoryFile.write(fresh.resolve(HISTORY), run.result(), contents.service().get());

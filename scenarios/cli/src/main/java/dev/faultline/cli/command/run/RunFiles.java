@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.cli.record.LogFiles;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -55,6 +56,9 @@ record RunFiles(CliEnvironment environment, Rows rows, boolean openPage) {
           "faultline: no "
               + ReportPage.FILE
               + ": out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g");
+    }
+    if (!contents.logs().isEmpty()) {
+      rows.whole("logs", folder.path().resolve(LogFiles.FOLDER).toString());
     }
     rows.whole("files", folder.path().toString());
     contents.trace().ifPresent(kept -> rows.row("", RunFolder.TRACE + " has " + kept.about()));
