@@ -63,6 +63,8 @@ export interface RunData {
   callGraph?: CallGraphData | null;
   /** Null unless the system is a partitioned log. */
   log?: LogData | null;
+  /** JSON of `NodeLogsData`, packed like `details`; null unless the nodes run programs. */
+  nodeLogs?: string | null;
   checks: CheckData[];
   /** The count of each fact type, the most frequent first: [name, count]. */
   coverage: [string, number][];

@@ -1,4 +1,5 @@
 import { type Details, LOST, OPERATIONS, type RunData, STEPS } from './data.ts';
+import type { NodeLogsData } from './node-logs/data.ts';
 import { type Table, unpack, unpackJson } from './table.ts';
 
 /** The state that a node exposes, by field name; null while the node is down. */
@@ -21,16 +22,18 @@ export class Run {
     readonly lost: Table<typeof LOST>,
     readonly operations: Table<typeof OPERATIONS>,
     readonly details: Details,
+    readonly logs: NodeLogsData | null,
   ) {}
 
   static async load(data: RunData): Promise<Run> {
-    const [steps, lost, operations, details] = await Promise.all([
+    const [steps, lost, operations, details, logs] = await Promise.all([
       unpack(data.steps, STEPS),
       unpack(data.lost, LOST),
       unpack(data.operations, OPERATIONS),
       unpackJson<Details>(data.details),
+      data.nodeLogs ? unpackJson<NodeLogsData>(data.nodeLogs) : null,
     ]);
-    return new Run(data, steps, lost, operations, details);
+    return new Run(data, steps, lost, operations, details, logs);
   }
 
   /** Returns the row of an event, or -1 if it was omitted. */

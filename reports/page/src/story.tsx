@@ -2,6 +2,7 @@ import type { RunData } from './data.ts';
 import { FaultList } from './fault-list.tsx';
 import { Figures } from './figures.tsx';
 import { LogAnswers } from './log/answers.tsx';
+import { Stacks } from './node-logs/stacks.tsx';
 import { duration } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
@@ -27,7 +28,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
           <b>Why it matters.</b> {highlighted(data.reason)}
         </p>
       )}
-      {data.stack && <pre class="stack">{data.stack}</pre>}
+      {data.stack && (data.nodeLogs ? <Stacks text={data.stack} /> : <pre class="stack">{data.stack}</pre>)}
       {data.notes.map((note) => (
         <p key={note} class="note">
           {note}

@@ -1,5 +1,6 @@
 import './panels.css';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { NodeLogs } from '../node-logs/index.tsx';
 import type { Run } from '../run.ts';
 import { Services } from '../services/index.tsx';
 import type { View } from '../view.ts';
@@ -53,6 +54,10 @@ function All({ run, view, program = '' }: Props) {
       {useMemo(
         () => run.data.callGraph && <Services data={run.data} graph={run.data.callGraph} />,
         [run],
+      )}
+      {useMemo(
+        () => run.logs && <NodeLogs run={run} logs={run.logs} event={view.event} choose={(event) => latest.current.choose(event)} />,
+        [run, view.event],
       )}
       <div class="inspector">
         <section ref={chosen} id="chosen" class="chosen" aria-label="Chosen event">

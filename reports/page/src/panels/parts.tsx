@@ -5,6 +5,7 @@ export function Parts({ data, charts }: { data: RunData; charts: number }) {
   const parts: [id: string, name: string, shown: boolean][] = [
     ['services', 'Service map', Boolean(data.callGraph)],
     ['traces', 'Traces', Boolean(data.callGraph)],
+    ['logs', 'Logs', Boolean(data.nodeLogs)],
     ['chosen', 'Chosen event', true],
     ['events', 'All events', true],
     ['charts', 'Charts', charts > 0],

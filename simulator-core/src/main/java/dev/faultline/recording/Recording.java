@@ -238,6 +238,11 @@ public class Recording implements LogTape {
 
   // Queries.
 
+  /** Returns whether the nodes run programs, as opposed to a protocol's state machines. */
+  public boolean hasPrograms() {
+    return !logs.isEmpty();
+  }
+
   /** Returns the logs, sorted by node. Only nodes that run programs have one. */
   public List<NodeLog> logs() {
     return List.copyOf(logs.values());

@@ -2,15 +2,28 @@ package dev.faultline.program.wire;
 
 import dev.faultline.network.Handshake;
 import dev.faultline.network.Sized;
+import dev.faultline.trace.StreamSegment;
 
 /**
  * A message between two programs. All connections of two nodes share the simulator's one TCP
  * connection, which orders and retransmits.
  */
-public sealed interface Segment {
+public sealed interface Segment extends StreamSegment {
 
   /** Returns the id of the receiver's socket; the sender's is its bitwise complement. */
   int socket();
+
+  @Override
+  default String inWords() {
+    return switch (this) {
+      case Syn syn -> "a connection request for port " + syn.port();
+      case SynAck accepted -> "the acceptance of a connection";
+      case Data data -> "data";
+      case WindowUpdate update -> "a window update";
+      case Fin fin -> "the end of a stream";
+      case Rst reset -> "a connection reset";
+    };
+  }
 
   /** Opens a connection; the window is the size of the sender's receive buffer. */
   record Syn(int socket, int sourcePort, int port, int window) implements Segment, Handshake {}

@@ -36,6 +36,7 @@ record PageData(int format, String program, String title) {
       WindowedMetricsData load,
       Optional<CallGraphData> callGraph,
       Optional<LogData> log,
+      Optional<String> nodeLogs,
       List<Check> checks,
       List<List<Object>> coverage,
       long measured,

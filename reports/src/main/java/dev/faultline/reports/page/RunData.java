@@ -18,6 +18,7 @@ import dev.faultline.metrics.TimeTo;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.FaultEvents;
+import dev.faultline.reports.story.LogExcerpt;
 import dev.faultline.reports.story.Losses;
 import dev.faultline.reports.story.Restarts;
 import dev.faultline.reports.story.Sides;
@@ -95,6 +96,7 @@ final class RunData {
         WindowedMetricsData.of(result, run.limits()),
         result.readings().callGraph().map(graph -> callGraph(graph, share)),
         result.log().map(LogData::of),
+        NodeLogsData.deflated(recording.logs(), nodes, LogExcerpt.end(story), share),
         result.checks().stream().map(this::check).toList(),
         coverage(),
         micros(result.measured()),
@@ -275,15 +277,15 @@ final class RunData {
   private List<String> effects(FaultSpan fault) {
     return Restarts.before(recording, fault).stream()
         .filter(stop -> stop.unhandled() + stop.writes() > 0)
-        .map(RunData::words)
+        .map(this::words)
         .map(run.names()::in)
         .toList();
   }
 
-  private static String words(Recording.Stop stop) {
+  private String words(Recording.Stop stop) {
     return stop.node()
         + " lost "
-        + Stream.of(Losses.writes(stop.writes()), Losses.messages(stop.unhandled()))
+        + Stream.of(Losses.writes(recording, stop.writes()), Losses.messages(stop.unhandled()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" and "));
   }

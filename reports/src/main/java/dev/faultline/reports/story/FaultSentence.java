@@ -56,7 +56,7 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
 
   private String lostWrites() {
     long lost = Restarts.before(account.recording(), fault).stream().mapToLong(Stop::writes).sum();
-    return lost == 0 ? "" : ", losing " + Losses.writes(lost);
+    return lost == 0 ? "" : ", losing " + Losses.writes(account.recording(), lost);
   }
 
   /** Describes when the last node exited, unless it exited immediately. */

@@ -13,6 +13,7 @@ import dev.faultline.reports.story.Story.Bar;
 import dev.faultline.reports.story.Story.Picture;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -72,6 +73,31 @@ final class OperationConflictStory {
   }
 
   Story story() {
+    return recording.hasPrograms() ? ofPrograms() : ofProtocol();
+  }
+
+  private Story ofPrograms() {
+    StoryBuilder builder = new StoryBuilder();
+    ProgramOperationSentences sentences = new ProgramOperationSentences(account, builder, to);
+    for (Operation operation : included) {
+      sentences.describe(
+          operation, culprits.contains(operation) ? Priority.CULPRIT : Priority.SUBJECT);
+    }
+    SortedSet<Long> events = new TreeSet<>(sentences.events());
+    for (Reported leader : leaders()) {
+      builder.fact(leader, Priority.LEADER);
+      events.add(leader.event());
+    }
+    // Any server may have taken part, because the traffic between them cannot be interpreted.
+    SortedSet<NodeId> nodes = account.servers();
+    nodes.addAll(new StoryNodeOrder(account, events).nodes());
+    RelevantFaults relevant = new RelevantFaults(account, nodes, from, 0, to);
+    relevant.describe(builder);
+    return assemble(
+        builder.steps(Story.MAX_DETAILED_STEPS), Picture.of(account, events, relevant.faults()));
+  }
+
+  private Story ofProtocol() {
     SortedSet<String> values = new TreeSet<>();
     included.forEach(operation -> values.addAll(ClientValueFinder.of(operation)));
     SentMessages sentMessages = new SentMessages(recording, from, to);
@@ -88,14 +114,19 @@ final class OperationConflictStory {
         .filter(account.system()::contains)
         .forEach(participants::add);
     RelevantFaults relevant = new RelevantFaults(account, participants.nodes(), from, 0, to);
+    return assemble(
+        steps(new OperationSentences(account, sentMessages, traces, values), leaders, relevant),
+        Picture.of(events, participants.lanes(relevant.faults()), relevant.faults()));
+  }
+
+  private Story assemble(List<Story.Step> steps, Picture picture) {
     return new Story(
         Story.Opening.OPERATIONS,
         ViolationHeadline.of(violation.headline()),
         REASON,
         "",
-        steps(new OperationSentences(account, sentMessages, traces, values), leaders, relevant),
-        Picture.of(events, participants.lanes(relevant.faults()), relevant.faults())
-            .with(bars(), List.of()));
+        steps,
+        picture.with(bars(), List.of()));
   }
 
   private List<OperationTrace> traces(SentMessages sentMessages) {

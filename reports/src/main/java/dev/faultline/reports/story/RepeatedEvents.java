@@ -5,6 +5,7 @@ import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Story.Gap;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Level;
+import dev.faultline.trace.StreamSegment;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
@@ -56,7 +57,10 @@ record RepeatedEvents(Recording recording, Gap gap) {
       if (fact.fact() instanceof Level) {
         continue;
       }
-      Kind kind = new Kind(fact.node(), fact.fact().getClass().getName());
+      // The facts from a program's log share one class, whatever they mean.
+      String meaning =
+          recording.hasPrograms() ? fact.fact().inWords() : fact.fact().getClass().getName();
+      Kind kind = new Kind(fact.node(), meaning);
       Count count = count(counts, kind, fact.time(), fact.event());
       if (count.within == 1 && count.first == fact.event()) {
         count.words = fact.fact().inWords();
@@ -74,7 +78,9 @@ record RepeatedEvents(Recording recording, Gap gap) {
           && sender != null
           && !clients.contains(sender)
           && !clients.contains(step.node())) {
-        Kind kind = new Kind(sender, "sent " + step.type() + " to " + step.node());
+        String what =
+            step.content() instanceof StreamSegment segment ? segment.inWords() : step.type();
+        Kind kind = new Kind(sender, "sent " + what + " to " + step.node());
         count(counts, kind, step.time(), step.event()).words = kind.of();
       }
     }

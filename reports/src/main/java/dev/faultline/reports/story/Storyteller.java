@@ -31,6 +31,9 @@ public final class Storyteller {
       return listingFaults(account, headlineWithoutViolation(account) + incomplete, "");
     }
     Violation broken = violation.get();
+    if (isProgramFailure(broken) && account.recording().step(broken.event()).isPresent()) {
+      return new ProgramFailureStory(account, broken).story();
+    }
     if (broken.stack().isPresent()) {
       return new ExceptionStory(account, broken).story();
     }
@@ -49,6 +52,11 @@ public final class Storyteller {
     // Without evidence, as from a user's own check, the cause is unknown.
     return listingFaults(
         account, ViolationHeadline.of(broken.message()), account.reason(broken.check()));
+  }
+
+  /** Returns whether a program failed by itself, in which case any stacks are the program's. */
+  public static boolean isProgramFailure(Violation violation) {
+    return violation.check().startsWith("program/");
   }
 
   private static Story listingFaults(Account account, String headline, String reason) {

@@ -101,7 +101,7 @@ class UsageTest {
                 + " 'faults'? ('./faultline list --help' explains)"),
         mistake(
             "new scenari x",
-            "expected scenario or protocol, got 'scenari'; did you mean 'scenario'?"
+            "expected scenario, protocol or program, got 'scenari'; did you mean 'scenario'?"
                 + " ('./faultline"));
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.reports.story.Story;
+import dev.faultline.reports.story.Storyteller;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class StoryText {
   public static String of(Story story, RunResult result, NodeNames names, Ink ink) {
     StoryText text = new StoryText(story.named(names), ink);
     text.write();
+    text.stack(result);
     if (story.opening() == Story.Opening.FAULTS) {
       new FaultRows(text.rows, result, names).write();
       new ClusterRows(text.rows, result).events();
@@ -47,7 +49,12 @@ public final class StoryText {
       rows.gap();
       Rows.wrap(story.reason(), Rows.WIDTH - 2).forEach(line -> rows.line(2, line));
     }
-    if (!story.stack().isEmpty()) {
+  }
+
+  private void stack(RunResult result) {
+    if (result.violations().stream().limit(1).anyMatch(Storyteller::isProgramFailure)) {
+      ProgramText.stacks(rows, 2, story.stack());
+    } else if (!story.stack().isEmpty()) {
       rows.gap();
       story.stack().lines().limit(SHOWN_FRAMES).forEach(line -> rows.line(2, line));
     }

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.check.Anomaly;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
+import dev.faultline.reports.story.Storyteller;
 import java.util.List;
 
 /** Prints violations with the facts that are their evidence. */
@@ -40,7 +41,11 @@ public final class Violations {
       rows.gap();
       evidence(violation.evidence());
     }
-    violation.stack().ifPresent(this::stack);
+    if (Storyteller.isProgramFailure(violation)) {
+      ProgramText.stacks(rows, INDENT, violation.stack().orElse(""));
+    } else {
+      violation.stack().ifPresent(this::stack);
+    }
   }
 
   private void sentence(String text) {

@@ -10,13 +10,16 @@ import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.ProgramText;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.StoryText;
-import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.LogExcerpt;
+import dev.faultline.reports.story.Story;
 import dev.faultline.reports.story.Storyteller;
+import dev.faultline.values.NodeNames;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,16 +60,19 @@ public final class ExplainCommand implements Callable<Integer> {
       RunRecording recorded =
           WatchdogTaskRunner.call(
               hangTimeout.duration(), vigil -> execution.watchedBy(vigil).record(bar));
-      CompletedRun run = recorded.run();
-      explanation =
-          StoryText.of(
-              Storyteller.of(recorded.account()), run.result(), run.names(), environment.ink());
+      explanation = explain(recorded.account(), recorded.run().names());
     } catch (HangException hung) {
       Account upTo =
           HungRunRecorder.record(hung.hang(), source.protocols()).orElseThrow(() -> hung).account();
-      explanation = StoryText.of(Storyteller.of(upTo), upTo.result(), environment.ink());
+      explanation = explain(upTo, NodeNames.NONE);
     }
     environment.print(explanation + new Rows(environment.ink()).gap().whole("replay", replay));
     return ExitCode.AS_EXPECTED;
+  }
+
+  private String explain(Account account, NodeNames names) {
+    Story story = Storyteller.of(account);
+    return StoryText.of(story, account.result(), names, environment.ink())
+        + ProgramText.logs(LogExcerpt.of(account, story), environment.ink());
   }
 }

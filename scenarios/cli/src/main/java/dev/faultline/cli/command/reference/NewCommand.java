@@ -7,6 +7,7 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.Protocol;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,17 +27,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code new} command: creates a scenario or a protocol from a template. */
+/** The {@code new} command: creates a scenario, a protocol or a program from a template. */
 @Command(
     name = "new",
-    description = "Creates a commented scenario or protocol template.",
+    description = "Creates a commented scenario, protocol or program template.",
     footer = {
       "",
       "Examples:",
       "  faultline new scenario my-partition     writes my-partition.yaml",
       "  faultline new scenario shop --protocol services",
       "                                          writes shop.yaml, with three tiers",
-      "  faultline new protocol my-register      writes the folder my-register"
+      "  faultline new protocol my-register      writes the folder my-register",
+      "  faultline new program my-store          writes a Maven project with an ordinary server"
     })
 public final class NewCommand implements Callable<Integer> {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
@@ -44,9 +46,20 @@ public final class NewCommand implements Callable<Integer> {
 
   private static final Set<String> YAML_LITERALS = Set.of("true", "false", "null");
 
+  /** The files of a new program; the template of each is {@code program/FILE_NAME.txt}. */
+  private static final List<String> PROGRAM_FILES =
+      List.of(
+          "pom.xml",
+          "README.md",
+          "scenarios/crashes.yaml",
+          "src/main/java/com/example/store/Server.java",
+          "src/main/java/com/example/store/Store.java",
+          "src/test/java/com/example/store/StoreAdapter.java",
+          "src/test/java/com/example/store/StoreTest.java");
+
   private final CliEnvironment environment;
 
-  @Parameters(index = "0", paramLabel = "KIND", description = "scenario or protocol")
+  @Parameters(index = "0", paramLabel = "KIND", description = "scenario, protocol or program")
   private Kind kind;
 
   @Parameters(
@@ -63,7 +76,8 @@ public final class NewCommand implements Callable<Integer> {
 
   enum Kind {
     SCENARIO,
-    PROTOCOL;
+    PROTOCOL,
+    PROGRAM;
 
     @Override
     public String toString() {
@@ -86,12 +100,13 @@ public final class NewCommand implements Callable<Integer> {
     if (YAML_LITERALS.contains(name)) {
       throw new ScenarioException("'" + name + "' is a value in YAML; choose another name");
     }
-    if (kind == Kind.PROTOCOL && protocol != null) {
+    if (kind != Kind.SCENARIO && protocol != null) {
       throw new ScenarioException("--protocol: only 'new scenario' has this option");
     }
     switch (kind) {
       case SCENARIO -> scenario(path.resolveSibling(name + ".yaml"), name);
       case PROTOCOL -> protocol(path, name);
+      case PROGRAM -> program(path, name);
     }
     return ExitCode.AS_EXPECTED;
   }
@@ -153,6 +168,27 @@ public final class NewCommand implements Callable<Integer> {
     report("wrote", folder.toString());
     report("compile it", compile);
     report("run it", run);
+  }
+
+  private void program(Path folder, String name) throws IOException {
+    requireNew(folder);
+    Map<String, String> values = Map.of("name", name, "version", environment.version());
+    for (String each : PROGRAM_FILES) {
+      Path file = folder.resolve(each);
+      write(file, template("program/" + file.getFileName() + ".txt"), values);
+    }
+    String scenario = folder.resolve("scenarios/crashes.yaml").toString();
+    String classes =
+        folder.resolve("target/classes")
+            + File.pathSeparator
+            + folder.resolve("target/test-classes");
+    report("wrote", folder.toString());
+    report("it needs", "Linux, JDK 25, and 'mvn install -DskipTests' in Faultline's checkout");
+    report("test it", ShellCommand.of("mvn", List.of("-f", folder.toString(), "test")));
+    report(
+        "run it",
+        ShellCommand.of(environment.command(), List.of("run", scenario, "--classpath", classes)));
+    report("break it", "add --set system.config.properties.skipFsync=true");
   }
 
   /** Escapes a command for a Java comment, where a backslash and a 'u' start a Unicode escape. */

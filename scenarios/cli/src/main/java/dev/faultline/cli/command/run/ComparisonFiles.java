@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.record.ComparisonFolder;
+import dev.faultline.cli.record.LogFiles;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
@@ -12,6 +13,7 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.recording.NodeLog;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ReportException;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 
 /**
@@ -43,6 +46,7 @@ record ComparisonFiles(
    */
   int write(Path folder, String title, List<Side> sides, List<String> folderNames, String json) {
     SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
+    Map<Path, List<NodeLog>> logs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
     List<String> divergences = new ArrayList<>();
     try (LateBar bar = environment.startTask("recording")) {
@@ -54,6 +58,7 @@ record ComparisonFiles(
             .page()
             .ifPresent(page -> pages.add(PackedRun.of(page.labelled(side.name()), sides.size())));
         contents.nondeterminism().ifPresent(words -> divergences.add(side.name() + ": " + words));
+        logs.put(folder.relativize(place), contents.logs());
         runs.put(place, contents.withoutPage());
       }
     }
@@ -64,6 +69,9 @@ record ComparisonFiles(
           json,
           runs,
           fresh -> {
+            for (var run : logs.entrySet()) {
+              LogFiles.write(fresh.resolve(run.getKey()), run.getValue());
+            }
             draw(title, sides, fresh);
             if (!pages.isEmpty()) {
               ReportPage.write(fresh.resolve(ReportPage.FILE), title, pages);

@@ -1,0 +1,39 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.trace.StreamSegment;
+import java.util.regex.Pattern;
+
+/** Describes an event of a program, as a phrase that follows the node's name. */
+final class ProgramStepWords {
+  private static final Pattern READABLE = Pattern.compile("[ -~]+");
+  private static final int MAX_QUOTED = 40;
+
+  private ProgramStepWords() {}
+
+  static String of(Step step) {
+    if (step.content() instanceof StreamSegment segment) {
+      return "receives " + content(segment) + " from " + step.peer();
+    }
+    return switch (step.kind()) {
+      case TIMER -> StepWords.signal(step).orElse("wakes up");
+      case SYNC -> "completes an fsync";
+      case SYNC_FAILED -> "gets an error from fsync";
+      case START, MESSAGE, OPERATION, FAULT, FAULT_END -> StepWords.of(step);
+    };
+  }
+
+  /** Quotes the first line of a text, and gives only the length of binary data. */
+  private static String content(StreamSegment segment) {
+    String payload = segment.payload();
+    if (payload.isEmpty()) {
+      return segment.inWords();
+    }
+    String start =
+        payload.substring(0, Math.min(MAX_QUOTED, payload.length())).lines().findFirst().orElse("");
+    if (!READABLE.matcher(start).matches()) {
+      return payload.length() + (payload.length() == 1 ? " byte" : " bytes");
+    }
+    return '"' + start + (start.length() < payload.stripTrailing().length() ? "…" : "") + '"';
+  }
+}
