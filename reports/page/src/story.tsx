@@ -28,7 +28,8 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
           <b>Why it matters.</b> {highlighted(data.reason)}
         </p>
       )}
-      {data.stack && (data.nodeLogs ? <Stacks text={data.stack} /> : <pre class="stack">{data.stack}</pre>)}
+      {data.stack &&
+        (data.nodeLogs ? <Stacks text={data.stack} /> : <pre class="stack">{data.stack}</pre>)}
       {data.notes.map((note) => (
         <p key={note} class="note">
           {note}

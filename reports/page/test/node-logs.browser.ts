@@ -31,7 +31,10 @@ test('logs are filtered by text and node, and markup stays text', async () => {
   assert.deepEqual(await page.locator('.log-line bdi').allInnerTexts(), [MARKUP]);
   await page.getByLabel('Whose log').selectOption('n1');
   await page.getByText('No line matches').waitFor();
-  assert.deepEqual(await page.locator('.program-stacks b').allInnerTexts(), ['thread "a"', `thread "${MARKUP}"`]);
+  assert.deepEqual(await page.locator('.program-stacks b').allInnerTexts(), [
+    'thread "a"',
+    `thread "${MARKUP}"`,
+  ]);
   assert.deepEqual(errors, []);
 });
 

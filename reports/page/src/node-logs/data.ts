@@ -17,6 +17,8 @@ export const ALL_NODES = -1;
 export function matchingLines(logs: NodeLogsData, node: number, text: string): number[] {
   const wanted = text.toLowerCase();
   return [...logs.text.keys()].filter(
-    (line) => (node === ALL_NODES || logs.node[line] === node) && logs.text[line].toLowerCase().includes(wanted),
+    (line) =>
+      (node === ALL_NODES || logs.node[line] === node) &&
+      logs.text[line].toLowerCase().includes(wanted),
   );
 }

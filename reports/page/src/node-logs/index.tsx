@@ -23,14 +23,28 @@ export function NodeLogs(props: Props) {
     <section id="logs" class="node-logs" aria-label="Logs">
       <div class="filters">
         <h2>Logs</h2>
-        <input type="search" aria-label="Text in the logs" placeholder="Filter by text" value={text} onInput={(input) => setText(input.currentTarget.value)} />
-        <select aria-label="Whose log" value={node} onChange={(change) => setNode(Number(change.currentTarget.value))}>
+        <input
+          type="search"
+          aria-label="Text in the logs"
+          placeholder="Filter by text"
+          value={text}
+          onInput={(input) => setText(input.currentTarget.value)}
+        />
+        <select
+          aria-label="Whose log"
+          value={node}
+          onChange={(change) => setNode(Number(change.currentTarget.value))}
+        >
           <option value={ALL_NODES}>All nodes</option>
           {nodes.map((each) => (
-            <option key={each} value={each}>{nodeName(run, each)}</option>
+            <option key={each} value={each}>
+              {nodeName(run, each)}
+            </option>
           ))}
         </select>
-        <span class="faint" role="status">{counted(lines.length, 'line')}</span>
+        <span class="faint" role="status">
+          {counted(lines.length, 'line')}
+        </span>
       </div>
       <Lines key={`${node} ${text}`} {...props} lines={lines} />
       {logs.omitted > 0 && (

@@ -38,8 +38,17 @@ export function Lines({ run, logs, lines, event, choose }: Props) {
   const from = Math.max(0, anchor.at - REACH);
   const to = Math.min(lines.length, anchor.at + REACH);
   const rows = lines.slice(from, to).map((line, index) => (
-    <div key={line} class="log-line" data-position={from + index} data-mark={logs.mark[line]} data-later={logs.event[line] > event} aria-current={logs.event[line] === event}>
-      <button type="button" title={`Choose event ${logs.event[line]}`}
+    <div
+      key={line}
+      class="log-line"
+      data-position={from + index}
+      data-mark={logs.mark[line]}
+      data-later={logs.event[line] > event}
+      aria-current={logs.event[line] === event}
+    >
+      <button
+        type="button"
+        title={`Choose event ${logs.event[line]}`}
         onClick={() => {
           clicked.current = logs.event[line];
           choose(logs.event[line]);
@@ -52,13 +61,27 @@ export function Lines({ run, logs, lines, event, choose }: Props) {
     </div>
   ));
   if (cursor >= from && cursor <= to) {
-    rows.splice(cursor - from, 0, <div key="cursor" class="log-cursor">{eventText(run, event)}</div>);
+    rows.splice(
+      cursor - from,
+      0,
+      <div key="cursor" class="log-cursor">
+        {eventText(run, event)}
+      </div>,
+    );
   }
   return (
     <div ref={list} class="log-lines">
-      {from > 0 && <button type="button" onClick={() => setAnchor({ at: from })}>Earlier lines</button>}
+      {from > 0 && (
+        <button type="button" onClick={() => setAnchor({ at: from })}>
+          Earlier lines
+        </button>
+      )}
       {lines.length > 0 ? rows : <p class="faint">No line matches.</p>}
-      {to < lines.length && <button type="button" onClick={() => setAnchor({ at: to })}>Later lines</button>}
+      {to < lines.length && (
+        <button type="button" onClick={() => setAnchor({ at: to })}>
+          Later lines
+        </button>
+      )}
     </div>
   );
 }

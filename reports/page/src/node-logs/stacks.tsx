@@ -2,7 +2,11 @@
 export function Stacks({ text }: { text: string }) {
   return (
     <div class="stack program-stacks">
-      {text.split('\n').map((line, index) => line.startsWith(' ') ? <div key={index}>{line.trim()}</div> : <b key={index}>{line}</b>)}
+      {text
+        .split('\n')
+        .map((line, index) =>
+          line.startsWith(' ') ? <div key={index}>{line.trim()}</div> : <b key={index}>{line}</b>,
+        )}
     </div>
   );
 }

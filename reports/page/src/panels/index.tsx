@@ -56,7 +56,15 @@ function All({ run, view, program = '' }: Props) {
         [run],
       )}
       {useMemo(
-        () => run.logs && <NodeLogs run={run} logs={run.logs} event={view.event} choose={(event) => latest.current.choose(event)} />,
+        () =>
+          run.logs && (
+            <NodeLogs
+              run={run}
+              logs={run.logs}
+              event={view.event}
+              choose={(event) => latest.current.choose(event)}
+            />
+          ),
         [run, view.event],
       )}
       <div class="inspector">
