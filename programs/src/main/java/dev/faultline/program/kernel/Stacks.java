@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** Formats guests' stack traces without the simulator's frames. */
 public final class Stacks {
 
-  private static final int MAX_FRAMES = 20;
+  private static final int MAX_FRAMES = 200;
   private static final int MAX_CAUSES = 10;
 
   private Stacks() {}

@@ -11,7 +11,9 @@ import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
@@ -54,6 +56,9 @@ final class StaticIsolator {
 
   private final Set<String> fields;
 
+  /** The isolated classes, by internal name. */
+  private final Map<String, ClassNode> classes = new HashMap<>();
+
   /** Creates an isolator for these fields, to which {@link #register} adds. */
   StaticIsolator(Collection<String> fields) {
     this.fields = new HashSet<>(fields);
@@ -65,6 +70,7 @@ final class StaticIsolator {
 
   /** Adds the fields of an isolated class. */
   void register(ClassNode type) {
+    classes.put(type.name, type);
     if (hasState(type)) {
       type.fields.stream()
           .filter(field -> Bytecode.has(field.access, ACC_STATIC) && field.value == null)
@@ -95,16 +101,28 @@ final class StaticIsolator {
     for (AbstractInsnNode each : method.instructions.toArray()) {
       if (each instanceof FieldInsnNode access
           && each.getOpcode() <= PUTSTATIC
-          && fields.contains(Bytecode.memberName(access.owner, access.name))) {
+          && fields.contains(resolve(access))) {
         redirect(method.instructions, access);
       }
     }
   }
 
-  private static void redirect(InsnList code, FieldInsnNode access) {
+  /** Names a field by its declaring class, because an instruction may name a subclass. */
+  private String resolve(FieldInsnNode access) {
+    for (ClassNode type = classes.get(access.owner);
+        type != null;
+        type = classes.get(type.superName)) {
+      if (type.fields.stream().anyMatch(field -> field.name.equals(access.name))) {
+        return Bytecode.memberName(type.name, access.name);
+      }
+    }
+    return Bytecode.memberName(access.owner, access.name);
+  }
+
+  private void redirect(InsnList code, FieldInsnNode access) {
     Type type = Type.getType(access.desc);
     InsnList local = Bytecode.box(type);
-    local.add(new LdcInsnNode(Bytecode.memberName(access.owner, access.name)));
+    local.add(new LdcInsnNode(resolve(access)));
     if (access.getOpcode() == GETSTATIC) {
       local.add(Bytecode.hook("getStatic"));
       local.add(Bytecode.unbox(type));
