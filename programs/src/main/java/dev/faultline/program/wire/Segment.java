@@ -18,8 +18,8 @@ public sealed interface Segment extends StreamSegment {
     return switch (this) {
       case Syn syn -> "a connection request for port " + syn.port();
       case SynAck accepted -> "the acceptance of a connection";
-      case Data data -> "data";
-      case WindowUpdate update -> "a window update";
+      case Data data -> data.payload().isEmpty() ? "a probe" : "data";
+      case WindowUpdate update -> "an acknowledgement";
       case Fin fin -> "the end of a stream";
       case Rst reset -> "a connection reset";
     };
