@@ -30,7 +30,15 @@ export function whatHappened(run: Run, event: number): string {
   const fact = mark?.words ?? (bar && barText(bar)) ?? details.facts.words[run.factsOf(event)[0]];
   const type = data.names[steps.type[row]];
   const kind = KINDS[steps.kind[row]];
-  return `${node} ${fact ?? (kind === 'message' ? `received ${type}` : type || kind)}`;
+  return `${node} ${fact ?? programAction(run, row) ?? (kind === 'message' ? `received ${type}` : type || kind)}`;
+}
+
+/** Describes the events that differ in a program: it has one timer, and syncs one file at a time. */
+export function programAction({ logs, steps, data }: Run, row: number): string | undefined {
+  if (!logs) return undefined;
+  const kind = KINDS[steps.kind[row]];
+  if (kind === 'sync') return 'completes an fsync';
+  return kind === 'timer' && data.names[steps.type[row]] === 'timeout' ? 'wakes up' : undefined;
 }
 
 /** Describes a fault event: "crash n1", "end of crash n1"; empty for other events. */

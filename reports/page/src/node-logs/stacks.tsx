@@ -1,3 +1,9 @@
+/** A long frame breaks before its file name, and never after "at". */
+function Frame({ text }: { text: string }) {
+  const [method, ...place] = text.replace(' ', '\u00a0').split(/(?=\()/);
+  return <div>{method}<wbr />{place}</div>;
+}
+
 /** The stacks of a program, with a heading for each thread or cause. */
 export function Stacks({ text }: { text: string }) {
   return (
@@ -5,7 +11,7 @@ export function Stacks({ text }: { text: string }) {
       {text
         .split('\n')
         .map((line, index) =>
-          line.startsWith(' ') ? <div key={index}>{line.trim()}</div> : <b key={index}>{line}</b>,
+          line.startsWith(' ') ? <Frame key={index} text={line.trim()} /> : <b key={index}>{line}</b>,
         )}
     </div>
   );

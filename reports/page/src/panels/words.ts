@@ -1,5 +1,5 @@
 import { KINDS } from '../data.ts';
-import { faultAction } from '../event-text.ts';
+import { faultAction, programAction } from '../event-text.ts';
 import type { Run } from '../run.ts';
 
 /** Formats a time in seconds, "1.794358": events are often less than a millisecond apart. */
@@ -41,9 +41,9 @@ export function action(run: Run, row: number): string {
     case 'message':
       return cause < 0 ? type : `${type} from ${nodeName(run, run.steps.node[cause])}`;
     case 'timer':
-      return SIGNALS.includes(type) ? type : `timer: ${type}`;
+      return programAction(run, row) ?? (SIGNALS.includes(type) ? type : `timer: ${type}`);
     case 'sync':
-      return 'its writes are durable';
+      return programAction(run, row) ?? 'its writes are durable';
     case 'sync failed':
       return 'a sync failed';
     case 'operation':

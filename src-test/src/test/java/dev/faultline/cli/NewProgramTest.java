@@ -91,7 +91,7 @@ class NewProgramTest {
     assertThat(run("explain", BUG).output())
         .containsSubsequence(
             "n1 receives data with",
-            "and crashes before",
+            "no fsync completes before its crash",
             "n1 crashes, losing",
             "not synced",
             "From the log of n1",

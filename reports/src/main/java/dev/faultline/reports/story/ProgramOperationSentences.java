@@ -95,7 +95,7 @@ final class ProgramOperationSentences {
             step.time(),
             step.event(),
             List.of(step.node()),
-            unsynced ? words + ", and crashes before any further fsync returns" : words,
+            unsynced ? words + "; no fsync completes before its crash" : words,
             unsynced ? Priority.SUBJECT : Priority.CONTEXT);
       }
     }
