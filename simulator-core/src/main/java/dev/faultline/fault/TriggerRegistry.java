@@ -1,6 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.NamedFact;
 import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -97,7 +98,10 @@ final class TriggerRegistry {
 
   void on(Fact fact, NodeId node, long now) {
     if (!facts.isEmpty()) {
-      notifyListeners(byClass.get(fact.getClass()), node, now);
+      notifyListeners(
+          fact instanceof NamedFact named ? facts.get(named.name()) : byClass.get(fact.getClass()),
+          node,
+          now);
     }
   }
 

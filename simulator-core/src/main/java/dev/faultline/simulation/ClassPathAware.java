@@ -7,4 +7,7 @@ public interface ClassPathAware {
 
   /** Returns a copy of the protocol that uses the class path of this loader. */
   Protocol<?> withClassPathOf(ClassLoader loader);
+
+  /** Returns the loader of the user's classes, which may provide services. */
+  ClassLoader classLoader();
 }

@@ -12,6 +12,8 @@ import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
 import dev.faultline.order.Administrator;
 import dev.faultline.random.Distribution;
+import dev.faultline.service.Service;
+import dev.faultline.service.Services;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
@@ -138,8 +140,15 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     return Optional.of(system).filter(type::isInstance).map(type::cast);
   }
 
+  /** Returns a service that the system offers, which may be the user's own. */
+  static Service service(String name, Deployment<?> deployment) {
+    return ProgramSystem.of(deployment)
+        .map(programs -> programs.service(name))
+        .orElseGet(() -> Services.named(name, originOf(deployment)));
+  }
+
   /** Returns a class whose class loader also provides the system's services. */
-  static Class<?> originOf(Deployment<?> deployment) {
+  private static Class<?> originOf(Deployment<?> deployment) {
     Deployment<?> first = initial(deployment);
     return first instanceof GuardedDeployment<?> guarded ? guarded.protocol : first.getClass();
   }

@@ -18,7 +18,6 @@ import dev.faultline.metrics.Windows;
 import dev.faultline.network.Network;
 import dev.faultline.node.World;
 import dev.faultline.partitioned.LogMeter;
-import dev.faultline.service.Services;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
@@ -158,7 +157,7 @@ final class RunMetrics {
   private SortedMap<String, String> kinds() {
     SortedMap<String, String> kinds = new TreeMap<>();
     service.ifPresent(name ->
-        Services.named(name, GuardedDeployment.originOf(system))
+        GuardedDeployment.service(name, system)
             .kinds()
             .forEach(kind -> kinds.putIfAbsent(kind.type().getName(), kind.name())));
     return kinds;

@@ -17,13 +17,13 @@ import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
 import dev.faultline.node.NodeFailure;
 import dev.faultline.node.SimulatedContainer;
+import dev.faultline.node.SimulatorFailure;
 import dev.faultline.node.World;
 import dev.faultline.partitioned.LogMeter;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Ordinals;
 import dev.faultline.service.Service;
-import dev.faultline.service.Services;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
@@ -193,6 +193,9 @@ final class SimulationAssembler {
 
     @Override
     public void threw(NodeId node, String handler, Throwable thrown) {
+      if (thrown instanceof SimulatorFailure ours) {
+        throw ours;
+      }
       if (thrown instanceof NodeFailure failure) {
         judges.add(
             new Violation(
@@ -273,7 +276,7 @@ final class SimulationAssembler {
   }
 
   private Workload addClients(WorkloadSettings load, World world) {
-    Service service = Services.named(load.service(), GuardedDeployment.originOf(deployment));
+    Service service = GuardedDeployment.service(load.service(), deployment);
     List<Machine<?>> machines = new ArrayList<>();
     for (NodeId id : settings.clients()) {
       machines.add(addClient(deployment, id, load.service(), world));

@@ -22,6 +22,19 @@ public final class UnknownWordException extends IllegalArgumentException {
     this.known = List.copyOf(known);
   }
 
+  private UnknownWordException(String message, List<String> known, String word, String advice) {
+    super(message);
+    this.word = word;
+    this.advice = advice;
+    this.known = List.copyOf(known);
+  }
+
+  /** Creates the exception with a message of its own, for words that are too many to list. */
+  public static UnknownWordException withMessage(
+      String message, String word, List<String> known, String advice) {
+    return new UnknownWordException(message, known, word, advice);
+  }
+
   private static String joinWithOr(List<String> known) {
     int last = known.size() - 1;
     return last == 0

@@ -1,48 +1,33 @@
 package dev.faultline.program.config;
 
-import com.samskivert.mustache.Mustache;
-import dev.faultline.program.net.Addresses;
+import dev.faultline.node.SimulatorFailure;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Turns the configuration into what each node's process is started with. */
 public record ProcessSpecs(ProgramConfig config, List<NodeId> servers, List<String> classPath) {
 
-  private static final Mustache.Compiler TEMPLATES =
-      Mustache.compiler().escapeHTML(false).strictSections(true);
-
   public ProcessSpec of(NodeId node) {
     boolean isClient = !servers.contains(node);
     Launch launch = isClient ? config.client().over(config.launch()) : config.launchOf(node);
-    Map<String, Object> variables = new HashMap<>(variables(node));
-    variables.put("servers", servers.stream().map(ProcessSpecs::variables).toList());
-    config
-        .roles()
-        .forEach((name, role) ->
-            variables.put(name, role.nodes().stream().map(ProcessSpecs::variables).toList()));
-    UnaryOperator<String> expand = template -> TEMPLATES.compile(template).execute(variables);
+    Templates templates = new Templates(config, servers, node);
     return new ProcessSpec(
         node.name(),
         servers.stream().map(NodeId::name).toList(),
         isClient,
         launch.main().orElseThrow(),
-        launch.args().stream().map(expand).toList(),
-        Stream.concat(
-                launch.classpath().stream().flatMap(ProcessSpecs::entries), classPath.stream())
-            .toList(),
-        expand(launch.properties(), expand),
-        expand(launch.env(), expand),
-        expand(launch.files(), expand),
+        launch.args().stream().map(templates::expand).toList(),
+        classPath(launch),
+        templates.expand(launch.properties()),
+        templates.expand(launch.env()),
+        files(launch, templates),
         config.unavailable(),
         config.preemption().value(),
         config.preemptionDelay().toNanos(),
@@ -50,38 +35,46 @@ public record ProcessSpecs(ProgramConfig config, List<NodeId> servers, List<Stri
         config.writeback().toNanos());
   }
 
-  private static Map<String, String> variables(NodeId node) {
-    return Map.of(
-        "host",
-        node.name(),
-        "id",
-        node.machine().name().substring(1),
-        "ip",
-        Addresses.of(node.name()).getHostAddress());
+  /** Returns a copy whose processes also see this jar or folder, after all others. */
+  public ProcessSpecs withLibrary(Path library) {
+    return new ProcessSpecs(
+        config,
+        servers,
+        Stream.concat(classPath.stream(), Stream.of(library.toString())).distinct().toList());
   }
 
-  private static SortedMap<String, String> expand(
-      SortedMap<String, String> templates, UnaryOperator<String> expand) {
-    SortedMap<String, String> texts = new TreeMap<>(templates);
-    texts.replaceAll((key, template) -> expand.apply(template));
-    return texts;
+  List<String> classPath(Launch launch) {
+    return Stream.concat(
+            launch.classpath().stream()
+                .flatMap(entry -> entries(entry).stream())
+                .map(Path::toString),
+            classPath.stream())
+        .toList();
   }
 
-  private static Stream<String> entries(String entry) {
-    Path path = Path.of(entry).toAbsolutePath().normalize();
-    if (!path.endsWith("*")) {
-      return Stream.of(path.toString());
+  /** Returns the existing jars and folders that an entry of a class path stands for. */
+  static List<Path> entries(Path entry) {
+    if (!entry.endsWith("*")) {
+      return Files.exists(entry) ? List.of(entry) : List.of();
     }
-    try (Stream<Path> files = Files.list(path.getParent())) {
-      return files
-          .map(Path::toString)
-          .filter(name -> name.endsWith(".jar"))
-          .sorted()
-          .toList()
-          .stream();
+    String[] jars = entry.resolveSibling("").toFile().list((folder, name) -> name.endsWith(".jar"));
+    return jars == null ? List.of() : Stream.of(jars).sorted().map(entry::resolveSibling).toList();
+  }
+
+  /** Returns the contents of a node's files, with one character for each byte. */
+  private static SortedMap<String, String> files(Launch launch, Templates templates) {
+    SortedMap<String, String> files = templates.expand(launch.files());
+    files.replaceAll((path, text) ->
+        new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    launch.copy().forEach((path, source) -> files.put(path, read(source)));
+    return files;
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "classpath: there is no folder '" + path.getParent() + "'", e);
+      throw new SimulatorFailure("cannot read " + file, e);
     }
   }
 }

@@ -1,13 +1,19 @@
 package dev.faultline.program.config;
 
+import dev.faultline.random.Luck;
+import dev.faultline.simulation.ProgramSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 
 /** The configuration of the protocol {@code program}. */
@@ -33,7 +39,28 @@ public record ProgramConfig(
         Duration recoversWithin,
     @About(
             "Prefixes of the methods that are not simulated and throw, so that the program can fall back.")
-        List<String> unavailable) {
+        List<String> unavailable,
+    @About(
+            "The time that the servers need for their first start; campaigns inject no fault before it.")
+        Duration startsWithin,
+    @About(
+            "The most servers that may be down at once; if omitted, a minority for availability, and campaigns may restart all.")
+        Optional<Integer> maxDown)
+    implements ProgramSettings {
+
+  /** The name of the pattern for becoming leader. Its first group, if any, is the term. */
+  public static final String LEADER = "leader";
+
+  public static final String FOLLOWER = "follower";
+
+  /**
+   * The most by which a drawn delay slows a thread down, for each point at which it can be
+   * preempted.
+   */
+  private static final double MAX_SLOWDOWN_NANOS = 2_000;
+
+  /** Every delay is an event, so delays are drawn only for preemptions that are this rare. */
+  private static final double RARE_PREEMPTION = 0.002;
 
   public static final ProgramConfig DEFAULT =
       new ProgramConfig(
@@ -47,7 +74,63 @@ public record ProgramConfig(
           Duration.ofSeconds(30),
           Optional.empty(),
           Duration.ofSeconds(60),
-          List.of());
+          List.of(),
+          Duration.ofSeconds(5),
+          Optional.empty());
+
+  public ProgramConfig {
+    Require.withinADay("preemptionDelay", preemptionDelay);
+    Require.withinADay("writeback", writeback);
+    Require.withinADay("startsWithin", startsWithin);
+    Require.positive("recoversWithin", recoversWithin);
+    Require.withinADay("recoversWithin", recoversWithin);
+    restartAfter.ifPresent(time -> Require.positive("restartAfter", time));
+    maxDown.ifPresent(count -> Require.atLeast(0, "maxDown", count));
+  }
+
+  @Override
+  public ProgramConfig vary(Collection<String> stated, Luck luck) {
+    boolean hasDelay = stated.contains("preemptionDelay");
+    // A stated delay is only as harmless as the probability that it was chosen for.
+    Share chance =
+        stated.contains("preemption") || preemptionDelay.isPositive()
+            ? preemption
+            : new Share(
+                luck.at("preemption").pick(List.of(0.0002, RARE_PREEMPTION, 0.02, 0.02, 0.1)));
+    Duration delay =
+        hasDelay || chance.isNone() || chance.value() > RARE_PREEMPTION
+            ? preemptionDelay
+            : Duration.ofNanos(Math.round(Math.min(1e7, MAX_SLOWDOWN_NANOS / chance.value())));
+    Share reads =
+        stated.contains("partialReads")
+            ? partialReads
+            : new Share(luck.at("partialReads").pick(List.of(0.0, 0.01, 0.1, 0.3)));
+    return new ProgramConfig(
+        launch,
+        roles,
+        client,
+        facts,
+        chance,
+        delay,
+        reads,
+        writeback,
+        restartAfter,
+        recoversWithin,
+        unavailable,
+        startsWithin,
+        maxDown);
+  }
+
+  /**
+   * Returns the launch settings as written, by the prefix of their paths, such as {@code client.}.
+   */
+  public SequencedMap<String, Launch> sections() {
+    SequencedMap<String, Launch> sections = new LinkedHashMap<>();
+    sections.put("", launch);
+    roles.forEach((name, role) -> sections.put("roles." + name + ".", role.launch()));
+    sections.put("client.", client);
+    return sections;
+  }
 
   public Launch launchOf(NodeId server) {
     return roles.values().stream()

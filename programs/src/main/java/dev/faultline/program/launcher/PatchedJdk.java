@@ -179,7 +179,8 @@ public final class PatchedJdk {
     return builder.directory(new File(EnvironmentCalls.WORKING_DIRECTORY));
   }
 
-  private static Path location(Class<?> type) {
+  /** Returns the jar or folder of a class. */
+  public static Path location(Class<?> type) {
     return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 }

@@ -1,15 +1,22 @@
 package dev.faultline.program.system;
 
 import dev.faultline.node.Context;
+import dev.faultline.node.NodeFailure;
 import dev.faultline.program.config.ProgramConfig;
+import dev.faultline.program.wire.FailureKind;
+import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Following;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.LogLine;
+import dev.faultline.trace.NamedFact;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reports a node's log lines, and the facts that the scenario's patterns find in them. */
 final class LogFacts {
@@ -18,14 +25,43 @@ final class LogFacts {
 
   record BecameFollower() implements Following {}
 
-  record Logged(String name) implements Fact {}
+  record Logged(String name) implements NamedFact {
+    @Override
+    public String inWords() {
+      return "reported " + name;
+    }
+  }
+
+  record ProcessStarted() implements Fact {
+    @Override
+    public String inWords() {
+      return "started its process";
+    }
+  }
 
   private final Context<?> context;
   private final SortedMap<String, Pattern> patterns = new TreeMap<>();
 
-  LogFacts(Context<?> context, ProgramConfig config) {
+  LogFacts(Context<?> context, ProgramConfig config, boolean isClient) {
     this.context = context;
     config.facts().forEach((name, pattern) -> patterns.put(name, Pattern.compile(pattern)));
+    if (isClient) {
+      patterns.remove(ProgramConfig.LEADER);
+      patterns.remove(ProgramConfig.FOLLOWER);
+    }
+  }
+
+  /** Returns the names under which triggers refer to the facts of a configuration. */
+  static List<String> names(ProgramConfig config) {
+    Stream<String> logged =
+        config.facts().keySet().stream()
+            .map(name ->
+                switch (name) {
+                  case ProgramConfig.LEADER -> BecameLeader.class.getSimpleName();
+                  case ProgramConfig.FOLLOWER -> BecameFollower.class.getSimpleName();
+                  default -> name;
+                });
+    return Stream.concat(logged, Stream.of(ProgramSystem.STARTED)).distinct().sorted().toList();
   }
 
   void report(String line) {
@@ -40,9 +76,26 @@ final class LogFacts {
 
   private static Fact fact(String name, Matcher match) {
     return switch (name) {
-      case "leader" -> new BecameLeader(match.groupCount() == 0 ? 0 : Long.decode(match.group(1)));
-      case "follower" -> new BecameFollower();
+      case ProgramConfig.LEADER ->
+          new BecameLeader(
+              match.groupCount() == 0 ? 0 : term(Objects.requireNonNullElse(match.group(1), "")));
+      case ProgramConfig.FOLLOWER -> new BecameFollower();
       default -> new Logged(name);
     };
+  }
+
+  static long term(String text) {
+    try {
+      return text.startsWith("0x") || text.startsWith("0X")
+          ? Long.parseLong(text.substring(2), 16)
+          : Long.parseLong(text);
+    } catch (NumberFormatException e) {
+      throw new NodeFailure(
+          FailureKind.UNSUPPORTED.checkName(),
+          "logged a line in which the first group of facts.leader is '"
+              + text
+              + "'; expected a term such as 7 or 0x1f, so write other groups as (?:...)",
+          "");
+    }
   }
 }

@@ -2,18 +2,39 @@ package dev.faultline.program.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.node.Context;
+import dev.faultline.program.config.AdapterValidator;
+import dev.faultline.program.config.ConfigValidator;
+import dev.faultline.program.config.ConfigWarnings;
+import dev.faultline.program.config.LaunchValidator;
 import dev.faultline.program.config.ProcessSpecs;
+import dev.faultline.program.config.ProgramConfig;
+import dev.faultline.program.launcher.PatchedJdk;
+import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.Segment;
 import dev.faultline.random.Distribution;
+import dev.faultline.service.Service;
+import dev.faultline.service.Services;
+import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
+import dev.faultline.workload.WorkloadSettings;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** The servers and clients of one configuration. */
-record ProgramDeployment(ProcessSpecs specs, ClassLoader loader) implements Deployment<Segment> {
+record ProgramDeployment(ProcessSpecs specs, ClassLoader loader, List<Service> services)
+    implements Deployment<Segment>, ProgramSystem {
 
   @Override
   public ProgramNode node(Context<Segment> context) {
@@ -22,7 +43,14 @@ record ProgramDeployment(ProcessSpecs specs, ClassLoader loader) implements Depl
 
   @Override
   public Client<Segment, ?, ?> client(String service, Context<Segment> context) {
-    return node(context);
+    return new ProgramNode(
+        context, specs.config(), withOperationsOf(service(service)).of(context.self()), loader);
+  }
+
+  /** Adds the classes of a service to the class path, unless every worker has them. */
+  private ProcessSpecs withOperationsOf(Service service) {
+    Path library = PatchedJdk.location(service.getClass());
+    return library.equals(PatchedJdk.location(Service.class)) ? specs : specs.withLibrary(library);
   }
 
   @Override
@@ -32,7 +60,17 @@ record ProgramDeployment(ProcessSpecs specs, ClassLoader loader) implements Depl
 
   @Override
   public FaultBudget budget() {
-    return FaultBudget.majority(specs.servers().size());
+    return stopping(specs.config().maxDown().orElse((specs.servers().size() - 1) / 2));
+  }
+
+  /** A role has no limit of its own. */
+  @Override
+  public FaultBudget budget(String group) {
+    return stopping(groups().getOrDefault(group, List.of()).size());
+  }
+
+  private static FaultBudget stopping(int servers) {
+    return new FaultBudget(servers, 0, new ClockAssumption.None(), false);
   }
 
   @Override
@@ -41,5 +79,56 @@ record ProgramDeployment(ProcessSpecs specs, ClassLoader loader) implements Depl
         new Distribution.Constant(Duration.ofMillis(1)),
         specs.config().recoversWithin(),
         specs.servers().size());
+  }
+
+  @Override
+  public SequencedMap<String, List<NodeId>> groups() {
+    SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
+    specs.config().roles().forEach((name, role) -> groups.put(name, role.nodes()));
+    return groups;
+  }
+
+  @Override
+  public int mostClients() {
+    return ConfigValidator.MAX_NODES;
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    return ConfigWarnings.of(specs.config(), run);
+  }
+
+  @Override
+  public List<String> factNames() {
+    return LogFacts.names(specs.config());
+  }
+
+  @Override
+  public List<String> failureNames() {
+    return Stream.of(FailureKind.values()).map(FailureKind::checkName).toList();
+  }
+
+  @Override
+  public boolean reportsLeaders() {
+    return specs.config().facts().containsKey(ProgramConfig.LEADER);
+  }
+
+  @Override
+  public Service service(String name) {
+    return services.stream()
+        .filter(service -> service.name().equals(name))
+        .findFirst()
+        .orElseGet(() -> Services.named(name));
+  }
+
+  @Override
+  public void validate(Optional<WorkloadSettings> workload) {
+    LaunchValidator.check(specs);
+    workload.ifPresent(load -> AdapterValidator.check(specs, service(load.service())));
+  }
+
+  @Override
+  public Optional<String> platformProblem() {
+    return PatchedJdk.problem();
   }
 }

@@ -58,7 +58,7 @@ final class ProgramNode
     this.spec = spec;
     this.loader = loader;
     this.files = new NodeFiles(context);
-    this.log = new LogFacts(context, config);
+    this.log = new LogFacts(context, config, spec.isClient());
     this.wake = context.timer("timeout", () -> handle(new Input.Wake()));
     this.restart = context.timer("restart", this::start);
   }
@@ -71,6 +71,9 @@ final class ProgramNode
     }
     hasSeenDiskError = false;
     process = new RemoteProcess();
+    if (!spec.isClient()) {
+      context.report(new LogFacts.ProcessStarted());
+    }
     handle(new Input.Start(spec, files.open(spec)));
   }
 

@@ -1,10 +1,15 @@
 package dev.faultline.program.system;
 
+import dev.faultline.program.config.ConfigValidator;
 import dev.faultline.program.config.ProcessSpecs;
 import dev.faultline.program.config.ProgramConfig;
+import dev.faultline.service.Service;
+import dev.faultline.service.Services;
 import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.io.File;
 import java.net.URI;
@@ -18,6 +23,7 @@ import java.util.stream.Stream;
 public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPathAware {
 
   private final ClassLoader loader;
+  private final List<Service> services;
 
   public ProgramProtocol() {
     this(ProgramProtocol.class.getClassLoader());
@@ -25,6 +31,10 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
 
   private ProgramProtocol(ClassLoader loader) {
     this.loader = loader;
+    this.services =
+        loader.equals(Services.class.getClassLoader())
+            ? Services.all()
+            : Services.visibleTo(loader);
   }
 
   @Override
@@ -49,12 +59,41 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
 
   @Override
   public List<String> services() {
-    return List.of("kv", "register");
+    return services.stream().map(Service::name).toList();
+  }
+
+  @Override
+  public ClassLoader classLoader() {
+    return loader;
+  }
+
+  @Override
+  public void check(ProgramConfig config) {
+    ConfigValidator.check(config);
+  }
+
+  @Override
+  public void checkUpgrade(ProgramConfig config, ProgramConfig upgraded) {
+    if (!config.client().equals(upgraded.client())) {
+      throw new IllegalArgumentException("client: only servers are upgraded");
+    }
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(ProgramConfig config, RunSettings run) {
+    return Stream.of(
+            InactiveSetting.unless(
+                run.workload().isPresent(), "a workload", "client", "recoversWithin"),
+            InactiveSetting.unless(
+                !config.preemption().isNone(), "preemption above 0%", "preemptionDelay"))
+        .flatMap(settings -> settings)
+        .toList();
   }
 
   @Override
   public Deployment<?> deploy(ProgramConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return new ProgramDeployment(new ProcessSpecs(config, nodes, classPath()), loader);
+    ConfigValidator.checkServers(config, nodes);
+    return new ProgramDeployment(new ProcessSpecs(config, nodes, classPath()), loader, services);
   }
 
   private List<String> classPath() {

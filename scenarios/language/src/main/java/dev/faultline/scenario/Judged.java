@@ -6,6 +6,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Violation;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.ProgramSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,8 +67,12 @@ public record Judged(
   }
 
   /** Returns the names under which violations of these checks are reported. */
-  List<String> violationNames(List<Check> checks) {
-    return Stream.concat(checks.stream().flatMap(this::violationNames), ENGINE_CHECKS.stream())
+  List<String> violationNames(List<Check> checks, Deployment<?> deployment) {
+    List<String> ofNodes =
+        ProgramSystem.of(deployment).map(ProgramSystem::failureNames).orElse(List.of());
+    return Stream.of(
+            checks.stream().flatMap(this::violationNames), ENGINE_CHECKS.stream(), ofNodes.stream())
+        .flatMap(names -> names)
         .distinct()
         .toList();
   }

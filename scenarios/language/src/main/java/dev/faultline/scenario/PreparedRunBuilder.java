@@ -141,7 +141,7 @@ final class PreparedRunBuilder {
         scenario.system().nodes(),
         scenario.system().spares(),
         upgrade,
-        scenario.network().settings(),
+        ProgramScenarios.network(scenario).settings(),
         scenario.disk(),
         scenario.clocks(),
         scenario.system().serviceTime(),

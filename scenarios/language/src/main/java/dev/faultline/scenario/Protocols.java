@@ -1,6 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.outside.RunThread;
+import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
 import dev.faultline.simulation.ClassPathAware;
@@ -29,7 +30,11 @@ public final class Protocols {
   private final SortedMap<String, Protocol<?>> byName;
   private final SequencedMap<String, Service> services;
 
-  private Protocols(SortedMap<String, Protocol<?>> byName) {
+  /** The error for a scenario without programs, if the class path is of no use to it. */
+  private final Optional<String> classPathError;
+
+  private Protocols(SortedMap<String, Protocol<?>> byName, Optional<String> classPathError) {
+    this.classPathError = classPathError;
     this.byName = byName;
     this.services = services(byName.values());
   }
@@ -38,7 +43,10 @@ public final class Protocols {
   private static SequencedMap<String, Service> services(Collection<Protocol<?>> protocols) {
     Stream<Service> provided =
         protocols.stream()
-            .map(protocol -> protocol.getClass().getClassLoader())
+            .map(protocol ->
+                protocol instanceof ClassPathAware aware
+                    ? aware.classLoader()
+                    : protocol.getClass().getClassLoader())
             .filter(loader -> loader != Services.class.getClassLoader())
             .distinct()
             .flatMap(loader -> Services.visibleTo(loader).stream());
@@ -71,7 +79,7 @@ public final class Protocols {
         throw duplicateName("protocols", name, other, protocol);
       }
     }
-    return new Protocols(byName);
+    return new Protocols(byName, Optional.empty());
   }
 
   private static ScenarioException duplicateName(
@@ -169,7 +177,8 @@ public final class Protocols {
     return find(name)
         .orElseThrow(() ->
             new ScenarioException(
-                "there is no protocol '" + name + "' on the class path: " + names()));
+                classPathError.orElse(
+                    "there is no protocol '" + name + "' on the class path: " + names())));
   }
 
   /**
@@ -247,5 +256,20 @@ public final class Protocols {
   /** Returns the names of all protocols, sorted. */
   public List<String> names() {
     return List.copyOf(byName.keySet());
+  }
+
+  Protocols onlyForPrograms(String message) {
+    return new Protocols(byName, Optional.of(message));
+  }
+
+  /** Rejects a class path that has nothing for this protocol, whose name may be misspelled. */
+  void requireUsefulClassPath(String name) {
+    if (classPathError.isPresent()
+        && Spelling.nearest(name, names())
+            .flatMap(this::find)
+            .filter(ClassPathAware.class::isInstance)
+            .isEmpty()) {
+      throw new ScenarioException(classPathError.get());
+    }
   }
 }

@@ -79,7 +79,7 @@ final class ScenarioAbbreviator {
     // Defaults depend on the semantics version, which is omitted only when it is the current one.
     entries.add(Tree.entry("semantics", Tree.number(scenario.semantics().number())));
     return new ScenarioReader(protocols, Path.of(""))
-        .read(new Value(Tree.mapping(entries), ""), scenario.name())
+        .decode(new Value(Tree.mapping(entries), ""), scenario.name())
         .edited(draft -> draft.semantics = Semantics.CURRENT);
   }
 

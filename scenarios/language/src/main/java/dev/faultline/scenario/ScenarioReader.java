@@ -40,6 +40,13 @@ record ScenarioReader(Protocols protocols, Path folder) {
 
   /** Reads a scenario, which is called {@code name} unless it states a name. */
   Scenario read(Value root, String name) {
+    Scenario scenario = decode(root, name);
+    ProgramScenarios.validate(scenario, root, protocols);
+    return scenario;
+  }
+
+  /** Like {@link #read}, but does not require that the scenario's programs can be started. */
+  Scenario decode(Value root, String name) {
     if (!(root.tree() instanceof Mapping)) {
       throw root.expected("a scenario, which has a system and more");
     }
@@ -63,14 +70,15 @@ record ScenarioReader(Protocols protocols, Path folder) {
             end(keys),
             roster -> domains(keys, roster, forms));
     List<Check> checks = keys.read("checks", grammar.checks()).orElseGet(grammar.judged()::usual);
+    Deployment<?> deployment = protocols.deploy(system);
     RecordForm<Scenario> scenario =
         grammar
-            .scenario(EnumForm.of(grammar.judged().violationNames(checks)))
+            .scenario(EnumForm.of(grammar.judged().violationNames(checks, deployment)))
             .orElse("name", name)
             .orElse("semantics", semantics)
             .orElse("checks", checks);
     workload.ifPresent(usual -> scenario.orElse("workload", Optional.of(usual)));
-    Scenario read = scenario.read(root);
+    Scenario read = ProgramScenarios.withTcp(scenario.read(root), root);
     CoreRecovery.refusal(read, protocols)
         .ifPresent(why -> {
           throw keys.get("recovery").orElse(root).error(why);
@@ -83,7 +91,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());
     SloGateValidator.refuse(read, writtenChecks, protocols.service(read));
-    Deployment<?> deployment = protocols.deploy(system);
+
     new CallGraphGateValidator(read, Orchestration.of(deployment)).refuse(writtenChecks);
     new LogGateValidator(read, deployment).refuse(writtenChecks);
     if (read.isStored()) {

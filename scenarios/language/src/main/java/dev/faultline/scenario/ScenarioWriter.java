@@ -96,7 +96,10 @@ public final class ScenarioWriter {
             Optional.empty(),
             roster -> scenario.network().geography().domains());
     EnumForm<String> violationNames =
-        EnumForm.of(grammar.judged().violationNames(scenario.checks()));
+        EnumForm.of(
+            grammar
+                .judged()
+                .violationNames(scenario.checks(), protocols.deploy(scenario.system())));
     return (Tree.Mapping) grammar.scenario(violationNames).write(scenario);
   }
 }

@@ -53,6 +53,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     String what = "a protocol on the class path (" + String.join(", ", protocols.names()) + ")";
     Value written = keys.get("protocol").orElseThrow(() -> keys.missing("protocol", what));
     String name = Forms.TEXT.read(written);
+    protocols.requireUsefulClassPath(name);
     if (protocols.find(name).isEmpty()) {
       throw written.unknownWord(what, protocols.names());
     }

@@ -11,6 +11,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.LogMeters;
 import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.trace.SilentFact;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -54,7 +55,10 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     boolean withSilent =
         Orchestration.of(deployment).isEmpty() && !LogMeters.isPartitionedLog(deployment);
     return new Vocabulary(
-        facts(deployment.invariants(), withSilent), messages(GuardedDeployment.typeOf(deployment)));
+        ProgramSystem.of(deployment)
+            .map(ProgramSystem::factNames)
+            .orElseGet(() -> facts(deployment.invariants(), withSilent)),
+        messages(GuardedDeployment.typeOf(deployment)));
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ProgressAggregator;
 import dev.faultline.execution.Vigil;
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -85,7 +87,7 @@ final class FailureGroupShrinker {
     if (!groups.isEmpty()) {
       runFirstAttempts(groups);
     }
-    List<Integer> unfinished = unfinished();
+    List<Integer> unfinished = runsPrograms(groups) ? List.of() : unfinished();
     while (!unfinished.isEmpty() && !listener.isCancelled()) {
       continueShrinking(unfinished, groups);
       unfinished = unfinished();
@@ -95,12 +97,22 @@ final class FailureGroupShrinker {
         .toList();
   }
 
+  /** Programs get a single attempt with all the time, because each attempt repeats several runs. */
+  private static boolean runsPrograms(List<FailureGroup> groups) {
+    return groups.stream()
+        .anyMatch(group -> ProgramScenarios.includes(group.smallest().scenario()));
+  }
+
   private void runFirstAttempts(List<FailureGroup> groups) {
     int affordable = (int) Math.max(1, budget.among(1).dividedBy(MIN_TIME));
     List<FailureGroup> tried = groups.subList(0, Math.min(groups.size(), affordable));
     Duration time = Collections.min(List.of(FIRST_TIME, budget.among(tried.size())));
     Shrinker brief =
-        shrinker.with(new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));
+        shrinker.with(
+            runsPrograms(groups)
+                ? effortPerFailure.within(
+                    Collections.min(List.of(effortPerFailure.time(), budget.among(tried.size()))))
+                : new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));
     List<Work> work = new ArrayList<>();
     for (FailureGroup group : tried) {
       work.add((vigil, progress) ->
@@ -151,7 +163,7 @@ final class FailureGroupShrinker {
       ends =
           tasks.ends(
               IntStream.range(0, work.size())
-                  .mapToObj(i -> timed(work.get(i), shares.of(i)))
+                  .mapToObj(i -> timed(work.get(i), shares.of(i), groups.get(numbers.get(i))))
                   .toList(),
               Progress.NONE);
     }
@@ -160,13 +172,15 @@ final class FailureGroupShrinker {
     }
   }
 
-  private Function<Vigil, Optional<Minimal>> timed(Work work, Progress progress) {
+  private Function<Vigil, Optional<Minimal>> timed(
+      Work work, Progress progress, FailureGroup group) {
+    LongSupplier clock = ProcessorTime.clockFor(group.smallest().scenario());
     return vigil -> {
-      long began = ProcessorTime.ofThread();
+      long began = clock.getAsLong();
       try {
         return work.shrink(vigil, progress);
       } finally {
-        budget.spend(ProcessorTime.ofThread() - began);
+        budget.spend(clock.getAsLong() - began);
       }
     };
   }

@@ -10,6 +10,7 @@ import dev.faultline.campaign.RangeMerger;
 import dev.faultline.campaign.RangeMerger.Merged;
 import dev.faultline.campaign.RangeResult;
 import dev.faultline.campaign.RangeRunner;
+import dev.faultline.campaign.SampledRun;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker.Pending;
 import dev.faultline.campaign.run.SeedRunner;
@@ -21,6 +22,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.Vocabulary;
@@ -44,6 +46,9 @@ import java.util.stream.Collectors;
 public final class FuzzCampaign {
   private static final String NOT_COMPARED =
       "the runs were not compared with a second JVM: interrupted";
+
+  /** A sampled seed runs three more times, so this adds about a tenth to a campaign of programs. */
+  private static final int PROGRAM_SEEDS_PER_SAMPLE = 32;
 
   private final FuzzPlan plan;
   private final FuzzListener listener;
@@ -116,7 +121,7 @@ public final class FuzzCampaign {
     boolean compares =
         merged.unreproduced().isEmpty() && search.endedNormally() && !search.sample().isEmpty();
     Optional<Pending> canary =
-        plan.canary().filter(each -> compares).map(each -> each.start(search.sample()));
+        plan.canary().filter(each -> compares).map(each -> each.start(canarySample(search)));
     List<FuzzFailure> failures;
     Optional<NondeterministicSeed> nondeterminism;
     try {
@@ -139,6 +144,16 @@ public final class FuzzCampaign {
     CampaignResult timed = search.withWallNanos(slowestRangeNanos + System.nanoTime() - began);
     return new FuzzResult(
         timed, merged.span(), failures, corpus.regressions(), nondeterminism, verdict, asExpected);
+  }
+
+  private List<SampledRun> canarySample(CampaignResult search) {
+    if (!ProgramScenarios.includes(scenario)) {
+      return search.sample();
+    }
+    // Late seeds ran in a worker that earlier ones had used.
+    return search.sample().reversed().stream()
+        .limit(Math.ceilDiv(search.counts().total(), PROGRAM_SEEDS_PER_SAMPLE))
+        .toList();
   }
 
   private Merged search() {

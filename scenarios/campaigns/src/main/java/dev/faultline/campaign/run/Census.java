@@ -3,6 +3,7 @@ package dev.faultline.campaign.run;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Sometimes;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.NamedFact;
 import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ public final class Census implements FactObserver {
   private final List<FactCounter> kinds = new ArrayList<>();
   private final ClassTable<FactCounter> byClass = new ClassTable<>(this::newKind);
   private final List<GoalTracker> goals;
+  private final SortedMap<String, Long> namedFacts = new TreeMap<>();
 
   private static final class FactCounter {
     private final String name;
@@ -26,6 +28,7 @@ public final class Census implements FactObserver {
     private final List<GoalTracker> goals;
 
     private long count;
+    private boolean isNamed;
 
     FactCounter(String name, List<GoalTracker> goals) {
       this.name = name;
@@ -72,6 +75,9 @@ public final class Census implements FactObserver {
   public void on(Fact fact, NodeId node, long time, long event) {
     FactCounter kind = byClass.get(fact.getClass());
     kind.count++;
+    if (kind.isNamed) {
+      namedFacts.merge(((NamedFact) fact).name(), 1L, Long::sum);
+    }
     for (int i = kind.goals.size() - 1; i >= 0; i--) {
       if (kind.goals.get(i).isDoneWith(fact, node)) {
         kind.goals.remove(i);
@@ -82,13 +88,16 @@ public final class Census implements FactObserver {
   private FactCounter newKind(Class<?> type) {
     List<GoalTracker> wanting = goals.stream().filter(each -> each.wants(type)).toList();
     FactCounter kind = new FactCounter(type.getSimpleName(), new ArrayList<>(wanting));
-    kinds.add(kind);
+    kind.isNamed = NamedFact.class.isAssignableFrom(type);
+    if (!kind.isNamed) {
+      kinds.add(kind);
+    }
     return kind;
   }
 
   /** How often each kind of fact was reported, by the simple name of its class. */
   public SortedMap<String, Long> facts() {
-    SortedMap<String, Long> sorted = new TreeMap<>();
+    SortedMap<String, Long> sorted = new TreeMap<>(namedFacts);
     kinds.forEach(kind -> sorted.merge(kind.name, kind.count, Long::sum));
     return Collections.unmodifiableSortedMap(sorted);
   }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -37,7 +38,8 @@ final class CandidateRunner {
   private final Progress progress;
   private final Vigil vigil;
   private final BooleanSupplier interruption;
-  private final long began = ProcessorTime.ofThread();
+  private final LongSupplier clock;
+  private final long began;
 
   /** The candidates rejected since the last accepted one, which are not rerun. Never iterated. */
   private final Set<Scenario> rejected = new HashSet<>();
@@ -66,7 +68,10 @@ final class CandidateRunner {
       Effort effort,
       Progress progress,
       Vigil vigil,
-      BooleanSupplier interruption) {
+      BooleanSupplier interruption,
+      LongSupplier clock) {
+    this.clock = clock;
+    this.began = clock.getAsLong();
     this.progress = progress;
     this.vigil = vigil;
     this.protocols = protocols;
@@ -137,13 +142,13 @@ final class CandidateRunner {
 
   /** Returns the used share of the run limit or the CPU time limit, whichever is greater. */
   private double share() {
-    double ofTime = (double) (ProcessorTime.ofThread() - began) / effort.time().toNanos();
+    double ofTime = (double) (clock.getAsLong() - began) / effort.time().toNanos();
     return Math.min(1, Math.max(ofTime, (double) runs / limit));
   }
 
   /** Returns whether a limit is reached or the search was interrupted. */
   boolean isExhausted() {
-    long now = ProcessorTime.ofThread();
+    long now = clock.getAsLong();
     if (!interrupted && interruption.getAsBoolean()) {
       interrupted = true;
       interruptedAt = System.nanoTime();

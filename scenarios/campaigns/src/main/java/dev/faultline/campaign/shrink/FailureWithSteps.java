@@ -20,6 +20,18 @@ record FailureWithSteps(ScenarioWithResult sample, List<Step> steps, boolean com
     return new FailureWithSteps(sample, steps, !runner.isExhausted());
   }
 
+  /**
+   * Lists only faults, operations and facts, because TCP segments say little and cannot be lost.
+   */
+  static FailureWithSteps withoutMessages(ScenarioWithResult sample, CandidateRunner runner) {
+    return new FailureWithSteps(
+        sample,
+        ViolationStepLister.of(sample, runner).steps().stream()
+            .filter(step -> !step.isRoutine())
+            .toList(),
+        true);
+  }
+
   /** Tries other seeds, and returns the run with the fewest steps among the first that fail. */
   FailureWithSteps underBestSeed(CandidateRunner runner) {
     return LongStream.rangeClosed(1, SEEDS)

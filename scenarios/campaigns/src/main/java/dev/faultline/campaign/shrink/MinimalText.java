@@ -1,6 +1,7 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.run.OrchestratedSystem;
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioWriter;
 import java.util.ArrayList;
@@ -68,7 +69,9 @@ public final class MinimalText {
     String rest =
         minimal.isCutShort()
             ? ", and perhaps not all of them; the search was cut short:"
-            : "; all other messages can be lost:";
+            : ProgramScenarios.includes(minimal.scenario())
+                ? ", apart from messages and timers:"
+                : "; all other messages can be lost:";
     String count = steps.size() == 1 ? "1 step" : steps.size() + " steps";
     comment("What has to happen, in " + count + rest, 0);
     boolean isAbridged = minimal.result().log().isPresent() && steps.size() > MAX_LOG_STEPS;

@@ -1,7 +1,10 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.scenario.ProgramScenarios;
+import dev.faultline.scenario.Scenario;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.function.LongSupplier;
 
 /** Measures CPU time, so that a limit cuts a search at about the same point under any load. */
 public final class ProcessorTime {
@@ -13,5 +16,13 @@ public final class ProcessorTime {
   public static long ofThread() {
     long nanos = THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : -1;
     return nanos < 0 ? System.nanoTime() : nanos;
+  }
+
+  /**
+   * Returns the clock for shrinking a scenario. Programs work in another process, so they get
+   * wall-clock time.
+   */
+  public static LongSupplier clockFor(Scenario scenario) {
+    return ProgramScenarios.includes(scenario) ? System::nanoTime : ProcessorTime::ofThread;
   }
 }

@@ -6,6 +6,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
@@ -37,6 +38,8 @@ public final class Shrinker {
    * other passes have shortened the run.
    */
   private static final int COARSE_CHUNKS = 32;
+
+  private static final int PROGRAM_CHUNKS = 4;
 
   private static final long SEEDS = 60;
 
@@ -155,7 +158,14 @@ public final class Shrinker {
 
   private CandidateRunner runner(TargetFailure failure, Scenario scenario, Progress progress) {
     return new CandidateRunner(
-        protocols, failure, permitted(scenario), effort, progress, vigil, interruption);
+        protocols,
+        failure,
+        permitted(scenario),
+        effort,
+        progress,
+        vigil,
+        interruption,
+        ProcessorTime.clockFor(scenario));
   }
 
   private RandomVariationPass redraw(Scenario scenario) {
@@ -189,10 +199,10 @@ public final class Shrinker {
 
   /**
    * Permits the candidates within the fault budget, or all if the failing scenario exceeds it. An
-   * {@link OrchestratedSystem} must stay as it is instead.
+   * {@link OrchestratedSystem} or a program must stay as it is instead.
    */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (OrchestratedSystem.isIn(failing, protocols)) {
+    if (OrchestratedSystem.isIn(failing, protocols) || ProgramScenarios.includes(failing)) {
       return scenario -> scenario.system().equals(failing.system());
     }
     Predicate<Scenario> sensible = withoutNewMisfits(failing);
@@ -226,6 +236,9 @@ public final class Shrinker {
   private static ScenarioWithResult search(
       ScenarioWithResult start, Scenario defaults, CandidateRunner runner, long trial) {
     ScenarioCostFunction cost = new ScenarioCostFunction(defaults);
+    if (ProgramScenarios.includes(start.scenario())) {
+      return programPasses(cost).shrink(start, runner);
+    }
     ScenarioWithResult smallest =
         passes(defaults, runner.protocols(), cost, trial).shrink(start, runner);
     for (int i = 1;
@@ -280,6 +293,15 @@ public final class Shrinker {
         thorough.shrink(brief.shrink(narrower.shrink(sample, runner), runner), runner);
   }
 
+  /** Programs can afford only dozens of runs, so they get the passes that gain most from each. */
+  private static ShrinkPass programPasses(ScenarioCostFunction cost) {
+    return FixedPointPass.of(
+        new ChunkRemovalPass<>(ScenarioEdits::actions, ScenarioEdits::withActions, COARSE_CHUNKS),
+        fewer(PROGRAM_CHUNKS),
+        fewer(Integer.MAX_VALUE),
+        new GreedyShrinkPass(FaultWeakener::neighbours, cost));
+  }
+
   /** Returns a pass that removes unnecessary faults and operations. */
   private static ShrinkPass fewer(int pieces) {
     return FixedPointPass.of(
@@ -304,9 +326,13 @@ public final class Shrinker {
       ScenarioWithResult smallest,
       Minimal.End searched,
       CandidateRunner runner) {
-    FailureWithSteps traced = FailureWithSteps.of(smallest, runner);
+    boolean isProgram = ProgramScenarios.includes(smallest.scenario());
+    FailureWithSteps traced =
+        isProgram
+            ? FailureWithSteps.withoutMessages(smallest, runner)
+            : FailureWithSteps.of(smallest, runner);
     Minimal.End end = searched == Minimal.End.SMALLEST ? runner.end() : searched;
-    FailureWithSteps best = traced.underBestSeed(runner);
+    FailureWithSteps best = isProgram ? traced : traced.underBestSeed(runner);
     List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
     Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));

@@ -6,6 +6,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,9 @@ record TargetFailure(
    * non-linearizable history.
    */
   private static String shape(Violation violation) {
-    return violation.stack().isEmpty() && violation.evidence().isEmpty()
+    return violation.stack().isEmpty()
+            && violation.evidence().isEmpty()
+            && !violation.check().startsWith(ProgramSystem.FAILURE_PREFIX)
         ? ""
         : Shape.of(violation).text();
   }
@@ -72,6 +75,9 @@ record TargetFailure(
   List<Check> among(Scenario scenario) {
     if (check.equals("linearizable")) {
       return List.of(new Check.Linearizable());
+    }
+    if (check.startsWith(ProgramSystem.FAILURE_PREFIX)) {
+      return List.of(new Check.Rules(scenario.system().protocol()));
     }
     if (check.contains("/")) {
       return List.of(new Check.Rule(check));

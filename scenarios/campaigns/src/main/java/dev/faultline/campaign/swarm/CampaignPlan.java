@@ -5,6 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.util.ArrayList;
@@ -83,6 +84,12 @@ public final class CampaignPlan {
         base.fuzz().flatMap(FuzzSection::faults).map(kinds -> !kinds.isEmpty()).orElse(true);
     List<String> parts = new ArrayList<>(sections(pinned, false));
     parts.remove("faults");
+    if (ProgramScenarios.includes(base)
+        && StatedFuzzKeys.of(base.fuzz().orElse(FuzzSection.USUAL), Kept.SYSTEM)
+            .names()
+            .isEmpty()) {
+      parts.replaceAll(part -> part.equals("system") ? "preemption, partial reads" : part);
+    }
     if (parts.contains("workload")) {
       parts.set(parts.indexOf("workload"), "workload" + operations(base, protocols));
     }
@@ -105,6 +112,7 @@ public final class CampaignPlan {
     return protocols
         .service(base)
         .filter(service -> base.fuzz().flatMap(FuzzSection::mix).isEmpty())
+        .filter(service -> !ProgramScenarios.includes(base))
         .map(service -> " (" + String.join(", ", WorkloadGenerator.kinds(service, base)) + ")")
         .orElse("");
   }

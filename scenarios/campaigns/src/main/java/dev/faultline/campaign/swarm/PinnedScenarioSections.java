@@ -1,11 +1,16 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.run.OrchestratedSystem;
+import dev.faultline.disk.DiskSettings;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +32,9 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrches
 
   /** A system that runs containers also keeps each section for which {@code fuzz} has no key. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
+    if (ProgramScenarios.includes(base)) {
+      return ofPrograms(base);
+    }
     if (!OrchestratedSystem.isIn(base, protocols)) {
       return of(base);
     }
@@ -37,6 +45,29 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrches
             .filter(section -> StatedFuzzKeys.of(fuzz, section).names().isEmpty());
     return new PinnedScenarioSections(
         base, Stream.concat(fuzz.keep().stream(), unstated).toList(), true);
+  }
+
+  /**
+   * Programs keep the environment that the user has described, unless {@code fuzz} has keys for it.
+   */
+  private static PinnedScenarioSections ofPrograms(Scenario base) {
+    List<Kept> kept = new ArrayList<>(List.of(Kept.CLOCKS));
+    if (!base.network().over(Optional.empty()).equals(NetworkSection.CALM)) {
+      kept.add(Kept.NETWORK);
+    }
+    if (!base.disk().equals(DiskSettings.DEFAULT)) {
+      kept.add(Kept.DISK);
+    }
+    if (!base.operations().isEmpty()) {
+      kept.add(Kept.WORKLOAD);
+    }
+    FuzzSection fuzz = base.fuzz().orElse(FuzzSection.USUAL);
+    kept.removeIf(section -> !StatedFuzzKeys.of(fuzz, section).names().isEmpty());
+    if (base.workload().isEmpty()) {
+      kept.add(Kept.WORKLOAD);
+    }
+    kept.addAll(fuzz.keep());
+    return new PinnedScenarioSections(base, kept, false);
   }
 
   PinnedScenarioSections and(Kept section) {

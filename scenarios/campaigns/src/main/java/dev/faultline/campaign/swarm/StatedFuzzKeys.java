@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The settings of one section of a scenario whose values the {@code fuzz} section states. */
 record StatedFuzzKeys(List<String> names) {
@@ -44,6 +45,11 @@ record StatedFuzzKeys(List<String> names) {
     @SuppressWarnings("unchecked") // A changed record has the class of the original.
     R result = (R) mixed.orElse(drawn);
     return result;
+  }
+
+  /** Returns these settings and one more, which is drawn although it is not stated. */
+  StatedFuzzKeys and(String name) {
+    return new StatedFuzzKeys(Stream.concat(names.stream(), Stream.of(name)).toList());
   }
 
   private static int indexOf(String name, RecordShape shape) {

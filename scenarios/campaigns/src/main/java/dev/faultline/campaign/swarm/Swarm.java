@@ -10,6 +10,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.ProgramSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -114,6 +115,10 @@ public final class Swarm {
 
   private Scenario draw(PinnedScenarioSections pinned, long seed) {
     Luck luck = Luck.of("swarm", seed);
+    if (pinned.base().system().config() instanceof ProgramSettings settings) {
+      return new ProgramScenarioGenerator(protocols, beyondBudget, pinned, settings, luck)
+          .scenario(seed);
+    }
     return pinned.isOrchestrated()
         ? new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed)
         : new ScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed);

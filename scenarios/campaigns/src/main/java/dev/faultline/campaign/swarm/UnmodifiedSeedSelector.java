@@ -56,7 +56,7 @@ public final class UnmodifiedSeedSelector {
     });
   }
 
-  private static List<Check> checks(Scenario base) {
+  static List<Check> checks(Scenario base) {
     if (PinnedScenarioSections.of(base).includes(Kept.CHECKS)) {
       return base.checks();
     }

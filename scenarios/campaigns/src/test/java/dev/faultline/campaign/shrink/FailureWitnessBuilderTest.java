@@ -48,7 +48,8 @@ class FailureWitnessBuilderTest {
             Failing.EFFORT,
             Progress.NONE,
             Vigil.NONE,
-            () -> false);
+            () -> false,
+            ProcessorTime::ofThread);
     ScenarioWithResult sample =
         new ScenarioWithResult(scenario, runner.run(scenario, Options.DEFAULT));
 

@@ -51,7 +51,8 @@ class RandomVariationPassTest {
             Failing.EFFORT,
             Progress.NONE,
             Vigil.NONE,
-            () -> false));
+            () -> false,
+            ProcessorTime::ofThread));
     return proposed.get();
   }
 }

@@ -90,7 +90,8 @@ class ViolationStepListerTest {
             Failing.EFFORT,
             Progress.NONE,
             Vigil.NONE,
-            () -> false);
+            () -> false,
+            ProcessorTime::ofThread);
     return ViolationStepLister.of(
             new ScenarioWithResult(scenario, runner.run(scenario, Options.DEFAULT)), runner)
         .steps();

@@ -1,11 +1,12 @@
 package dev.faultline.cli.support;
 
 import dev.faultline.outside.WatchingLoader;
+import dev.faultline.scenario.ClassPathEntries;
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Protocol;
-import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -14,7 +15,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,8 @@ public final class ClassPathOption {
   @Option(
       names = {"--classpath", "-cp"},
       paramLabel = "PATH",
-      description = "jars and folders with your own protocols or policies")
+      description =
+          "jars and folders with your own protocols, policies or programs; DIR/* stands for all jars in DIR")
   private @Nullable String path;
 
   /** Returns the class path as the user typed it. */
@@ -42,10 +43,10 @@ public final class ClassPathOption {
   }
 
   /**
-   * Returns the built-in protocols and those on the class path.
+   * Returns the built-in protocols and those on the class path. If that has no service file for a
+   * protocol or an extension, only programs can use it.
    *
-   * @throws ScenarioException when an entry is missing or unusable, or no entry has a service file
-   *     for a protocol or an extension
+   * @throws ScenarioException when an entry is missing or unusable
    */
   public Protocols protocols() {
     if (path == null) {
@@ -57,7 +58,8 @@ public final class ClassPathOption {
           new WatchingLoader(urls(path), ClassPathOption.class.getClassLoader());
       List<String> serviceFiles = serviceFiles();
       if (serviceFiles.stream().allMatch(file -> loader.findResource(file) == null)) {
-        throw new ScenarioException(
+        return ProgramScenarios.only(
+            Protocols.visibleTo(loader),
             "--classpath "
                 + path
                 + ": provides no protocol, because it has no file "
@@ -80,9 +82,7 @@ public final class ClassPathOption {
   }
 
   private static URL[] urls(String path) {
-    return Stream.of(path.split(Pattern.quote(File.pathSeparator), -1))
-        .map(ClassPathOption::url)
-        .toArray(URL[]::new);
+    return ClassPathEntries.of(path).map(ClassPathOption::url).toArray(URL[]::new);
   }
 
   private static URL url(String part) {

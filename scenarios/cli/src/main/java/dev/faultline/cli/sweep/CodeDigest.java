@@ -1,12 +1,12 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.protocols.replicated.StateMachine;
+import dev.faultline.scenario.ClassPathEntries;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -114,7 +114,7 @@ public final class CodeDigest {
   public static List<Path> withLibraries(Optional<String> classPath) {
     Set<Path> places = new LinkedHashSet<>();
     classPath.stream()
-        .flatMap(Pattern.compile(File.pathSeparator)::splitAsStream)
+        .flatMap(ClassPathEntries::of)
         .forEach(part -> collect(Path.of(part).toAbsolutePath().normalize(), places));
     return List.copyOf(places);
   }

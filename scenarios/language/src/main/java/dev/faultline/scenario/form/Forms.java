@@ -269,6 +269,9 @@ public final class Forms {
     if (type == NodeId.class) {
       return node();
     }
+    if (type == Path.class) {
+      return new PathCodec(folder);
+    }
     if (type == Distribution.class) {
       return distribution;
     }

@@ -32,6 +32,7 @@ import dev.faultline.cli.shard.Shard;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.JobLimit;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -99,19 +100,20 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
 
   @Override
   public Integer call() throws IOException {
-    CampaignSettings settings = settings();
+    validateOptions();
     if (cluster.isPresent()) {
-      return runOn(cluster.get(), settings);
+      return runOn(cluster.get());
     }
     Optional<Shard> shard = options.shard();
     Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
+    CampaignSettings settings = settings(scenarios.values());
     return shard.isPresent()
         ? runShard(shard.get(), scenarios.values(), settings, protocols)
         : runAll(scenarios, settings, protocols, CampaignRunner.of(FuzzCampaign::run));
   }
 
-  private int runOn(Cluster machines, CampaignSettings settings) throws IOException {
+  private int runOn(Cluster machines) throws IOException {
     options.shardOption.refuseOnCluster();
     if (options.strategy.learns()) {
       throw options.shardOption.conflictOnCluster(
@@ -119,6 +121,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
     }
     Protocols protocols = options.classPath.protocols();
     Map<String, Scenario> scenarios = load(protocols);
+    CampaignSettings settings = settings(scenarios.values());
     if (options.junitXml != null) {
       // CI must not publish an earlier report if the cluster does not answer.
       prepareJUnitXml(options.junitXml);
@@ -150,10 +153,11 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
 
   @Override
   public int merge(Parts parts) throws IOException {
-    CampaignSettings settings = settings();
+    validateOptions();
     Protocols protocols = options.classPath.protocols();
     parts.requireCode(code());
     Map<String, Scenario> scenarios = load(protocols);
+    CampaignSettings settings = settings(scenarios.values());
     parts.requireScenarios(digest(scenarios.values(), protocols));
     List<String> names = scenarios.values().stream().map(Scenario::name).toList();
     List<List<RangeResult>> ranges = parts.ranges(settings.seeds(), names.size());
@@ -201,13 +205,18 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
     return ExitCode.mostSevere(codes);
   }
 
-  /** Validates all options before any work starts, and returns the settings. */
-  private CampaignSettings settings() {
+  private CampaignSettings settings(Collection<Scenario> scenarios) {
+    CampaignSettings settings = options.settings(scenarios);
+    return settings.withJobs(JobLimit.apply(settings.jobs(), scenarios, environment::warn));
+  }
+
+  /** Validates all options before any work starts. */
+  private void validateOptions() {
     try {
       options.time();
       options.maxUndecided();
       options.shrinkOptions.effort();
-      return options.settings();
+      options.settings();
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }

@@ -11,10 +11,13 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TimeLimit;
+import dev.faultline.scenario.ProgramScenarios;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Share;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +30,7 @@ import picocli.CommandLine.Parameters;
 /** The options of {@code fuzz}. Accessors throw {@link IllegalArgumentException} for bad values. */
 final class FuzzOptions {
   private static final String DEFAULT_SEEDS = "1000";
+  private static final long DEFAULT_PROGRAM_SEEDS = 100;
   private static final String DEFAULT_MAX_UNDECIDED = FuzzPlan.DEFAULT_MAX_UNDECIDED.toString();
 
   @Parameters(
@@ -40,7 +44,7 @@ final class FuzzOptions {
       paramLabel = "N|A..B",
       description =
           "the number of seeds per scenario, or an inclusive range (default: 1000;"
-              + " unlimited with --time)")
+              + " 100 for programs; unlimited with --time)")
   private @Nullable String seeds;
 
   @Option(
@@ -160,6 +164,14 @@ final class FuzzOptions {
         jobs,
         stopAfter == null ? OptionalLong.empty() : OptionalLong.of(stopAfter),
         hangTimeout.duration());
+  }
+
+  /** Like {@link #settings()}, but with fewer seeds by default if all scenarios run programs. */
+  CampaignSettings settings(Collection<Scenario> loaded) {
+    CampaignSettings settings = settings();
+    return seeds == null && time == null && loaded.stream().allMatch(ProgramScenarios::includes)
+        ? settings.over(settings.seeds().first(DEFAULT_PROGRAM_SEEDS))
+        : settings;
   }
 
   /** Returns the command that reruns these seeds of a scenario, named as the user typed it. */

@@ -1,0 +1,106 @@
+package dev.faultline.program.config;
+
+import static dev.faultline.program.config.ConfigValidator.require;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipFile;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Checks that the templates, files and main classes of a configuration can be used. */
+public final class LaunchValidator {
+
+  /** A node's files are kept in memory, and sent to its process at every start. */
+  private static final int MAX_COPY_MEGABYTES = 16;
+
+  private LaunchValidator() {}
+
+  /** Throws an {@link IllegalArgumentException} whose message begins with the path of a setting. */
+  public static void check(ProcessSpecs specs) {
+    ProgramConfig config = specs.config();
+    Templates templates = new Templates(config, specs.servers(), specs.servers().getFirst());
+    config
+        .sections()
+        .forEach((prefix, launch) -> {
+          checkTemplates(prefix, launch, templates);
+          checkFiles(prefix, launch);
+        });
+    config
+        .roles()
+        .forEach((name, role) ->
+            checkMain("roles." + name + ".main", role.launch().over(config.launch()), specs));
+    if (config.roles().values().stream().mapToInt(role -> role.nodes().size()).sum()
+        < specs.servers().size()) {
+      checkMain("main", config.launch(), specs);
+    }
+  }
+
+  private static void checkTemplates(String prefix, Launch launch, Templates templates) {
+    for (int i = 0; i < launch.args().size(); i++) {
+      templates.check(prefix + "args[" + i + "]", launch.args().get(i));
+    }
+    launch.properties().forEach((key, text) -> templates.check(prefix + "properties." + key, text));
+    launch.env().forEach((key, text) -> templates.check(prefix + "env." + key, text));
+    launch.files().forEach((key, text) -> templates.check(prefix + "files." + key, text));
+  }
+
+  private static void checkFiles(String prefix, Launch launch) {
+    for (int i = 0; i < launch.classpath().size(); i++) {
+      String setting = prefix + "classpath[" + i + "]";
+      Path written = launch.classpath().get(i);
+      List<Path> entries = ProcessSpecs.entries(written);
+      require(
+          !entries.isEmpty(),
+          setting,
+          (written.endsWith("*") ? "no jar matches '" : "there is no file '") + written + "'");
+      entries.forEach(entry ->
+          require(
+              Files.isDirectory(entry) || isJar(entry),
+              setting,
+              "'" + entry + "' is neither a folder nor a jar that can be read"));
+    }
+    launch
+        .copy()
+        .forEach((path, source) -> {
+          String setting = prefix + "copy." + path;
+          require(
+              Files.isRegularFile(source) && Files.isReadable(source),
+              setting,
+              "there is no readable file '" + source + "'");
+          require(
+              source.toFile().length() <= (long) MAX_COPY_MEGABYTES << 20,
+              setting,
+              "'" + source + "' is larger than " + MAX_COPY_MEGABYTES + " MB");
+        });
+  }
+
+  private static boolean isJar(Path file) {
+    try {
+      new ZipFile(file.toFile()).close();
+      return true;
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  private static void checkMain(String setting, Launch launch, ProcessSpecs specs) {
+    require(launch.main().isPresent(), setting, "expected the name of the main class, got nothing");
+    String name = launch.main().orElseThrow();
+    List<ClassNode> hierarchy = new ClassFiles(specs.classPath(launch)).hierarchy(setting, name);
+    require(
+        hierarchy.stream().flatMap(type -> type.methods.stream()).anyMatch(LaunchValidator::isMain),
+        setting,
+        name + " has no main method");
+  }
+
+  /** Accepts the same forms as the {@code java} launcher. */
+  private static boolean isMain(MethodNode method) {
+    return method.name.equals("main")
+        && (method.access & Opcodes.ACC_PRIVATE) == 0
+        && List.of("([Ljava/lang/String;)V", "()V").contains(method.desc);
+  }
+}

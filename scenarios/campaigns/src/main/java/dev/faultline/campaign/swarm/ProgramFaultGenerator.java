@@ -1,0 +1,200 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Anchor.DiskPoint;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.LeaderTargets;
+import dev.faultline.fault.Target;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.Pool;
+import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.Traits;
+import dev.faultline.simulation.ProgramSettings;
+import dev.faultline.simulation.ProgramSystem;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Draws the faults for the user's programs. Seeds are few, so each has several faults. Restarts are
+ * expensive, so they are limited and aimed at syncs, recovery and changes of role.
+ */
+record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLeaders) {
+
+  /**
+   * The kinds that are drawn unless {@code fuzz.faults} lists others, repeated by weight. TCP hides
+   * the faults of single messages, and most programs assume reasonable clocks.
+   */
+  static final List<FaultKind> DEFAULT_KINDS =
+      List.of(
+          FaultKind.CRASH,
+          FaultKind.CRASH,
+          FaultKind.CRASH,
+          FaultKind.CRASH,
+          FaultKind.CRASH,
+          FaultKind.PARTITION,
+          FaultKind.PARTITION,
+          FaultKind.PARTITION,
+          FaultKind.UPGRADE,
+          FaultKind.UPGRADE,
+          FaultKind.UPGRADE,
+          FaultKind.KILL,
+          FaultKind.STOP,
+          FaultKind.PAUSE,
+          FaultKind.CLOG,
+          FaultKind.DISK);
+
+  /** The most restarts that one rule causes. */
+  private static final int MAX_RESTARTS = 8;
+
+  private static final double MAX_FAULT_NANOS = 15e9;
+  private static final int ATTEMPTS = 20;
+
+  /** The time within which a fault starts and ends. */
+  private record Window(Duration from, Duration length) {
+
+    Duration share(double share) {
+      return Duration.ofMillis(Math.max(1, (long) (share * length.toMillis())));
+    }
+
+    Duration at(double share) {
+      return from.plusMillis((long) (share * length.toMillis()));
+    }
+  }
+
+  List<Fault> draw(List<FaultKind> kinds, Luck luck) {
+    List<FaultKind> weighted =
+        kinds.stream()
+            .flatMap(kind ->
+                Collections.nCopies(Math.max(1, Collections.frequency(DEFAULT_KINDS, kind)), kind)
+                    .stream())
+            .toList();
+    int count = kinds.isEmpty() ? 0 : luck.at("count").whole(2, isLimited() ? 3 : 5);
+    List<Fault> faults = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      Optional<Fault> fault = Optional.empty();
+      for (int attempt = 0; fault.isEmpty() && attempt < ATTEMPTS; attempt++) {
+        Luck own = luck.at("fault", i).at("attempt", attempt);
+        FaultKind kind = own.at("kind").pick(weighted);
+        fault =
+            Optional.of(fault(kind, kind.word() + "-" + (i + 1), window(i, count), own))
+                .filter(drawn -> isAllowed(drawn.effect()));
+      }
+      fault.ifPresent(faults::add);
+    }
+    return faults;
+  }
+
+  private boolean isLimited() {
+    return settings.maxDown().filter(most -> most < pool.scene().servers().size()).isPresent();
+  }
+
+  /** Faults may overlap, unless the number of servers that are down is limited. */
+  private Window window(int index, int count) {
+    Duration end = pool.scene().duration();
+    Duration from =
+        settings.startsWithin().compareTo(end) < 0 ? settings.startsWithin() : end.dividedBy(2);
+    Window all = new Window(from, end.minus(from));
+    // The time after the last fault lets clients read what has survived.
+    return isLimited()
+        ? new Window(all.at((double) index / count), all.share(0.6 / count))
+        : new Window(from, all.share(0.85));
+  }
+
+  private Fault fault(FaultKind kind, String id, Window window, Luck luck) {
+    if (kind == FaultKind.CRASH && luck.at("triggered").chance(0.65)) {
+      return restarts(id, new Effect.Crash(new Target.Reporter(), false), window, luck);
+    }
+    if (kind == FaultKind.KILL && luck.at("triggered").chance(0.5)) {
+      return restarts(id, new Effect.Kill(new Target.Reporter()), window, luck);
+    }
+    double longest = Math.min(0.7, MAX_FAULT_NANOS / window.length().toNanos());
+    double length =
+        luck.at("for")
+            .magnitude(
+                longest / (luck.at("brief").chance(kind.traits().brief()) ? 100 : 4), longest);
+    return new Fault.Once(
+        new FaultAction(
+            id,
+            new Anchor.At(window.at(luck.at("at").unit() * (1 - length))),
+            Optional.of(window.share(length)),
+            kind.traits().draw(pool, luck.at("effect"))));
+  }
+
+  /** Draws a series of restarts, in which a server is likely to be hit again while it recovers. */
+  private Fault restarts(String id, Effect effect, Window window, Luck luck) {
+    double down = luck.at("for").magnitude(0.02, 1.0 / (MAX_RESTARTS + 2));
+    double from = luck.at("from").unit() * (1 - (MAX_RESTARTS + 2) * down);
+    Scene scene = pool.scene();
+    FaultRule.Schedule schedule;
+    Optional<Duration> until =
+        Optional.of(window.at(from).plus(window.share(down).multipliedBy(MAX_RESTARTS)));
+    if (luck.at("atSync").chance(0.75)) {
+      DiskPoint point =
+          luck.at("before").chance(0.7) ? DiskPoint.BEFORE_SYNC : DiskPoint.AFTER_SYNC;
+      Optional<NodeId> server =
+          Optional.of(luck.at("server").pick(scene.servers()))
+              .filter(one -> isLimited() || luck.at("oneServer").chance(0.7));
+      Share chance = new Share(luck.at("chance").pick(List.of(0.1, 0.2, 0.3, 0.5)));
+      schedule =
+          new FaultRule.Each(
+              new FaultRule.DiskReached(point, server),
+              chance,
+              Duration.ZERO,
+              window.at(from),
+              until);
+    } else {
+      // Facts are rare and follow other faults, so this rule waits for them throughout.
+      String fact =
+          luck.at("started").chance(0.3)
+              ? ProgramSystem.STARTED
+              : luck.at("fact").pick(scene.facts());
+      DurationRange after =
+          new DurationRange(
+              Duration.ZERO, window.share(luck.at("after").magnitude(down / 200, down)));
+      schedule =
+          new FaultRule.Each(
+              new FaultRule.FactReported(fact, Optional.empty(), after),
+              new Share(0.7),
+              window.share(1.0 / MAX_RESTARTS),
+              window.from(),
+              Optional.of(window.from().plus(window.share(1 - 2 * down))));
+    }
+    return new Fault.Repeated(
+        new FaultRule(id, schedule, Optional.of(DurationRange.of(window.share(down))), effect));
+  }
+
+  private boolean isAllowed(Effect effect) {
+    if (!hasLeaders && LeaderTargets.areIn(effect)) {
+      return false;
+    }
+    return !isLimited()
+        || !Traits.of(effect).stops(effect)
+        || serversDown(effect) <= settings.maxDown().orElseThrow();
+  }
+
+  /** Returns an upper bound on the number of servers that an effect stops at once. */
+  private int serversDown(Effect effect) {
+    if (effect instanceof Effect.RollingRestart rolling) {
+      return rolling.batch();
+    }
+    return switch (effect.aim().orElseGet(Target.All::new)) {
+      case Target.Named(List<NodeId> nodes) -> nodes.size();
+      case Target.RandomNodes(int count) -> count;
+      case Target.RandomOf some -> some.count();
+      case Target.Leader leader -> 1;
+      case Target.Follower follower -> 1;
+      case Target.Reporter reporter -> 1;
+      default -> pool.scene().servers().size();
+    };
+  }
+}

@@ -1,0 +1,171 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.disk.DiskSettings;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.ProgramScenarios;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioDraft;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.Scene;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.ProgramSettings;
+import dev.faultline.simulation.ProgramSystem;
+import dev.faultline.values.Capacity;
+import dev.faultline.values.Rate;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Generates the scenario of one seed for the user's programs. Only the user knows how they are
+ * started, which operations they support and what they guarantee, so the servers, the mix and the
+ * checks stay. Runs are short and lightly loaded, because each takes seconds.
+ */
+record ProgramScenarioGenerator(
+    Protocols protocols,
+    boolean beyondBudget,
+    PinnedScenarioSections pinned,
+    ProgramSettings settings,
+    Luck luck) {
+
+  /** The length of a run after the programs have started. */
+  private static final Possible<Duration> DURATION =
+      new Possible.Between<>(Duration.ofSeconds(12), Duration.ofSeconds(30));
+
+  /** Gives the latencies of a data center, which no usual timeout notices. */
+  private static final DefaultFuzzRanges ENVIRONMENT = new DefaultFuzzRanges(1e7);
+
+  /** Real programs have timeouts of seconds. */
+  private static final DefaultFuzzRanges FAULTS = new DefaultFuzzRanges(1e9);
+
+  private static final double MAX_RATE = 30;
+
+  // Each open operation of each client needs a process.
+  private static final int MAX_CLIENTS = 3;
+  private static final int MAX_OPEN = 2;
+
+  Scenario scenario(long seed) {
+    Scenario drawn =
+        pinned
+            .base()
+            .edited(draft -> {
+              draft.seed = seed;
+              draft.recorded = Optional.empty();
+              draft.found = Optional.empty();
+              draft.fuzz = Optional.empty();
+              draft.expect = new Expectation.Pass();
+              fill(draft, pinned.base().fuzz().orElse(FuzzSection.USUAL));
+            });
+    return drawn.edited(draft -> draft.network = ProgramScenarios.network(drawn));
+  }
+
+  private void fill(ScenarioDraft draft, FuzzSection fuzz) {
+    Scenario base = pinned.base();
+    if (!pinned.duration()) {
+      draft.duration =
+          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), luck.at("duration"))
+              .plus(fuzz.duration().isPresent() ? Duration.ZERO : settings.startsWithin());
+      draft.measure = Optional.empty();
+    }
+    if (!pinned.includes(Kept.SYSTEM)) {
+      Record varied = settings.vary(base.system().stated().orElse(List.of()), luck.at("races"));
+      draft.system =
+          new SystemConfigGenerator(protocols, fuzz)
+              .drawStated(base.system().withConfig(varied), pinned.nodes(), luck.at("system"));
+    }
+    if (!pinned.includes(Kept.WORKLOAD)) {
+      draft.workload = base.workload().map(written -> workload(written, fuzz, draft.duration));
+      draft.operations = List.of();
+    }
+    fillEnvironment(draft, fuzz);
+    draft.checks = UnmodifiedSeedSelector.checks(base);
+    draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
+    draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
+    draft.faults.addAll(faults(draft, fuzz));
+  }
+
+  private WorkloadSettings workload(WorkloadSettings written, FuzzSection fuzz, Duration duration) {
+    double maxRate = Math.min(MAX_RATE, written.rate().map(Rate::perSecond).orElse(MAX_RATE));
+    Rate rate =
+        new Rate(ValueRangeSampler.rounded(luck.at("rate").magnitude(maxRate / 4, maxRate)));
+    // With few keys, a lost or stale value is likely to be read.
+    int keys =
+        Math.min(written.keys().count(), luck.at("keys").pick(List.of(1, 4, Integer.MAX_VALUE)));
+    WorkloadSettings light =
+        new WorkloadSettings(
+            written.service(),
+            Math.min(written.clients(), MAX_CLIENTS),
+            Optional.of(rate),
+            new WorkloadSettings.Keys(keys, written.keys().distribution()),
+            written.mix(),
+            written.timeout(),
+            new Capacity(Math.min(written.open().most(), MAX_OPEN)),
+            Optional.empty(),
+            Optional.empty(),
+            written.work());
+    WorkloadSettings drawn =
+        new WorkloadGenerator(fuzz, FAULTS)
+            .draw(
+                protocols.service(written.service()), pinned.base(), duration, luck.at("workload"));
+    WorkloadSettings mixed = StatedFuzzKeys.of(fuzz, Kept.WORKLOAD).copy(drawn, light);
+    return pinned.clients() || !pinned.base().network().links().isEmpty()
+        ? mixed.withClients(written.clients())
+        : mixed;
+  }
+
+  private void fillEnvironment(ScenarioDraft draft, FuzzSection fuzz) {
+    EnvironmentGenerator world = new EnvironmentGenerator(fuzz, ENVIRONMENT);
+    if (!pinned.includes(Kept.NETWORK)) {
+      StatedFuzzKeys keys = StatedFuzzKeys.of(fuzz, Kept.NETWORK);
+      boolean isDefault = draft.network.latency().equals(NetworkSection.CALM.latency());
+      draft.network =
+          (isDefault ? keys.and("latency") : keys)
+              .copy(world.network(draft.system.servers(), luck.at("network")), draft.network);
+    }
+    if (!pinned.includes(Kept.DISK)) {
+      StatedFuzzKeys keys = StatedFuzzKeys.of(fuzz, Kept.DISK);
+      boolean isDefault = draft.disk.sync().equals(DiskSettings.DEFAULT.sync());
+      draft.disk =
+          (isDefault ? keys.and("sync") : keys).copy(world.disk(luck.at("disk")), draft.disk);
+    }
+    if (!pinned.includes(Kept.CLOCKS)) {
+      draft.clocks =
+          StatedFuzzKeys.of(fuzz, Kept.CLOCKS).copy(world.clocks(luck.at("clocks")), draft.clocks);
+    }
+  }
+
+  private List<Fault> faults(ScenarioDraft draft, FuzzSection fuzz) {
+    Deployment<?> deployment = protocols.deploy(draft.system);
+    Scene scene = ScenarioGenerator.scene(draft, deployment);
+    EnvironmentGenerator world = new EnvironmentGenerator(fuzz, FAULTS);
+    List<FaultKind> kinds =
+        ScenarioGenerator.possibleKinds(fuzz, deployment, draft.system.upgrade().isPresent())
+            .stream()
+            .filter(kind ->
+                fuzz.faults().isPresent() || ProgramFaultGenerator.DEFAULT_KINDS.contains(kind))
+            .toList();
+    List<Fault> faults =
+        new ArrayList<>(
+            new ProgramFaultGenerator(
+                    new FaultParameterGenerator(scene, world, FAULTS, false),
+                    (ProgramSettings) draft.system.config(),
+                    ProgramSystem.of(deployment).orElseThrow().reportsLeaders())
+                .draw(kinds, luck.at("faults")));
+    if (beyondBudget) {
+      faults.addAll(
+          new FaultGenerator(scene, Optional.empty(), world, FAULTS)
+              .permanentCrashes(luck.at("stops")));
+    }
+    return faults;
+  }
+}

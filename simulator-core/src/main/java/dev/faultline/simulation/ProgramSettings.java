@@ -1,0 +1,19 @@
+package dev.faultline.simulation;
+
+import dev.faultline.random.Luck;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+
+/** The configuration of a {@link ProgramSystem}, as far as campaigns need to know it. */
+public interface ProgramSettings {
+
+  /** Returns the time before which campaigns inject no fault. */
+  Duration startsWithin();
+
+  /** Returns how many servers may be down at once, if the user has limited that. */
+  Optional<Integer> maxDown();
+
+  /** Returns a copy with random values for the settings that explore races, except those stated. */
+  Record vary(Collection<String> stated, Luck luck);
+}
