@@ -76,7 +76,10 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
         <>
           <div class="scene">
             <Picture run={run} scene={scene} view={view} vertical={vertical} />
-            <States {...{ run, before, rows }} event={view.event} apart={vertical || printing} />
+            {/* A program exposes no state. */}
+            {!run.logs && (
+              <States {...{ run, before, rows }} event={view.event} apart={vertical || printing} />
+            )}
           </div>
           <Slider run={run} view={view} events={events} />
         </>

@@ -1,7 +1,13 @@
 /** A long frame breaks before its file name, and never after "at". */
 function Frame({ text }: { text: string }) {
   const [method, ...place] = text.replace(' ', '\u00a0').split(/(?=\()/);
-  return <div>{method}<wbr />{place}</div>;
+  return (
+    <div>
+      {method}
+      <wbr />
+      {place}
+    </div>
+  );
 }
 
 /** The stacks of a program, with a heading for each thread or cause. */
@@ -11,7 +17,11 @@ export function Stacks({ text }: { text: string }) {
       {text
         .split('\n')
         .map((line, index) =>
-          line.startsWith(' ') ? <Frame key={index} text={line.trim()} /> : <b key={index}>{line}</b>,
+          line.startsWith(' ') ? (
+            <Frame key={index} text={line.trim()} />
+          ) : (
+            <b key={index}>{line}</b>
+          ),
         )}
     </div>
   );

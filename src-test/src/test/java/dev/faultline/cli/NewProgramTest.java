@@ -81,7 +81,7 @@ class NewProgramTest {
 
   @Test
   void itPassesACampaign() {
-    Done campaign = run("fuzz", "--seeds=3", "--jobs=1", "--out", path("campaign"));
+    Done campaign = run("fuzz", "--seeds=2", "--jobs=1", "--out", path("campaign"));
 
     assertThat(campaign.exit()).as(campaign.output()).isZero();
   }

@@ -5,6 +5,7 @@ import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Story.Gap;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Level;
+import dev.faultline.trace.NamedFact;
 import dev.faultline.trace.StreamSegment;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
@@ -57,9 +58,8 @@ record RepeatedEvents(Recording recording, Gap gap) {
       if (fact.fact() instanceof Level) {
         continue;
       }
-      // The facts from a program's log share one class, whatever they mean.
       String meaning =
-          recording.hasPrograms() ? fact.fact().inWords() : fact.fact().getClass().getName();
+          fact.fact() instanceof NamedFact named ? named.name() : fact.fact().getClass().getName();
       Kind kind = new Kind(fact.node(), meaning);
       Count count = count(counts, kind, fact.time(), fact.event());
       if (count.within == 1 && count.first == fact.event()) {
