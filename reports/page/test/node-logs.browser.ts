@@ -29,7 +29,7 @@ test('logs are filtered by text and node, and markup stays text', async () => {
   await page.getByText('This page omits 7 lines').waitFor();
   await page.getByLabel('Text in the logs').fill('mARKUP');
   assert.deepEqual(await page.locator('.log-line bdi').allInnerTexts(), [MARKUP]);
-  await page.getByLabel('Whose log').selectOption('n1');
+  await page.getByLabel('Whose log').selectOption({ value: '0' });
   await page.getByText('No line matches').waitFor();
   assert.deepEqual(await page.locator('.program-stacks b').allInnerTexts(), [
     'thread "a"',
