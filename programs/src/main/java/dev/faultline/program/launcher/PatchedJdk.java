@@ -33,6 +33,8 @@ public final class PatchedJdk {
   private static final List<String> OPTIONS =
       List.of(
           "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:ReservedCodeCacheSize=240m",
           "-Xms256m",
           "-Xmx2g",
           "-XX:MetaspaceSize=256m",

@@ -36,7 +36,11 @@ public final class Decoder {
     return new Decoder(loader).read(ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
+  /** Reads a frame, and passes on the text that a debugger or profiler has printed before it. */
   public Object readFrame(DataInputStream in) throws IOException {
+    for (byte next = in.readByte(); next != Encoder.FRAME_START; next = in.readByte()) {
+      System.err.write(next);
+    }
     byte[] frame = new byte[in.readInt()];
     in.readFully(frame);
     return read(ByteBuffer.wrap(frame));

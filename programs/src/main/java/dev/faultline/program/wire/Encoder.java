@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Encoder {
 
+  /** A byte that occurs in no text. */
+  static final byte FRAME_START = 0;
+
   private record KnownClass(int id, List<Method> accessors) {}
 
   private final Map<Class<?>, KnownClass> classes = new HashMap<>();
@@ -42,9 +45,10 @@ public final class Encoder {
 
   /** Writes a value after its length, in one system call. */
   public void writeFrame(Object value, OutputStream out) throws IOException {
-    buffer.clear().position(Integer.BYTES);
+    buffer.clear().put(FRAME_START).putInt(0);
+    int header = buffer.position();
     write(value);
-    buffer.putInt(0, buffer.position() - Integer.BYTES);
+    buffer.putInt(1, buffer.position() - header);
     out.write(buffer.array(), buffer.arrayOffset(), buffer.position());
     out.flush();
   }
