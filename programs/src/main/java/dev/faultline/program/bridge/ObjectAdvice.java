@@ -102,4 +102,10 @@ public final class ObjectAdvice {
         && reference.getClass() != PhantomReference.class
         && reference.getClass().getClassLoader() == null;
   }
+
+  /** Only guests map files, into memory that the garbage collector must not unmap. */
+  @Advice(insteadOf = "sun.nio.ch.UnixFileDispatcherImpl.unmap0")
+  public static int unmap(long address, long length) {
+    return Hooks.isInGuest() ? Vm.unmap(address, length) : 0;
+  }
 }

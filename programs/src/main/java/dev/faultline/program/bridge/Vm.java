@@ -6,6 +6,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
+import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -244,6 +245,30 @@ public final class Vm {
 
   @Accessor("java.net.NetworkInterface.childs")
   public static native void subInterfaces(NetworkInterface parent, NetworkInterface[] children);
+
+  @Accessor("java.net.NetworkInterface.displayName")
+  public static native void displayName(NetworkInterface owner, String name);
+
+  @Accessor("java.net.NetworkInterface.bindings")
+  public static native void bindings(NetworkInterface owner, InterfaceAddress[] bindings);
+
+  @Accessor("java.net.InterfaceAddress.<init>")
+  public static native InterfaceAddress newInterfaceAddress();
+
+  @Accessor("java.net.InterfaceAddress.maskLength")
+  public static native void prefixLength(InterfaceAddress binding, short bits);
+
+  @Accessor("java.net.InterfaceAddress.address")
+  public static native void address(InterfaceAddress binding, InetAddress address);
+
+  @Accessor("java.nio.Buffer.address")
+  public static native long address(Object buffer);
+
+  @Accessor("sun.nio.ch.UnixFileDispatcherImpl.unmap0")
+  public static native int unmap(long address, long length);
+
+  @Accessor("java.nio.channels.spi.AbstractInterruptibleChannel.trySetTarget")
+  public static native void interruptedBy(Object channel, Thread thread);
 
   @Accessor("sun.net.ConnectionResetException.<init>")
   public static native SocketException connectionReset(String message);

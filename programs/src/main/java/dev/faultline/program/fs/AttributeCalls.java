@@ -12,7 +12,6 @@ import java.util.List;
 
 /** The attributes of files and of the file system. There is one user, who may access everything. */
 public final class AttributeCalls {
-  private static final int W_OK = 2;
   private static final int BLOCK_BYTES = 4096;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -24,14 +23,12 @@ public final class AttributeCalls {
 
   @Intercept(CALL + "stat0")
   int stat(long path, Object attributes) {
-    files.passIfReal(path(path));
-    return Unix.errno(() -> describe(files.get(path(path)), attributes));
+    return Unix.errno(() -> describe(files.stat(path(path)), attributes));
   }
 
   @Intercept(CALL + "lstat0")
   void statLink(long path, Object attributes) throws Exception {
-    files.passIfReal(path(path));
-    Unix.run(() -> describe(files.get(path(path)), attributes));
+    Unix.run(() -> describe(files.stat(path(path)), attributes));
   }
 
   @Intercept(CALL + "fstat0")
@@ -54,10 +51,7 @@ public final class AttributeCalls {
 
   @Intercept(CALL + "access0")
   int access(long path, int mode) {
-    if ((mode & W_OK) == 0) {
-      files.passIfReal(path(path));
-    }
-    return Unix.errno(() -> files.get(path(path)));
+    return Unix.errno(() -> files.access(path(path), mode));
   }
 
   @Intercept(CALL + "chmod0")
@@ -91,13 +85,12 @@ public final class AttributeCalls {
     }
   }
 
-  @Intercept({
-    CALL + "chown0",
-    CALL + "lchown0",
-    CALL + "fchown0",
-    CALL + "getpwnam0",
-    CALL + "getgrnam0"
-  })
+  @Intercept({CALL + "chown0", CALL + "lchown0"})
+  void setOwner(long path) throws Exception {
+    Unix.run(() -> files.get(path(path)));
+  }
+
+  @Intercept({CALL + "fchown0", CALL + "getpwnam0", CALL + "getgrnam0"})
   int onlyUser() {
     return 0;
   }

@@ -34,7 +34,7 @@ public final class ChannelCalls {
 
   @Intercept(FILE + "force0")
   int force(FileDescriptor fd) throws IOException {
-    files.sync(files.file(fd).inode);
+    files.file(fd).sync();
     return 0;
   }
 
@@ -91,11 +91,6 @@ public final class ChannelCalls {
   })
   long transfer() {
     return UNSUPPORTED_CASE;
-  }
-
-  @Intercept(CHANNEL + "mapInternal")
-  void map() {
-    throw kernel.unsupported("a memory-mapped file");
   }
 
   @Intercept(FILE + "setDirect0")

@@ -24,9 +24,12 @@ final class Device extends Descriptor {
       case "/dev/null" -> Optional.of(new Device(kernel, Optional.empty(), Optional.empty()));
       case "/dev/random", "/dev/urandom" ->
           Optional.of(new Device(kernel, Optional.of(kernel.random(path)), Optional.empty()));
-      case "/dev/stdout", "/dev/stderr" ->
+      case "/dev/stdout" ->
           Optional.of(
               new Device(kernel, Optional.empty(), Optional.of(kernel.descriptors().get(1))));
+      case "/dev/stderr" ->
+          Optional.of(
+              new Device(kernel, Optional.empty(), Optional.of(kernel.descriptors().get(2))));
       default -> Optional.empty();
     };
   }

@@ -22,7 +22,7 @@ public final class FileCalls {
 
   private final FileSystem files;
 
-  private interface Change {
+  private interface Action {
     void run() throws IOException;
   }
 
@@ -37,19 +37,25 @@ public final class FileCalls {
 
   @Intercept(FS + "getBooleanAttributes0")
   int attributes(Object fs, File file) {
-    return find(file).map(inode -> EXISTS | (inode.isDirectory() ? DIRECTORY : REGULAR)).orElse(0);
+    return find(file)
+        .map(inode ->
+            EXISTS | (inode.isDirectory() ? DIRECTORY : 0) | (inode.isRegular() ? REGULAR : 0))
+        .orElse(0);
   }
 
   @Intercept(FS + "checkAccess0")
   boolean mayAccess(Object fs, File file, int access) {
-    return access == WRITE ? files.find(file.getPath()).isPresent() : find(file).isPresent();
+    return succeeds(() -> files.access(file.getPath(), access));
   }
 
   /** The times of real files differ between machines. */
   @Intercept(FS + "getLastModifiedTime0")
   long lastModified(Object fs, File file) {
     return TimeUnit.NANOSECONDS.toMillis(
-        files.find(file.getPath()).map(Inode::modifiedNanos).orElse(0L));
+        files
+            .find(file.getPath())
+            .map(Inode::modifiedNanos)
+            .orElseGet(() -> files.exists(file.getPath()) ? Inode.INSTALLED_NANOS : 0L));
   }
 
   @Intercept(FS + "getLength0")
@@ -81,7 +87,7 @@ public final class FileCalls {
 
   @Intercept(FS + "createFileExclusively0")
   boolean createFile(Object fs, String path) throws IOException {
-    if (files.find(path).isPresent()) {
+    if (files.exists(path)) {
       return false;
     }
     files.create(path, Inode.REGULAR | 0666);
@@ -124,13 +130,16 @@ public final class FileCalls {
   }
 
   private Optional<Inode> find(File file) {
-    files.passIfReal(file.getPath());
-    return files.find(file.getPath());
+    try {
+      return Optional.of(files.stat(file.getPath()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
-  private static boolean succeeds(Change change) {
+  private static boolean succeeds(Action action) {
     try {
-      change.run();
+      action.run();
       return true;
     } catch (IOException e) {
       return false;

@@ -5,7 +5,6 @@ import dev.faultline.program.kernel.Descriptor;
 import dev.faultline.program.kernel.Host;
 import dev.faultline.program.kernel.Kernel;
 import dev.faultline.program.kernel.Passthrough;
-import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.storage.FileTree;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.storage.PathNames;
@@ -15,10 +14,10 @@ import dev.faultline.program.wire.Output;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,6 +39,10 @@ public final class FileSystem {
   static final int O_APPEND = 02000;
   static final int O_DSYNC = 010000;
 
+  // The modes of access(2).
+  private static final int X_OK = 1;
+  private static final int W_OK = 2;
+
   static final int NAME_MAX = 255;
   static final long CAPACITY_BYTES = 1L << 40;
   private static final int PATH_MAX = 4096;
@@ -59,16 +62,14 @@ public final class FileSystem {
   private final Kernel kernel;
   private final FileTree tree;
   private final Set<String> realRoots;
-  private final WaitQueue syncing;
-  private final Map<Long, Boolean> syncResults = new HashMap<>();
-  private long syncs;
+  final PageCache cache;
   private boolean isFull;
 
   public FileSystem(Kernel kernel, List<FileChange> files, Set<String> realRoots) {
     this.kernel = kernel;
     this.tree = new FileTree(files);
     this.realRoots = realRoots;
-    this.syncing = new WaitQueue(kernel);
+    this.cache = new PageCache(kernel);
   }
 
   public void setFull(boolean full) {
@@ -94,11 +95,39 @@ public final class FileSystem {
   }
 
   Optional<Inode> find(String path) {
+    try {
+      return Optional.ofNullable(resolve(path).inode());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Like {@link #get}, for a call that only reads attributes: it also sees devices and real files.
+   */
+  Inode stat(String path) throws IOException {
+    passIfReal(path);
+    return Device.open(kernel, path).isPresent() ? Inode.device() : get(path);
+  }
+
+  /** Checks access as for root, who may do everything but run a file that nobody may run. */
+  void access(String path, int mode) throws IOException {
+    Inode inode = (mode & W_OK) != 0 && isReal(path) ? get(path) : stat(path);
+    if ((mode & X_OK) != 0 && !inode.isDirectory() && (inode.mode() & 0111) == 0) {
+      throw Errno.EACCES.exception();
+    }
+  }
+
+  boolean exists(String path) {
+    return isReal(path) ? Host.call(() -> new File(path).exists()) : find(path).isPresent();
+  }
+
+  private boolean isInTree(String path) {
     Optional<Inode> inode = Optional.of(tree.root());
     for (String name : PathNames.split(path)) {
       inode = inode.map(parent -> parent.child(name));
     }
-    return inode;
+    return inode.isPresent();
   }
 
   boolean isReal(String path) {
@@ -106,30 +135,36 @@ public final class FileSystem {
         !each.isEmpty();
         each = each.substring(0, each.lastIndexOf('/'))) {
       if (realRoots.contains(each)) {
-        return find(path).isEmpty();
+        return !isInTree(path);
       }
     }
     return false;
   }
 
   /** Lets a call that only reads see the JDK and the class path. */
-  void passIfReal(String path) {
+  private void passIfReal(String path) {
     if (isReal(path)) {
       throw new Passthrough();
     }
   }
 
   private Entry resolve(String path) throws IOException {
+    Deque<Entry> above = new ArrayDeque<>();
     Entry entry = new Entry(0, "", tree.root());
-    for (String name : PathNames.split(path)) {
-      if (name.length() > NAME_MAX || path.length() >= PATH_MAX) {
+    for (String name : path.split("/", -1)) {
+      Inode directory = directory(entry.existing());
+      if (Unix.bytes(name).length > NAME_MAX || path.length() >= PATH_MAX) {
         throw Errno.ENAMETOOLONG.exception();
+      }
+      if (name.equals("..")) {
+        entry = above.isEmpty() ? entry : above.pop();
+      } else if (!name.isEmpty() && !name.equals(".")) {
+        above.push(entry);
+        entry = new Entry(directory.number(), name, directory.child(name));
       }
       if (entry.inode() == null && isReal(path)) {
         throw Errno.EROFS.exception();
       }
-      Inode directory = directory(entry.existing());
-      entry = new Entry(directory.number(), name, directory.child(name));
     }
     return entry;
   }
@@ -142,10 +177,10 @@ public final class FileSystem {
   }
 
   private Entry vacant(String path) throws IOException {
-    Entry entry = resolve(path);
-    if (entry.inode() != null) {
+    if (exists(path)) {
       throw Errno.EEXIST.exception();
     }
+    Entry entry = resolve(path);
     requireSpace();
     return entry;
   }
@@ -170,7 +205,7 @@ public final class FileSystem {
     if (!changes) {
       passIfReal(path);
     }
-    if ((flags & O_CREAT) != 0 && ((flags & O_EXCL) != 0 || find(path).isEmpty())) {
+    if ((flags & O_CREAT) != 0 && ((flags & O_EXCL) != 0 || !exists(path))) {
       create(path, Inode.REGULAR | mode);
     }
     Inode inode = get(path);
@@ -193,17 +228,17 @@ public final class FileSystem {
 
   void link(String existing, String path) throws IOException {
     Inode inode = get(existing);
+    Entry entry = vacant(path);
     if (inode.isDirectory()) {
       throw Errno.EPERM.exception();
     }
-    Entry entry = vacant(path);
-    change(new FileChange.Link(entry.parent(), entry.name(), inode.number()));
+    change(new FileChange.Link(entry.parent(), entry.name(), inode.number(), now()));
   }
 
   void remove(String path, boolean isDirectory) throws IOException {
     Entry entry = resolve(path);
     requireRemovable(entry.existing(), isDirectory);
-    change(new FileChange.Unlink(entry.parent(), entry.name()));
+    change(new FileChange.Unlink(entry.parent(), entry.name(), now()));
   }
 
   private void requireRemovable(Inode inode, boolean isDirectory) throws IOException {
@@ -228,10 +263,15 @@ public final class FileSystem {
     if (Collections.indexOfSubList(PathNames.split(to), PathNames.split(from)) == 0) {
       throw Errno.EINVAL.exception();
     }
+    if (Collections.indexOfSubList(PathNames.split(from), PathNames.split(to)) == 0) {
+      throw Errno.ENOTEMPTY.exception();
+    }
     if (target.inode() != null) {
       requireRemovable(target.existing(), moved.isDirectory());
     }
-    change(new FileChange.Rename(source.parent(), source.name(), target.parent(), target.name()));
+    change(
+        new FileChange.Rename(
+            source.parent(), source.name(), target.parent(), target.name(), now()));
   }
 
   void setPermissions(Inode inode, int permissions) {
@@ -251,30 +291,22 @@ public final class FileSystem {
     kernel.emit(new Output.Change(change));
   }
 
-  /** Changes an open file, which need not be in the tree any more. */
-  void change(Inode file, FileChange.Content change) {
-    file.apply(change);
-    kernel.emit(new Output.Change(change));
-  }
-
-  long now() {
+  private long now() {
     return kernel.timers().epochNanos();
   }
 
-  /** Blocks until the node's disk has synced a file. */
-  void sync(Inode inode) throws IOException {
-    long id = ++syncs;
-    kernel.emit(new Output.Sync(id, inode.number()));
-    syncing.await(() -> syncResults.containsKey(id), WaitQueue.FOREVER);
-    if (Boolean.FALSE.equals(syncResults.remove(id))) {
-      kernel.emit(new Output.DiskError());
-      throw Errno.EIO.exception();
-    }
+  public void synced(Input.Synced result) {
+    cache.synced(result);
   }
 
-  public void synced(Input.Synced result) {
-    syncResults.put(result.id(), result.isDurable());
-    syncing.wakeAll();
+  /** Reports what threads have stored in mapped files during an event. */
+  public void flush() {
+    cache.collectStores();
+  }
+
+  /** Frees the native memory of a process that has ended. */
+  public void release() {
+    cache.unmapAll();
   }
 
   /** Returns an open file, or throws {@link Passthrough} for a real one. */

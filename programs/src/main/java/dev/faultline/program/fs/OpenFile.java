@@ -3,29 +3,27 @@ package dev.faultline.program.fs;
 import dev.faultline.program.kernel.Descriptor;
 import dev.faultline.program.kernel.Kernel;
 import dev.faultline.program.storage.Inode;
-import dev.faultline.program.wire.FileChange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 
 /** An open file or directory, with its position. */
 final class OpenFile extends Descriptor {
 
-  /** Longer writes are split, so that overwriting a part of one does not copy all of it. */
-  private static final int MAX_EXTENT = 65_536;
-
-  private static final byte[] ZEROS = new byte[MAX_EXTENT];
+  /** The limit of ext4. */
+  private static final long MAX_FILE_BYTES = 1L << 44;
 
   final Inode inode;
   long position;
   private final FileSystem files;
   private final int flags;
+  private int reportedFailures;
 
   OpenFile(Kernel kernel, FileSystem files, Inode inode, int flags) {
     super(kernel);
     this.files = files;
     this.inode = inode;
     this.flags = flags;
+    this.reportedFailures = files.cache.failedSyncs(inode);
   }
 
   long size() {
@@ -50,7 +48,7 @@ final class OpenFile extends Descriptor {
     if (has(FileSystem.O_WRONLY)) {
       throw Errno.EBADF.exception();
     }
-    return offset >= size() ? EOF : inode.content().read(offset, target);
+    return offset >= size() ? EOF : files.cache.read(inode, offset, target);
   }
 
   @Override
@@ -72,42 +70,41 @@ final class OpenFile extends Descriptor {
   private long put(long wanted, ByteBuffer source) throws IOException {
     requireWritable();
     long offset = has(FileSystem.O_APPEND) ? size() : wanted;
-    if (source.hasRemaining()) {
+    int length = source.remaining();
+    if (offset > MAX_FILE_BYTES - length) {
+      throw Errno.EFBIG.exception();
+    }
+    if (!inode.content().isAllocated(offset, length)) {
       files.requireSpace();
     }
-    while (source.hasRemaining()) {
-      int length = Math.min(source.remaining(), MAX_EXTENT);
-      files.change(
-          inode,
-          new FileChange.Write(
-              inode.number(), offset, length, dataOf(source.slice().limit(length)), files.now()));
-      source.position(source.position() + length);
-      offset += length;
-    }
-    return offset;
+    files.cache.write(inode, offset, source);
+    return offset + length;
   }
 
-  private static String dataOf(ByteBuffer part) {
-    if (part.mismatch(ByteBuffer.wrap(ZEROS, 0, part.remaining())) < 0) {
-      return "";
+  /** As since Linux 4.13, a failure is reported once to each descriptor that was open. */
+  void sync() throws IOException {
+    files.cache.sync(inode);
+    int failures = files.cache.failedSyncs(inode);
+    if (failures != reportedFailures) {
+      reportedFailures = failures;
+      throw Errno.EIO.exception();
     }
-    byte[] bytes = new byte[part.remaining()];
-    part.get(bytes);
-    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
   private void syncIfRequested() throws IOException {
     if (has(FileSystem.O_DSYNC)) {
-      files.sync(inode);
+      sync();
     }
   }
 
   void truncate(long size) throws IOException {
-    requireWritable();
-    if (size < 0) {
+    if (size < 0 || !has(FileSystem.O_WRONLY | FileSystem.O_RDWR)) {
       throw Errno.EINVAL.exception();
     }
-    files.change(inode, new FileChange.Truncate(inode.number(), size, files.now()));
+    if (size > MAX_FILE_BYTES) {
+      throw Errno.EFBIG.exception();
+    }
+    files.cache.truncate(inode, size);
   }
 
   private void requireWritable() throws IOException {

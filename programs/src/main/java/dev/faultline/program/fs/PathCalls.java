@@ -7,6 +7,7 @@ import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.kernel.Intercept;
 import dev.faultline.program.kernel.Kernel;
 import dev.faultline.program.kernel.Passthrough;
+import dev.faultline.program.kernel.ProcessLocal;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.storage.PathNames;
 import java.io.FileDescriptor;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The system calls with which {@code java.nio.file} opens, copies, moves and lists files. */
 public final class PathCalls {
+  private static final int COPY_BYTES = 65_536;
+
   private final Kernel kernel;
   private final FileSystem files;
   private final Map<Long, Iterator<String>> listings = new HashMap<>();
@@ -68,9 +71,13 @@ public final class PathCalls {
   @Intercept(CALL + "realpath0")
   byte[] realPath(long address) throws Exception {
     String path = path(address);
-    if (!files.isReal(path)) {
-      Unix.run(() -> files.get(path));
-    }
+    Unix.run(() -> {
+      if (!files.isReal(path)) {
+        files.stat(path);
+      } else if (!files.exists(path)) {
+        throw Errno.ENOENT.exception();
+      }
+    });
     return Unix.bytes(PathNames.canonical(path));
   }
 
@@ -117,8 +124,13 @@ public final class PathCalls {
   int copy(Object fs, int target, int source) throws Exception {
     FileDescriptor from = new FileDescriptor();
     Vm.number(from, source);
-    Unix.run(
-        () -> files.file(target).write(ByteBuffer.wrap(new FileInputStream(from).readAllBytes())));
+    FileInputStream in = new FileInputStream(from);
+    byte[] chunk = new byte[COPY_BYTES];
+    Unix.run(() -> {
+      for (int count = in.read(chunk); count > 0; count = in.read(chunk)) {
+        files.file(target).write(ByteBuffer.wrap(chunk, 0, count));
+      }
+    });
     return 0;
   }
 
@@ -135,5 +147,15 @@ public final class PathCalls {
   @Intercept("sun.nio.fs.LinuxFileSystem.newWatchService")
   void watch() {
     throw kernel.unsupported("a WatchService");
+  }
+
+  /** The JDK caches open archives by inode number and by URL, which each node has its own of. */
+  @ProcessLocal({
+    "java.util.zip.ZipFile$Source.files",
+    "sun.net.www.protocol.jar.JarFileFactory.fileCache",
+    "sun.net.www.protocol.jar.JarFileFactory.urlCache"
+  })
+  Map<Object, Object> openArchives() {
+    return new HashMap<>();
   }
 }

@@ -129,7 +129,10 @@ public final class StreamCalls {
 
   @Intercept(RANDOM + "writeBytes0")
   void writeBytes(RandomAccessFile file, byte[] source, int offset, int length) throws IOException {
-    files.file(file.getFD()).write(ByteBuffer.wrap(source, offset, length));
+    ByteBuffer bytes = ByteBuffer.wrap(source, offset, length);
+    if (length > 0) {
+      files.file(file.getFD()).write(bytes);
+    }
   }
 
   @Intercept(RANDOM + "write0")
@@ -140,7 +143,7 @@ public final class StreamCalls {
   @Intercept("java.io.FileDescriptor.sync0")
   void sync(FileDescriptor fd) throws SyncFailedException {
     try {
-      files.sync(files.file(fd).inode);
+      files.file(fd).sync();
     } catch (IOException e) {
       throw new SyncFailedException("sync failed");
     }

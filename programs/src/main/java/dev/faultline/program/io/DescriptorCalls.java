@@ -5,12 +5,15 @@ import dev.faultline.program.kernel.Descriptor;
 import dev.faultline.program.kernel.DescriptorTable;
 import dev.faultline.program.kernel.Intercept;
 import dev.faultline.program.kernel.Kernel;
+import dev.faultline.program.kernel.Passthrough;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** read(2), write(2) and close(2), for channels and streams. */
@@ -39,9 +42,16 @@ public final class DescriptorCalls {
   /** A blocking write returns only when all is written. */
   private static int write(Descriptor target, ByteBuffer source) throws IOException {
     int length = source.remaining();
-    do {
-      target.awaitIfBlocking(Descriptor.POLLOUT);
-    } while (target.write(source) > 0 && source.hasRemaining());
+    try {
+      do {
+        target.awaitIfBlocking(Descriptor.POLLOUT);
+      } while (target.write(source) > 0 && source.hasRemaining());
+    } catch (IOException e) {
+      // A call that has transferred bytes returns their count, and the next call fails.
+      if (source.remaining() == length) {
+        throw e;
+      }
+    }
     return length > 0 && source.remaining() == length
         ? Descriptor.WOULD_BLOCK
         : length - source.remaining();
@@ -52,7 +62,16 @@ public final class DescriptorCalls {
     return transfer(address, count, ready(fd, Descriptor.POLLIN)::read);
   }
 
-  @Intercept({SOCKET + "writev0", FILE + "writev0"})
+  /** Writes to a file at once, so that it appends atomically and syncs only once. */
+  @Intercept(FILE + "writev0")
+  long writeGathered(FileDescriptor fd, long address, int count) throws IOException {
+    List<ByteBuffer> buffers = buffers(address, count);
+    ByteBuffer all = ByteBuffer.allocate(buffers.stream().mapToInt(ByteBuffer::remaining).sum());
+    buffers.forEach(all::put);
+    return write(descriptors.get(fd), all.flip());
+  }
+
+  @Intercept(SOCKET + "writev0")
   long writeVector(FileDescriptor fd, long address, int count) throws IOException {
     Descriptor target = descriptors.get(fd);
     return transfer(address, count, buffer -> write(target, buffer));
@@ -62,13 +81,28 @@ public final class DescriptorCalls {
     int apply(ByteBuffer buffer) throws IOException;
   }
 
-  private static long transfer(long address, int count, Transfer transfer) throws IOException {
+  private static List<ByteBuffer> buffers(long address, int count) {
     ByteBuffer vector =
         Vm.memory(address, (long) count * IOVEC_BYTES).order(ByteOrder.nativeOrder());
-    long total = 0;
+    List<ByteBuffer> buffers = new ArrayList<>(count);
     while (vector.hasRemaining()) {
-      ByteBuffer buffer = Vm.memory(vector.getLong(), vector.getLong());
-      int result = transfer.apply(buffer);
+      buffers.add(Vm.memory(vector.getLong(), vector.getLong()));
+    }
+    return buffers;
+  }
+
+  private static long transfer(long address, int count, Transfer transfer) throws IOException {
+    long total = 0;
+    for (ByteBuffer buffer : buffers(address, count)) {
+      int result;
+      try {
+        result = transfer.apply(buffer);
+      } catch (IOException e) {
+        if (total == 0) {
+          throw e;
+        }
+        return total;
+      }
       if (result < 0) {
         return total == 0 ? result : total;
       }
@@ -112,6 +146,18 @@ public final class DescriptorCalls {
   @Intercept("sun.nio.ch.UnixDispatcher.preClose0")
   void preClose(FileDescriptor fd) {
     descriptors.get(fd).close();
+  }
+
+  /**
+   * A channel compares the interrupted thread with the current one, which it knows by its facade.
+   */
+  @Intercept("java.nio.channels.spi.AbstractInterruptibleChannel.trySetTarget")
+  void interrupted(Object channel, Thread thread) {
+    Thread facade = Vm.facade(thread);
+    if (facade == null) {
+      throw new Passthrough();
+    }
+    Vm.interruptedBy(channel, facade);
   }
 
   /** A signal would end a blocked call, which {@link #preClose} has done. */

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** An instance of epoll(7): level-triggered, optionally one-shot. */
@@ -31,7 +32,9 @@ final class Epoll extends Descriptor {
 
     @Override
     public void run() {
-      if (ready() != 0) {
+      if (descriptor.isClosed()) {
+        watches.remove(number);
+      } else if (ready() != 0) {
         candidates.put(number, this);
         changed();
       }
@@ -63,6 +66,11 @@ final class Epoll extends Descriptor {
       watch.descriptor.removeListener(watch);
       candidates.remove(number);
     }
+  }
+
+  @Override
+  protected void release() {
+    List.copyOf(watches.keySet()).forEach(this::unwatch);
   }
 
   @Override

@@ -11,6 +11,9 @@ final class PipeEnd extends Descriptor {
 
   private static final int CAPACITY = 65_536;
 
+  /** A write of up to this many bytes is never split. */
+  private static final int PIPE_BUF = 4096;
+
   private final ByteQueue received = new ByteQueue();
   private PipeEnd peer = this;
 
@@ -38,6 +41,9 @@ final class PipeEnd extends Descriptor {
     if (isClosed() || peer.isClosed()) {
       throw new IOException("Broken pipe");
     }
+    if (peer.received.size() + Math.min(source.remaining(), PIPE_BUF) > CAPACITY) {
+      return WOULD_BLOCK;
+    }
     int count = peer.received.write(source, CAPACITY - peer.received.size());
     peer.changed();
     return count == 0 ? WOULD_BLOCK : count;
@@ -46,7 +52,7 @@ final class PipeEnd extends Descriptor {
   @Override
   protected int readyEvents() {
     return (received.isEmpty() ? 0 : POLLIN)
-        | (peer.received.size() < CAPACITY ? POLLOUT : 0)
+        | (peer.received.size() + PIPE_BUF <= CAPACITY ? POLLOUT : 0)
         | (peer.isClosed() ? POLLHUP : 0);
   }
 

@@ -54,6 +54,8 @@ public final class PatchedJdk {
           "--finalization=disabled",
           "-XX:ActiveProcessorCount=2",
           "-Djdk.trackAllThreads=false",
+          // The JDK's idle pollers would otherwise be virtual threads on a guest's scheduler.
+          "-Djdk.pollerMode=SYSTEM_THREADS",
           "-Djdk.net.hosts.file=/dev/null",
           "-Djava.net.preferIPv4Stack=true",
           "-Djava.awt.headless=true",

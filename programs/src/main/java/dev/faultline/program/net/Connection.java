@@ -11,11 +11,18 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a TCP connection: the handshake, flow control and closing (RFC 9293). */
+/**
+ * One end of a TCP connection: the handshake, flow control and closing (RFC 9293).
+ *
+ * <p>A kernel goes on sending after its process has ended, but this object ends with the process.
+ * So it sends at once whatever a write has accepted, and the send buffer only widens the peer's
+ * window.
+ */
 final class Connection {
 
   /** When Linux gives up with the default {@code tcp_syn_retries}. */
@@ -23,8 +30,12 @@ final class Connection {
 
   private static final long FIRST_SYN_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final String RESET_BY_PEER = "Connection reset by peer";
+  private static final String NO_ANSWER = "Connection timed out";
+
   private enum State {
     SYN_SENT,
+    SYN_RECEIVED,
     ESTABLISHED,
     REFUSED,
     TIMED_OUT,
@@ -34,13 +45,15 @@ final class Connection {
   final String peer;
   final int id;
   final InetSocketAddress remote;
+  final TcpSocket socket;
 
   private final Kernel kernel;
   private final TcpStack stack;
-  private final TcpSocket socket;
   private final ByteQueue received = new ByteQueue();
   private final ByteQueue unsent = new ByteQueue();
-  private final int receiveWindow;
+  private final Probes probes;
+  private int receiveWindow;
+  private @Nullable TcpSocket listener;
   private State state = State.SYN_SENT;
   private Timers.@Nullable Timeout retry;
   private int sendWindow;
@@ -48,6 +61,10 @@ final class Connection {
   private boolean isInputEnded;
   private boolean isOutputEnded;
   private boolean isFinSent;
+  private boolean isAckDue;
+
+  /** Why the connection broke, until a call has reported it. */
+  private @Nullable String error;
 
   Connection(
       Kernel kernel,
@@ -62,6 +79,7 @@ final class Connection {
     this.peer = peer;
     this.id = id;
     this.remote = remote;
+    this.probes = new Probes(kernel.timers(), this);
     this.receiveWindow = socket.bufferSize(TcpSocket.SO_RCVBUF);
   }
 
@@ -90,35 +108,56 @@ final class Connection {
     stack.send(peer, new Segment.Syn(~id, socket.local.getPort(), remote.getPort(), receiveWindow));
   }
 
-  void accept(Segment.Syn syn) {
+  /** Answers a SYN. The listener gets the connection only if the client still wants it then. */
+  void accept(Segment.Syn syn, TcpSocket listening) {
+    listener = listening;
     sendWindow = syn.window();
-    enter(State.ESTABLISHED);
+    enter(State.SYN_RECEIVED);
     stack.send(peer, new Segment.SynAck(~id, receiveWindow));
+  }
+
+  void completeHandshake() {
+    if (state == State.SYN_RECEIVED && listener != null) {
+      enter(State.ESTABLISHED);
+      if (listener.isClosed()) {
+        abort();
+      } else {
+        listener.backlog.add(socket);
+        listener.changed();
+      }
+    }
   }
 
   /** Returns whether the handshake has completed, and throws if it has failed. */
   boolean isEstablished() throws ConnectException {
     return switch (state) {
-      case SYN_SENT -> false;
+      case SYN_SENT, SYN_RECEIVED -> false;
       case ESTABLISHED, RESET -> true;
       case REFUSED -> throw new ConnectException("Connection refused");
-      case TIMED_OUT -> throw new ConnectException("Connection timed out");
+      case TIMED_OUT -> throw new ConnectException(NO_ANSWER);
     };
   }
 
   void receive(Segment segment) {
+    if (!(segment instanceof Segment.Syn || segment instanceof Segment.Rst)) {
+      completeHandshake();
+    }
+    probes.answered();
     switch (segment) {
       case Segment.Syn retransmitted -> {}
       case Segment.SynAck ack -> {
         if (state == State.SYN_SENT) {
           sendWindow = ack.window();
           enter(State.ESTABLISHED);
+          acknowledge();
         } else {
           abort();
         }
       }
       case Segment.Data data -> {
-        if (socket.isClosed()) {
+        if (data.payload().isEmpty()) {
+          acknowledge();
+        } else if (socket.isClosed()) {
           abort();
         } else {
           received.write(
@@ -126,12 +165,9 @@ final class Connection {
               Integer.MAX_VALUE);
         }
       }
-      case Segment.WindowUpdate update -> {
-        sendWindow += update.increment();
-        stack.flushLater(this);
-      }
+      case Segment.WindowUpdate update -> sendWindow += update.increment();
       case Segment.Fin fin -> isInputEnded = true;
-      case Segment.Rst reset -> enter(state == State.SYN_SENT ? State.REFUSED : State.RESET);
+      case Segment.Rst reset -> reset(RESET_BY_PEER);
     }
     socket.changed();
   }
@@ -143,7 +179,40 @@ final class Connection {
     if (state == State.SYN_SENT) {
       sendSyn();
     } else {
-      enter(State.RESET);
+      reset(RESET_BY_PEER);
+    }
+  }
+
+  private void reset(String reason) {
+    error = isInputEnded ? null : reason;
+    enter(state == State.SYN_SENT ? State.REFUSED : State.RESET);
+  }
+
+  private void acknowledge() {
+    isAckDue = true;
+    stack.flushLater(this);
+  }
+
+  /** Sends an empty segment, which the peer acknowledges or resets. */
+  void probe() {
+    stack.send(peer, new Segment.Data(~id, ""));
+  }
+
+  void timeOut() {
+    abort();
+    reset(NO_ANSWER);
+  }
+
+  /** Applies the socket's options. A window that was offered never shrinks. */
+  void optionsChanged() {
+    if (state == State.ESTABLISHED) {
+      int growth = socket.bufferSize(TcpSocket.SO_RCVBUF) - receiveWindow;
+      if (growth > 0) {
+        receiveWindow += growth;
+        stack.send(peer, new Segment.WindowUpdate(~id, growth));
+      }
+      probes.restartKeepalive();
+      socket.changed();
     }
   }
 
@@ -157,7 +226,9 @@ final class Connection {
         return Descriptor.EOF;
       }
       if (state == State.RESET) {
-        throw Vm.connectionReset("Connection reset");
+        throw takeError().equals(NO_ANSWER)
+            ? new IOException(NO_ANSWER)
+            : Vm.connectionReset("Connection reset");
       }
       return Descriptor.WOULD_BLOCK;
     }
@@ -180,12 +251,22 @@ final class Connection {
 
   int write(ByteBuffer source) throws IOException {
     if (isOutputEnded || state != State.ESTABLISHED) {
-      throw new IOException("Broken pipe");
+      throw new IOException(takeError());
     }
     if (unsent.isEmpty()) {
       stack.flushLater(this);
     }
     return room() > 0 ? unsent.write(source, room()) : Descriptor.WOULD_BLOCK;
+  }
+
+  private String takeError() {
+    String message = Objects.requireNonNullElse(error, "Broken pipe");
+    error = null;
+    return message;
+  }
+
+  boolean isStalled() {
+    return room() <= 0;
   }
 
   private int room() {
@@ -194,7 +275,7 @@ final class Connection {
 
   int readyEvents() {
     return switch (state) {
-      case SYN_SENT -> 0;
+      case SYN_SENT, SYN_RECEIVED -> 0;
       case ESTABLISHED ->
           (isInputEnded || !received.isEmpty() ? Descriptor.POLLIN : 0)
               | (isOutputEnded || room() > 0 ? Descriptor.POLLOUT : 0);
@@ -230,7 +311,7 @@ final class Connection {
 
   void abort() {
     if (state == State.ESTABLISHED) {
-      sendData();
+      sendPending();
       stack.send(peer, new Segment.Rst(~id));
     }
     enter(State.RESET);
@@ -240,21 +321,27 @@ final class Connection {
     if (state != State.ESTABLISHED) {
       return;
     }
-    sendData();
-    if (isOutputEnded && unsent.isEmpty() && !isFinSent) {
-      isFinSent = true;
-      stack.send(peer, new Segment.Fin(~id));
-    }
-    if (isFinSent && socket.isClosed()) {
+    boolean hasWritten = !unsent.isEmpty();
+    sendPending();
+    if (socket.isClosed()) {
+      probes.stop();
       stack.remove(this);
+    } else if (hasWritten && isStalled()) {
+      probes.watchWindow();
     }
   }
 
-  private void sendData() {
-    int count = Math.min(unsent.size(), sendWindow);
-    if (count > 0) {
-      sendWindow -= count;
-      stack.send(peer, new Segment.Data(~id, unsent.take(count)));
+  private void sendPending() {
+    if (!unsent.isEmpty()) {
+      sendWindow -= unsent.size();
+      stack.send(peer, new Segment.Data(~id, unsent.take(unsent.size())));
+    } else if (isAckDue) {
+      stack.send(peer, new Segment.WindowUpdate(~id, 0));
+    }
+    isAckDue = false;
+    if (isOutputEnded && !isFinSent) {
+      isFinSent = true;
+      stack.send(peer, new Segment.Fin(~id));
     }
   }
 
@@ -263,7 +350,10 @@ final class Connection {
     if (retry != null) {
       retry.cancel(false);
     }
-    if (next != State.ESTABLISHED) {
+    if (next == State.ESTABLISHED) {
+      probes.restartKeepalive();
+    } else if (next != State.SYN_RECEIVED) {
+      probes.stop();
       stack.remove(this);
     }
     socket.changed();

@@ -3,10 +3,13 @@ package dev.faultline.program.net;
 import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.kernel.Intercept;
 import dev.faultline.program.kernel.Kernel;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,22 +23,27 @@ public final class NameCalls {
   private static final String ADDRESS = "java.net.InetAddress.";
   private static final String INTERFACE = "java.net.NetworkInterface.";
   private static final String LOOPBACK = "lo";
+  private static final short PREFIX_BITS = 8;
 
+  private final Kernel kernel;
   private final TcpStack network;
   private final String host;
 
   public NameCalls(Kernel kernel, TcpStack network) {
+    this.kernel = kernel;
     this.network = network;
     this.host = kernel.spec().host();
   }
 
   @Intercept(ADDRESS + "getAllByName0")
   InetAddress[] resolve(String name) throws UnknownHostException {
+    String node =
+        name.substring(0, name.length() - (name.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
     InetAddress address =
-        name.equalsIgnoreCase("localhost")
+        node.equals("localhost")
             ? InetAddress.getLoopbackAddress()
             : network
-                .addressOf(name)
+                .addressOf(node)
                 .orElseThrow(() -> new UnknownHostException(name + ": Name or service not known"));
     return new InetAddress[] {Addresses.named(name, address.getAddress())};
   }
@@ -52,15 +60,29 @@ public final class NameCalls {
     return resolve(host)[0];
   }
 
+  @Intercept({"java.net.Inet4AddressImpl.isReachable0", "java.net.Inet6AddressImpl.isReachable0"})
+  void ping() throws IOException {
+    throw new IOException(kernel.unsupported("ICMP"));
+  }
+
   @Intercept(INTERFACE + "getAll")
   NetworkInterface[] interfaces() throws UnknownHostException {
-    NetworkInterface[] all = {
-      Vm.newInterface("eth0", 2, resolve(host)), Vm.newInterface(LOOPBACK, 1, resolve("localhost"))
+    return new NetworkInterface[] {
+      newInterface("eth0", 2, host), newInterface(LOOPBACK, 1, "localhost")
     };
-    for (NetworkInterface each : all) {
-      Vm.subInterfaces(each, new NetworkInterface[0]);
-    }
-    return all;
+  }
+
+  private NetworkInterface newInterface(String name, int index, String node)
+      throws UnknownHostException {
+    InetAddress[] addresses = resolve(node);
+    InterfaceAddress binding = Vm.newInterfaceAddress();
+    Vm.address(binding, addresses[0]);
+    Vm.prefixLength(binding, PREFIX_BITS);
+    NetworkInterface created = Vm.newInterface(name, index, addresses);
+    Vm.displayName(created, name);
+    Vm.bindings(created, new InterfaceAddress[] {binding});
+    Vm.subInterfaces(created, new NetworkInterface[0]);
+    return created;
   }
 
   @Intercept(INTERFACE + "getByName0")

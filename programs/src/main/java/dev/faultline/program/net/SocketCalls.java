@@ -28,11 +28,13 @@ public final class SocketCalls {
   }
 
   @Intercept(NET + "socket0")
-  int open(boolean prefersIpv6, boolean isStream) throws IOException {
+  int open(boolean prefersIpv6, boolean isStream, boolean reusesAddress) throws IOException {
     if (!isStream) {
       throw new SocketException(kernel.unsupported("UDP"));
     }
-    return kernel.descriptors().add(new TcpSocket(kernel, stack));
+    TcpSocket socket = new TcpSocket(kernel, stack);
+    socket.setOption(TcpSocket.SO_REUSEADDR, reusesAddress ? 1 : 0);
+    return kernel.descriptors().add(socket);
   }
 
   @Intercept(NET + "bind0")
@@ -43,8 +45,8 @@ public final class SocketCalls {
   }
 
   @Intercept(NET + "listen")
-  void listen(FileDescriptor fd) {
-    socket(fd).isListening = true;
+  void listen(FileDescriptor fd) throws IOException {
+    stack.listen(socket(fd));
   }
 
   @Intercept(NET + "accept")
@@ -79,7 +81,7 @@ public final class SocketCalls {
 
   @Intercept("sun.nio.ch.UnixAsynchronousSocketChannelImpl.checkConnect")
   void checkConnected(int fd) throws IOException {
-    ((TcpSocket) kernel.descriptors().get(fd)).connected().isEstablished();
+    socket(fd).connected().isEstablished();
   }
 
   @Intercept(NET + "shutdown")
@@ -115,17 +117,74 @@ public final class SocketCalls {
 
   @Intercept(NET + "setIntOption0")
   void setOption(FileDescriptor fd, boolean converts, int level, int name, int value) {
-    socket(fd).options.put(level + "/" + name, value);
+    socket(fd).setOption(level + "/" + name, value);
   }
 
-  /** There are no keepalive probes or delayed acknowledgements. */
-  @Intercept({
-    OPTIONS + "setTcpKeepAliveProbes0",
-    OPTIONS + "setTcpKeepAliveTime0",
-    OPTIONS + "setTcpKeepAliveIntvl0",
-    OPTIONS + "setQuickAck0"
-  })
-  void ignoreOption() {}
+  @Intercept(OPTIONS + "getTcpKeepAliveTime0")
+  int keepaliveTime(int fd) {
+    return socket(fd).option(TcpSocket.TCP_KEEPIDLE);
+  }
+
+  @Intercept(OPTIONS + "setTcpKeepAliveTime0")
+  void setKeepaliveTime(int fd, int value) throws SocketException {
+    socket(fd).setOption(TcpSocket.TCP_KEEPIDLE, positive(value));
+  }
+
+  @Intercept(OPTIONS + "getTcpKeepAliveIntvl0")
+  int keepaliveInterval(int fd) {
+    return socket(fd).option(TcpSocket.TCP_KEEPINTVL);
+  }
+
+  @Intercept(OPTIONS + "setTcpKeepAliveIntvl0")
+  void setKeepaliveInterval(int fd, int value) throws SocketException {
+    socket(fd).setOption(TcpSocket.TCP_KEEPINTVL, positive(value));
+  }
+
+  @Intercept(OPTIONS + "getTcpKeepAliveProbes0")
+  int keepaliveProbes(int fd) {
+    return socket(fd).option(TcpSocket.TCP_KEEPCNT);
+  }
+
+  @Intercept(OPTIONS + "setTcpKeepAliveProbes0")
+  void setKeepaliveProbes(int fd, int value) throws SocketException {
+    socket(fd).setOption(TcpSocket.TCP_KEEPCNT, positive(value));
+  }
+
+  @Intercept(OPTIONS + "getQuickAck0")
+  boolean quickAck(int fd) {
+    return socket(fd).option(TcpSocket.TCP_QUICKACK) != 0;
+  }
+
+  @Intercept(OPTIONS + "setQuickAck0")
+  void setQuickAck(int fd, boolean isOn) {
+    socket(fd).setOption(TcpSocket.TCP_QUICKACK, isOn ? 1 : 0);
+  }
+
+  @Intercept(OPTIONS + "getIncomingNapiId0")
+  int receiveQueue() {
+    return 0;
+  }
+
+  @Intercept("sun.nio.ch.UnixDomainSockets.socket0")
+  void openUnixDomain() {
+    throw kernel.unsupported("a Unix domain socket");
+  }
+
+  @Intercept(NET + "sendOOB")
+  void sendUrgent() throws SocketException {
+    throw new SocketException(kernel.unsupported("urgent data"));
+  }
+
+  private static int positive(int value) throws SocketException {
+    if (value <= 0) {
+      throw new SocketException("Invalid argument");
+    }
+    return value;
+  }
+
+  private TcpSocket socket(int fd) {
+    return (TcpSocket) kernel.descriptors().get(fd);
+  }
 
   private TcpSocket socket(FileDescriptor fd) {
     return (TcpSocket) kernel.descriptors().get(fd);

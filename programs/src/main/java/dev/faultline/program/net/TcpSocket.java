@@ -17,24 +17,38 @@ import org.jspecify.annotations.Nullable;
 /** A TCP socket: unconnected, listening, or one end of a {@link Connection}. */
 final class TcpSocket extends Descriptor {
 
-  // The options of level SOL_SOCKET that have an effect.
+  // The options, as level and name.
+  static final String SO_REUSEADDR = "1/2";
   static final String SO_SNDBUF = "1/7";
   static final String SO_RCVBUF = "1/8";
   static final String SO_LINGER = "1/13";
+  static final String SO_KEEPALIVE = "1/9";
+  static final String SO_REUSEPORT = "1/15";
+  static final String TCP_KEEPIDLE = "6/4";
+  static final String TCP_KEEPINTVL = "6/5";
+  static final String TCP_KEEPCNT = "6/6";
+  static final String TCP_QUICKACK = "6/12";
 
   private static final int DEFAULT_BUFFER = 131_072;
   private static final int MIN_BUFFER = 2_048;
   private static final int MAX_BUFFER = 1 << 22;
 
-  /** The socket options, by level and name. */
-  final Map<String, Integer> options =
-      new HashMap<>(Map.of(SO_SNDBUF, DEFAULT_BUFFER, SO_RCVBUF, DEFAULT_BUFFER, SO_LINGER, -1));
+  private static final Map<String, Integer> DEFAULTS =
+      Map.ofEntries(
+          Map.entry(SO_SNDBUF, DEFAULT_BUFFER),
+          Map.entry(SO_RCVBUF, DEFAULT_BUFFER),
+          Map.entry(SO_LINGER, -1),
+          Map.entry(TCP_KEEPIDLE, 7200),
+          Map.entry(TCP_KEEPINTVL, 75),
+          Map.entry(TCP_KEEPCNT, 9),
+          Map.entry(TCP_QUICKACK, 1));
 
   final Deque<TcpSocket> backlog = new ArrayDeque<>();
   InetSocketAddress local = new InetSocketAddress(0);
   @Nullable Connection connection;
   boolean isListening;
 
+  private final Map<String, Integer> options = new HashMap<>(DEFAULTS);
   private final Kernel kernel;
   private final TcpStack stack;
 
@@ -46,6 +60,20 @@ final class TcpSocket extends Descriptor {
 
   int option(String name) {
     return options.getOrDefault(name, 0);
+  }
+
+  void setOption(String name, int value) {
+    options.put(name, value);
+    if (connection != null) {
+      connection.optionsChanged();
+    }
+  }
+
+  /** Returns whether another socket may have this one's port at an address; see socket(7). */
+  boolean sharesPortWith(TcpSocket other, InetAddress address) {
+    return !(address.isAnyLocalAddress() || covers(address))
+        || (option(SO_REUSEPORT) != 0 && other.option(SO_REUSEPORT) != 0)
+        || (option(SO_REUSEADDR) != 0 && other.option(SO_REUSEADDR) != 0 && !isListening);
   }
 
   int bufferSize(String name) {
@@ -60,8 +88,6 @@ final class TcpSocket extends Descriptor {
     TcpSocket accepted = new TcpSocket(kernel, stack);
     accepted.options.putAll(options);
     accepted.local = address;
-    backlog.add(accepted);
-    changed();
     return accepted;
   }
 

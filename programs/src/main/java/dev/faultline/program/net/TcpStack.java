@@ -73,12 +73,22 @@ public final class TcpStack {
       throw new BindException("Cannot assign requested address");
     }
     int port = wanted == 0 ? ephemeralPort() : wanted;
-    List<TcpSocket> bound = ports.computeIfAbsent(port, first -> new ArrayList<>());
-    if (bound.stream().anyMatch(other -> address.isAnyLocalAddress() || other.covers(address))) {
-      throw new BindException("Address already in use");
-    }
-    bound.add(socket);
+    requireFree(socket, address, port);
+    ports.computeIfAbsent(port, first -> new ArrayList<>()).add(socket);
     socket.local = new InetSocketAddress(Addresses.named(null, address.getAddress()), port);
+  }
+
+  void listen(TcpSocket socket) throws BindException {
+    requireFree(socket, socket.local.getAddress(), socket.local.getPort());
+    socket.isListening = true;
+  }
+
+  private void requireFree(TcpSocket socket, InetAddress address, int port) throws BindException {
+    for (TcpSocket other : ports.getOrDefault(port, List.of())) {
+      if (!other.equals(socket) && !other.sharesPortWith(socket, address)) {
+        throw new BindException("Address already in use");
+      }
+    }
   }
 
   private int ephemeralPort() throws BindException {
@@ -103,11 +113,16 @@ public final class TcpStack {
         isLocal(target)
             ? host
             : nodeAt(target).orElseThrow(() -> new NoRouteToHostException("No route to host"));
-    InetAddress source = target.isLoopbackAddress() ? target : learn(host);
+    InetAddress source =
+        target.isLoopbackAddress()
+            ? Addresses.named(null, InetAddress.getLoopbackAddress().getAddress())
+            : learn(host);
     if (socket.local.getPort() == 0) {
       bind(socket, source, 0);
-    } else {
+    } else if (socket.local.getAddress().isAnyLocalAddress()) {
       socket.local = new InetSocketAddress(source, socket.local.getPort());
+    } else if (socket.local.getAddress().isLoopbackAddress() && !isLocal(target)) {
+      throw new SocketException("Invalid argument");
     }
     open(socket, peer, nextId++, remote).connect();
   }
@@ -136,23 +151,26 @@ public final class TcpStack {
 
   private void accept(String peer, Segment.Syn syn) {
     Connection own = peer.equals(host) ? connections.get(new Key(host, ~syn.socket())) : null;
-    InetAddress target = own != null ? own.remote.getAddress() : learn(host);
-    TcpSocket listener =
+    InetAddress target =
+        own != null ? Addresses.named(null, own.remote.getAddress().getAddress()) : learn(host);
+    List<TcpSocket> listeners =
         ports.getOrDefault(syn.port(), List.of()).stream()
             .filter(each -> each.isListening && each.covers(target))
-            .findFirst()
-            .orElse(null);
-    if (listener == null) {
+            .toList();
+    if (listeners.isEmpty()) {
       send(peer, new Segment.Rst(~syn.socket()));
       return;
     }
+    TcpSocket listener = listeners.get(syn.sourcePort() % listeners.size());
     TcpSocket socket = listener.newAccepted(new InetSocketAddress(target, syn.port()));
-    open(
-            socket,
-            peer,
-            syn.socket(),
-            new InetSocketAddress(own != null ? target : learn(peer), syn.sourcePort()))
-        .accept(syn);
+    InetSocketAddress source =
+        own != null ? own.socket.local : new InetSocketAddress(learn(peer), syn.sourcePort());
+    Connection connection = open(socket, peer, syn.socket(), source);
+    connection.accept(syn, listener);
+    if (own != null) {
+      // Within a machine, the connection can be accepted as soon as connect(2) has returned.
+      connection.completeHandshake();
+    }
   }
 
   /** Breaks the connections to a machine, on which a client may have several sessions. */
@@ -182,7 +200,7 @@ public final class TcpStack {
     }
   }
 
-  /** Resets the connections that cannot finish because the process has exited. */
+  /** Sends the last segments of a process that has exited, and drops unfinished handshakes. */
   public void abortAll() {
     flush();
     List.copyOf(connections.values()).forEach(Connection::abort);

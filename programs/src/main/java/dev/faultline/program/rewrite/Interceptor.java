@@ -46,7 +46,7 @@ final class Interceptor {
   private static final Pattern HARMLESS =
       Pattern.compile(
           "java/lang/(?!Process|Runtime\\.|Shutdown).*"
-              + "|java/util/zip/.*|java/io/ObjectStreamClass\\..*"
+              + "|java/util/zip/.*|java/(io/ObjectStreamClass|nio/MappedMemoryUtils)\\..*"
               + "|jdk/internal/(misc/(?!Signal.(handle|raise))|vm/|reflect/|perf/|jimage/|loader/|util/).*"
               + "|sun/nio/ch/(IOUtil\\.(fdVal|setfdVal)|NativeThread\\.current0|Net\\.(is|can|should)\\w+)");
 

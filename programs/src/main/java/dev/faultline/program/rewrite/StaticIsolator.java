@@ -50,6 +50,7 @@ final class StaticIsolator {
               "sun/nio/ch/(FileLockTable|Invoker|ThreadPool.*|LinuxAsynchronousChannelProvider)",
               "sun/security/provider/(SecureRandom|AbstractDrbg)\\$(SeederHolder|NonceProvider)",
               "sun/security/rsa/RSACore",
+              "sun/nio/ch/SimpleAsynchronousFileChannelImpl\\$DefaultExecutorHolder",
               "sun/security/ssl/(SSLContextImpl\\$Default\\w+Holder|TrustStoreManager|SessionTicketExtension\\$\\w*Key\\w*)"));
 
   private final Set<String> fields;

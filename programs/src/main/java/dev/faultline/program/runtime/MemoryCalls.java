@@ -37,7 +37,13 @@ public final class MemoryCalls {
   @Intercept("java.lang.ref.Cleaner.register")
   Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
     String type = action.getClass().getName();
-    if (Stream.of("java.util.zip.", "java.lang.", "jdk.internal.foreign.", "sun.nio.fs.")
+    if (Stream.of(
+            "java.util.zip.Inflater",
+            "java.util.zip.Deflater",
+            "sun.nio.ch.FileChannelImpl",
+            "java.lang.",
+            "jdk.internal.foreign.",
+            "sun.nio.fs.")
         .anyMatch(type::startsWith)) {
       throw new Passthrough();
     }

@@ -50,19 +50,24 @@ public final class FileTree {
       case FileChange.Create create -> {
         lastNumber = Math.max(lastNumber, create.inode());
         link(
-            create.parent(),
+            modify(create.parent(), create.epochNanos()),
             create.name(),
             new Inode(create.inode(), create.mode(), create.epochNanos()));
       }
       case FileChange.Link link ->
-          link(link.parent(), link.name(), find(link.inode()).orElseThrow());
-      case FileChange.Unlink unlink -> release(entries(unlink.parent()).remove(unlink.name()));
+          link(
+              modify(link.parent(), link.epochNanos()),
+              link.name(),
+              find(link.inode()).orElseThrow());
+      case FileChange.Unlink unlink ->
+          release(modify(unlink.parent(), unlink.epochNanos()).remove(unlink.name()));
       case FileChange.Rename rename ->
           release(
-              entries(rename.newParent())
+              modify(rename.newParent(), rename.epochNanos())
                   .put(
                       rename.newName(),
-                      Objects.requireNonNull(entries(rename.parent()).remove(rename.name()))));
+                      Objects.requireNonNull(
+                          modify(rename.parent(), rename.epochNanos()).remove(rename.name()))));
       case FileChange.SetAttributes set ->
           find(set.inode())
               .ifPresent(inode -> {
@@ -72,14 +77,17 @@ public final class FileTree {
     }
   }
 
-  private SortedMap<String, Inode> entries(int directory) {
-    return find(directory).orElseThrow().children;
+  /** Updates the time of a directory, and returns its entries. */
+  private Map<String, Inode> modify(int number, long epochNanos) {
+    Inode directory = find(number).orElseThrow();
+    directory.modifiedNanos = epochNanos;
+    return directory.children;
   }
 
-  private void link(int parent, String name, Inode inode) {
+  private void link(Map<String, Inode> entries, String name, Inode inode) {
     inode.links++;
     inodes.put(inode.number(), inode);
-    release(entries(parent).put(name, inode));
+    release(entries.put(name, inode));
   }
 
   private void release(@Nullable Inode inode) {
@@ -91,12 +99,12 @@ public final class FileTree {
   /** Returns changes that build a copy of this tree. */
   public List<FileChange> snapshot() {
     List<FileChange> changes = new ArrayList<>();
-    describe(root, new HashSet<>(), changes);
     // The copy must not reuse the number of a deleted file, which may still have unsynced writes.
     if (!inodes.containsKey(lastNumber)) {
       changes.add(new FileChange.Create(root.number(), "", lastNumber, Inode.REGULAR, 0));
-      changes.add(new FileChange.Unlink(root.number(), ""));
+      changes.add(new FileChange.Unlink(root.number(), "", 0));
     }
+    describe(root, new HashSet<>(), changes);
     return changes;
   }
 
@@ -104,17 +112,18 @@ public final class FileTree {
     inode
         .content()
         .extents
-        .forEach((offset, data) ->
-            changes.add(new FileChange.Write(inode.number(), offset, data.length(), data, 0)));
-    changes.add(
-        new FileChange.Truncate(inode.number(), inode.content().size(), inode.modifiedNanos));
+        .forEach((offset, extent) ->
+            changes.add(
+                new FileChange.Write(inode.number(), offset, extent.length(), extent.data(), 0)));
+    changes.add(new FileChange.Truncate(inode.number(), inode.content().size(), 0));
     inode.children.forEach((name, child) -> {
       if (seen.add(child.number())) {
         changes.add(new FileChange.Create(inode.number(), name, child.number(), child.mode, 0));
         describe(child, seen, changes);
       } else {
-        changes.add(new FileChange.Link(inode.number(), name, child.number()));
+        changes.add(new FileChange.Link(inode.number(), name, child.number(), 0));
       }
     });
+    changes.add(new FileChange.SetAttributes(inode.number(), inode.mode, inode.modifiedNanos));
   }
 }

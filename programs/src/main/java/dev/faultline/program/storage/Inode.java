@@ -12,6 +12,10 @@ public final class Inode {
   // The file types of stat(2).
   public static final int DIRECTORY = 0040000;
   public static final int REGULAR = 0100000;
+  private static final int CHARACTER_DEVICE = 0020000;
+
+  /** The time of files that no program has written. To java.io, a time of 0 means no such file. */
+  public static final long INSTALLED_NANOS = 1_000_001;
 
   final SortedMap<String, Inode> children = new TreeMap<>();
   int mode;
@@ -24,6 +28,11 @@ public final class Inode {
     this.number = number;
     this.mode = mode;
     this.modifiedNanos = modifiedNanos;
+  }
+
+  /** Returns the attributes of a device, which is in no tree. */
+  public static Inode device() {
+    return new Inode(0, CHARACTER_DEVICE | 0666, INSTALLED_NANOS);
   }
 
   public int number() {
@@ -44,6 +53,10 @@ public final class Inode {
 
   public boolean isDirectory() {
     return (mode & DIRECTORY) != 0;
+  }
+
+  public boolean isRegular() {
+    return (mode & REGULAR) != 0;
   }
 
   public SparseBytes content() {

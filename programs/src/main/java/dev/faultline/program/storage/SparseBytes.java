@@ -15,8 +15,16 @@ public final class SparseBytes {
 
   private static final byte[] ZEROS = new byte[8192];
 
-  /** Disjoint extents by offset, with one character for each byte. */
-  final NavigableMap<Long, String> extents = new TreeMap<>();
+  /** A written range: one byte for each character of the data, and then zeros. */
+  record Extent(int length, String data) {
+    Extent slice(int from, int to) {
+      return new Extent(
+          to - from, data.substring(Math.min(from, data.length()), Math.min(to, data.length())));
+    }
+  }
+
+  /** Disjoint extents by offset. */
+  final NavigableMap<Long, Extent> extents = new TreeMap<>();
 
   private long size;
 
@@ -34,7 +42,8 @@ public final class SparseBytes {
     long first = Objects.requireNonNullElse(extents.floorKey(offset), offset);
     extents
         .subMap(first, offset + count)
-        .forEach((start, data) -> {
+        .forEach((start, extent) -> {
+          String data = extent.data();
           long from = Math.max(start, offset);
           long to = Math.min(start + data.length(), offset + count);
           if (from < to) {
@@ -47,16 +56,35 @@ public final class SparseBytes {
     return count;
   }
 
+  /** Returns whether all of a range has been written, so that overwriting it takes no space. */
+  public boolean isAllocated(long offset, int length) {
+    long next = offset;
+    while (next < offset + length) {
+      Map.Entry<Long, Extent> extent = extents.floorEntry(next);
+      if (extent == null || end(extent) <= next) {
+        return false;
+      }
+      next = end(extent);
+    }
+    return true;
+  }
+
   void write(long offset, int length, String data) {
+    if (length == 0) {
+      return;
+    }
     clear(offset, offset + length);
     size = Math.max(size, offset + length);
-    Map.Entry<Long, String> previous = extents.lowerEntry(offset);
+    Map.Entry<Long, Extent> previous = extents.lowerEntry(offset);
     if (previous != null
         && end(previous) == offset
-        && previous.getValue().length() + data.length() <= SMALL_EXTENT) {
-      extents.put(previous.getKey(), previous.getValue() + data);
-    } else if (!data.isEmpty()) {
-      extents.put(offset, data);
+        && previous.getValue().length() + length <= SMALL_EXTENT) {
+      Extent head = previous.getValue();
+      String zeros = "\0".repeat(head.length() - head.data().length());
+      extents.put(
+          previous.getKey(), new Extent(head.length() + length, head.data() + zeros + data));
+    } else {
+      extents.put(offset, new Extent(length, data));
     }
   }
 
@@ -74,15 +102,15 @@ public final class SparseBytes {
   }
 
   private void splitAt(long offset) {
-    Map.Entry<Long, String> extent = extents.lowerEntry(offset);
+    Map.Entry<Long, Extent> extent = extents.lowerEntry(offset);
     if (extent != null && end(extent) > offset) {
       int index = (int) (offset - extent.getKey());
-      extents.put(extent.getKey(), extent.getValue().substring(0, index));
-      extents.put(offset, extent.getValue().substring(index));
+      extents.put(extent.getKey(), extent.getValue().slice(0, index));
+      extents.put(offset, extent.getValue().slice(index, extent.getValue().length()));
     }
   }
 
-  private static long end(Map.Entry<Long, String> extent) {
+  private static long end(Map.Entry<Long, Extent> extent) {
     return extent.getKey() + extent.getValue().length();
   }
 }

@@ -14,11 +14,12 @@ public sealed interface FileChange {
   record Create(int parent, String name, int inode, int mode, long epochNanos)
       implements Metadata {}
 
-  record Link(int parent, String name, int inode) implements Metadata {}
+  record Link(int parent, String name, int inode, long epochNanos) implements Metadata {}
 
-  record Unlink(int parent, String name) implements Metadata {}
+  record Unlink(int parent, String name, long epochNanos) implements Metadata {}
 
-  record Rename(int parent, String name, int newParent, String newName) implements Metadata {}
+  record Rename(int parent, String name, int newParent, String newName, long epochNanos)
+      implements Metadata {}
 
   record SetAttributes(int inode, int mode, long epochNanos) implements Metadata {}
 

@@ -17,7 +17,7 @@ public sealed interface Segment {
 
   record SynAck(int socket, int window) implements Segment {}
 
-  /** A part of the stream, with one character for each byte. */
+  /** A part of the stream, with one character for each byte. An empty one is a probe. */
   record Data(int socket, String payload) implements Segment, Sized {
     private static final int SHOWN = 60;
 
@@ -34,7 +34,7 @@ public sealed interface Segment {
     }
   }
 
-  /** The sender has read this many further bytes. */
+  /** The sender has read this many further bytes. With 0, it is a bare acknowledgement. */
   record WindowUpdate(int socket, int increment) implements Segment {}
 
   record Fin(int socket) implements Segment {}

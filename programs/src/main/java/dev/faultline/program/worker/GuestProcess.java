@@ -6,6 +6,7 @@ import dev.faultline.program.fs.AttributeCalls;
 import dev.faultline.program.fs.ChannelCalls;
 import dev.faultline.program.fs.FileCalls;
 import dev.faultline.program.fs.FileSystem;
+import dev.faultline.program.fs.MappingCalls;
 import dev.faultline.program.fs.PathCalls;
 import dev.faultline.program.fs.StreamCalls;
 import dev.faultline.program.io.DescriptorCalls;
@@ -61,6 +62,7 @@ final class GuestProcess {
             new AttributeCalls(files),
             new ChannelCalls(kernel, files),
             new FileCalls(files),
+            new MappingCalls(kernel, files),
             new PathCalls(kernel, files),
             new StreamCalls(files),
             new DescriptorCalls(kernel),
@@ -85,6 +87,7 @@ final class GuestProcess {
       files.setFull(request.isDiskFull());
       apply(request.input());
       kernel.scheduler().run(request.seed());
+      files.flush();
       network.flush();
       return new Response(kernel.takeOutputs(), kernel.scheduler().nextWake());
     } finally {
@@ -122,6 +125,7 @@ final class GuestProcess {
     }
     hooks.release();
     memory.freeAll();
+    files.release();
     classPath.release(kernel.spec().entryPoint(), loader);
     return true;
   }

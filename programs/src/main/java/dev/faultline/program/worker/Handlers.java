@@ -5,6 +5,7 @@ import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.fs.AttributeCalls;
 import dev.faultline.program.fs.ChannelCalls;
 import dev.faultline.program.fs.FileCalls;
+import dev.faultline.program.fs.MappingCalls;
 import dev.faultline.program.fs.PathCalls;
 import dev.faultline.program.fs.StreamCalls;
 import dev.faultline.program.io.DescriptorCalls;
@@ -47,6 +48,7 @@ final class Handlers {
           AttributeCalls.class,
           ChannelCalls.class,
           FileCalls.class,
+          MappingCalls.class,
           PathCalls.class,
           StreamCalls.class,
           DescriptorCalls.class,

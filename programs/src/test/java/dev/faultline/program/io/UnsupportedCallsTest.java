@@ -1,0 +1,104 @@
+package dev.faultline.program.io;
+
+import static dev.faultline.program.InGuest.hang;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.program.ProgramRun;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("system")
+class UnsupportedCallsTest {
+
+  static final class Caller {
+    public static void main(String[] arguments) {
+      try {
+        call(arguments[0], Path.of(arguments[1]));
+      } catch (Throwable thrown) {
+        System.out.println(thrown.getClass().getSimpleName());
+      }
+      hang();
+    }
+
+    private static void call(String method, Path file) throws Exception {
+      Files.createDirectories(file.getParent());
+      switch (method) {
+        case "DatagramChannel.open" -> DatagramChannel.open();
+        case "SocketChannel.open" -> SocketChannel.open(StandardProtocolFamily.UNIX);
+        case "sendUrgentData" ->
+            new Socket("localhost", new ServerSocket(0).getLocalPort()).sendUrgentData(1);
+        case "isReachable" -> InetAddress.getLocalHost().isReachable(1);
+        case "createSymbolicLink" -> Files.createSymbolicLink(file, file);
+        case "newWatchService" -> FileSystems.getDefault().newWatchService();
+        case "FileChannel.open" ->
+            FileChannel.open(
+                file,
+                CREATE,
+                WRITE,
+                (OpenOption)
+                    Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                        .getField("DIRECT")
+                        .get(null));
+        case "map" ->
+            FileChannel.open(file, CREATE, READ, WRITE)
+                .map(FileChannel.MapMode.READ_WRITE, 1 << 28, 1);
+        case "setAttribute" -> Files.setAttribute(file.getParent(), "user:key", new byte[1]);
+        case "ProcessBuilder.start" -> new ProcessBuilder(file.toString()).start();
+        case "System.load" -> System.load(file.toString());
+        default -> throw new IllegalArgumentException(method);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DatagramChannel.open, UDP, SocketException",
+    "SocketChannel.open, a Unix domain socket, UnsupportedOperationException",
+    "sendUrgentData, urgent data, SocketException",
+    "isReachable, ICMP, IOException",
+    "createSymbolicLink, a symbolic link, UnsupportedOperationException",
+    "newWatchService, a WatchService, UnsupportedOperationException",
+    "FileChannel.open, direct I/O, UnsupportedOperationException",
+    "map, a mapping beyond, IOException",
+    "setAttribute, the native method, UnsupportedOperationException",
+    "ProcessBuilder.start, a child process, IOException",
+    "System.load, the native library, UnsatisfiedLinkError"
+  })
+  void endsTheRunUnlessListedAsUnavailable(
+      String method, String feature, String exception, @TempDir Path folder) {
+    String arguments = "system.config.args=[" + method + ", '" + folder.resolve("file") + "']";
+    ProgramRun run = ProgramRun.of(Caller.class, arguments);
+    String message = run.violation().message();
+    assertThat(run.violation().check()).isEqualTo("program/unsupported");
+    assertThat(message)
+        .hasLineCount(1)
+        .contains(
+            method + " at " + Caller.class.getName() + ".call(UnsupportedCallsTest.java:",
+            "but " + feature);
+    assertThat(run.log()).isEmpty();
+
+    String call = message.replaceFirst(".*?called (\\S+) at .*", "$1");
+    assertThat(
+            ProgramRun.of(Caller.class, arguments, "system.config.unavailable=[" + call + "]")
+                .withoutViolation()
+                .log())
+        .containsExactly("n1 " + exception);
+    assertThat(folder).isEmptyDirectory();
+  }
+}
