@@ -93,6 +93,7 @@ public final class EnvironmentCalls {
     "java.net.ServerSocket.factory",
     "java.net.Socket.factory",
     "java.net.URL.factory",
+    "java.nio.file.spi.FileSystemProvider.installedProviders",
     "java.util.Collections.r",
     "java.util.TimeZone.defaultTimeZone",
     "javax.security.auth.login.Configuration.configuration"

@@ -31,11 +31,11 @@ class MappedFilesTest {
   @GuestTest
   void mappingsReadsAndWritesAreCoherent() throws Exception {
     FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE);
-    MappedByteBuffer small = channel.map(MapMode.READ_WRITE, 0, 4).put(bytes("abcd"));
+    ByteBuffer small = channel.map(MapMode.READ_WRITE, 0, 4).put(bytes("abcd"));
     MappedByteBuffer large = channel.map(MapMode.READ_ONLY, 0, 100_000).load();
     channel.write(bytes("X"), 1);
     small.put(2, (byte) 'Y');
-    channel.map(MapMode.PRIVATE, 0, 4).put(bytes("mine")).force();
+    channel.map(MapMode.PRIVATE, 0, 4).put(bytes("mine"));
     assertThat(large.slice(0, 4)).isEqualTo(bytes("aXYd"));
     channel.truncate(3).close();
     assertThat(file).hasContent("aXY");
@@ -75,7 +75,7 @@ class MappedFilesTest {
   void onlyForcedStoresAreSureToSurviveACrash() throws Exception {
     if (incarnation() == 1) {
       for (int i = 0; i < 20; i++) {
-        map(Path.of("f" + i)).put(bytes("safe")).force().rewind().put(bytes("late"));
+        MappedByteBuffer buffer = map(Path.of("f" + i)); buffer.put(bytes("safe")); buffer.force().rewind().put(bytes("late"));
       }
       hang();
     }
