@@ -40,4 +40,12 @@ enum Errno {
         .findFirst()
         .orElse(EIO);
   }
+
+  static String describe(int number) {
+    return Stream.of(values())
+        .filter(each -> each.number == number)
+        .map(each -> each.message)
+        .findFirst()
+        .orElse("Unknown error " + number);
+  }
 }

@@ -6,7 +6,6 @@ import static dev.faultline.program.fs.Unix.path;
 import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.kernel.Intercept;
 import dev.faultline.program.kernel.Kernel;
-import dev.faultline.program.kernel.Passthrough;
 import dev.faultline.program.kernel.ProcessLocal;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.storage.PathNames;
@@ -120,7 +119,7 @@ public final class PathCalls {
   }
 
   /** The source may be a real file. */
-  @Intercept("sun.nio.fs.LinuxFileSystem.directCopy")
+  @Intercept({"sun.nio.fs.LinuxFileSystem.directCopy", "sun.nio.fs.LinuxFileSystem.bufferedCopy"})
   int copy(Object fs, int target, int source) throws Exception {
     FileDescriptor from = new FileDescriptor();
     Vm.number(from, source);
@@ -134,9 +133,10 @@ public final class PathCalls {
     return 0;
   }
 
+  /** The original's text depends on the real {@code errno}. */
   @Intercept(CALL + "strerror")
-  void describeError() {
-    throw new Passthrough();
+  byte[] describeError(int number) {
+    return Unix.bytes(Errno.describe(number));
   }
 
   @Intercept(CALL + "symlink0")

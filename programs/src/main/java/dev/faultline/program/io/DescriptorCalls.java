@@ -168,7 +168,7 @@ public final class DescriptorCalls {
   void close(FileDescriptor fd) {
     int number = Vm.number(fd);
     descriptors.close(number);
-    // All processes share the objects of the standard streams.
+    // The JDK keeps the numbers of the standard streams taken.
     if (number > 2) {
       Vm.number(fd, -1);
     }

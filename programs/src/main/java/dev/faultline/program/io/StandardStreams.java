@@ -93,6 +93,21 @@ public final class StandardStreams {
     return printStream(2);
   }
 
+  @ProcessLocal("java.io.FileDescriptor.in")
+  FileDescriptor inDescriptor() {
+    return descriptor(0);
+  }
+
+  @ProcessLocal("java.io.FileDescriptor.out")
+  FileDescriptor outDescriptor() {
+    return descriptor(1);
+  }
+
+  @ProcessLocal("java.io.FileDescriptor.err")
+  FileDescriptor errDescriptor() {
+    return descriptor(2);
+  }
+
   @Intercept("java.lang.System.setIn")
   void setIn(InputStream stream) throws Throwable {
     Hooks.putStatic(stream, "java.lang.System.in");

@@ -35,7 +35,7 @@ final class AdviceWeaver {
           "java/lang/(VirtualThread|System|Object|ScopedValue|StackStreamFactory)[.$].*"
               + "|java/lang/Thread\\.(?!<init>|activeCount|enumerate).*"
               + "|java/util/concurrent/locks/LockSupport\\.(?!unpark).*"
-              + "|jdk/internal/(vm|misc)/.*");
+              + "|jdk/internal/(vm|misc)/(?!InnocuousThread).*");
 
   private static final Set<String> THREAD_CALLS = Set.of("currentThread", "park", "unpark");
 

@@ -41,7 +41,13 @@ public final class GuestRewriter {
   private final AdviceWeaver advice = new AdviceWeaver();
   private final StaticIsolator streams =
       new StaticIsolator(
-          List.of("java.lang.System.in", "java.lang.System.out", "java.lang.System.err"));
+          List.of(
+              "java.lang.System.in",
+              "java.lang.System.out",
+              "java.lang.System.err",
+              "java.io.FileDescriptor.in",
+              "java.io.FileDescriptor.out",
+              "java.io.FileDescriptor.err"));
   private final StaticInitRewriter initialization;
   private final SwitchPointRewriter switchPoints;
 

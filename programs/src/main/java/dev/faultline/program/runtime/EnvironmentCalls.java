@@ -94,6 +94,7 @@ public final class EnvironmentCalls {
     "java.net.Socket.factory",
     "java.net.URL.factory",
     "java.nio.file.spi.FileSystemProvider.installedProviders",
+    "java.nio.file.spi.FileSystemProvider.loadingProviders",
     "java.util.Collections.r",
     "java.util.TimeZone.defaultTimeZone",
     "javax.security.auth.login.Configuration.configuration"

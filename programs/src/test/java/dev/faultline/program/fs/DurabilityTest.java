@@ -81,9 +81,12 @@ class DurabilityTest {
   }
 
   @GuestTest(
-      "faults=[{at: 1s, for: 3s, kill: {target: n1}}, {at: 2s, for: 1s, crash: {target: n1}}]")
+      "faults=[{at: 1s, for: 1s, kill: {target: n1}}, {at: 3s, for: 1s, crash: {target: n1}}]")
   void aKillMakesNothingDurable() throws Exception {
-    assertThat(afterRestart(DurabilityTest::unsynced)).contains(new byte[0]);
+    List<byte[]> contents = afterRestart(DurabilityTest::unsynced);
+    // Only the process after the crash lives this long.
+    Thread.sleep(5000);
+    assertThat(contents).map(each -> each.length).contains(0);
   }
 
   @GuestTest({CRASH, "system.config.writeback=500ms"})

@@ -21,6 +21,7 @@ import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,11 +94,13 @@ class SocketsTest {
 
   @GuestTest
   void closingWithUnreadDataResets() throws Exception {
-    Ends ends = Ends.open();
-    ends.client.getOutputStream().write(1);
+    // Unlike a channel, a Socket sends a FIN before it closes.
+    ServerSocketChannel listener = ServerSocketChannel.open().bind(new InetSocketAddress(7));
+    Socket client = new Socket("n1", 7);
+    client.getOutputStream().write(1);
     Thread.sleep(1);
-    ends.server.close();
-    assertThatThrownBy(() -> ends.client.getInputStream().read())
+    listener.accept().close();
+    assertThatThrownBy(() -> client.getInputStream().read())
         .hasMessageContaining("Connection reset");
   }
 

@@ -44,7 +44,7 @@ class FileVolumeTest {
   @Test
   void aWriteTearsAtSectorsAndOnlyWithDamage() throws Exception {
     Runnable write = () -> write(A, 0, "x".repeat(1100));
-    assertThat(outcomes(1, false, write)).map(String::length).containsOnly(0, 512, 1024, 1100);
+    assertThat(outcomes(0.5, false, write)).map(String::length).containsOnly(0, 512, 1024, 1100);
     assertThat(outcomes(0, false, write)).map(String::length).containsOnly(0, 1100);
   }
 
