@@ -11,7 +11,10 @@ import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
@@ -54,6 +57,7 @@ final class StaticIsolator {
               "sun/security/ssl/(SSLContextImpl\\$Default\\w+Holder|TrustStoreManager|SessionTicketExtension\\$\\w*Key\\w*)"));
 
   private final Set<String> fields;
+  private final Map<String, String> superclasses = new HashMap<>();
 
   /** Creates an isolator for these fields, to which {@link #register} adds. */
   StaticIsolator(Collection<String> fields) {
@@ -66,6 +70,7 @@ final class StaticIsolator {
 
   /** Adds the fields of an isolated class. */
   void register(ClassNode type) {
+    superclasses.put(type.name, type.superName);
     if (hasState(type)) {
       type.fields.stream()
           .filter(field -> Bytecode.has(field.access, ACC_STATIC) && field.value == null)
@@ -94,18 +99,27 @@ final class StaticIsolator {
 
   void redirectAccesses(MethodNode method) {
     for (AbstractInsnNode each : method.instructions.toArray()) {
-      if (each instanceof FieldInsnNode access
-          && each.getOpcode() <= PUTSTATIC
-          && fields.contains(Bytecode.memberName(access.owner, access.name))) {
-        redirect(method.instructions, access);
+      if (each instanceof FieldInsnNode access && each.getOpcode() <= PUTSTATIC) {
+        isolatedField(access).ifPresent(field -> redirect(method.instructions, access, field));
       }
     }
   }
 
-  private static void redirect(InsnList code, FieldInsnNode access) {
+  /** Code names an inherited field by the subclass. */
+  private Optional<String> isolatedField(FieldInsnNode access) {
+    for (String owner = access.owner; owner != null; owner = superclasses.get(owner)) {
+      String field = Bytecode.memberName(owner, access.name);
+      if (fields.contains(field)) {
+        return Optional.of(field);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static void redirect(InsnList code, FieldInsnNode access, String field) {
     Type type = Type.getType(access.desc);
     InsnList local = Bytecode.box(type);
-    local.add(new LdcInsnNode(Bytecode.memberName(access.owner, access.name)));
+    local.add(new LdcInsnNode(field));
     if (access.getOpcode() == GETSTATIC) {
       local.add(Bytecode.hook("getStatic"));
       local.add(Bytecode.unbox(type));
