@@ -115,4 +115,11 @@ public final class MappingCalls {
 
   @Intercept({MAPPED + "load", MAPPED + "unload"})
   void advise() {}
+
+  /** The JDK's statistics have a lock that its cleaner thread takes at any time. */
+  @Intercept({
+    "sun.nio.ch.FileChannelImpl$DefaultUnmapper.incrementStats",
+    "sun.nio.ch.FileChannelImpl$DefaultUnmapper.decrementStats"
+  })
+  void count() {}
 }
