@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
@@ -57,7 +56,9 @@ final class StaticIsolator {
               "sun/security/ssl/(SSLContextImpl\\$Default\\w+Holder|TrustStoreManager|SessionTicketExtension\\$\\w*Key\\w*)"));
 
   private final Set<String> fields;
-  private final Map<String, String> superclasses = new HashMap<>();
+
+  /** The isolated classes, by internal name. */
+  private final Map<String, ClassNode> classes = new HashMap<>();
 
   /** Creates an isolator for these fields, to which {@link #register} adds. */
   StaticIsolator(Collection<String> fields) {
@@ -70,7 +71,7 @@ final class StaticIsolator {
 
   /** Adds the fields of an isolated class. */
   void register(ClassNode type) {
-    superclasses.put(type.name, type.superName);
+    classes.put(type.name, type);
     if (hasState(type)) {
       type.fields.stream()
           .filter(field -> Bytecode.has(field.access, ACC_STATIC) && field.value == null)
@@ -99,27 +100,30 @@ final class StaticIsolator {
 
   void redirectAccesses(MethodNode method) {
     for (AbstractInsnNode each : method.instructions.toArray()) {
-      if (each instanceof FieldInsnNode access && each.getOpcode() <= PUTSTATIC) {
-        isolatedField(access).ifPresent(field -> redirect(method.instructions, access, field));
+      if (each instanceof FieldInsnNode access
+          && each.getOpcode() <= PUTSTATIC
+          && fields.contains(resolve(access))) {
+        redirect(method.instructions, access);
       }
     }
   }
 
-  /** Code names an inherited field by the subclass. */
-  private Optional<String> isolatedField(FieldInsnNode access) {
-    for (String owner = access.owner; owner != null; owner = superclasses.get(owner)) {
-      String field = Bytecode.memberName(owner, access.name);
-      if (fields.contains(field)) {
-        return Optional.of(field);
+  /** Names a field by its declaring class, because an instruction may name a subclass. */
+  private String resolve(FieldInsnNode access) {
+    for (ClassNode type = classes.get(access.owner);
+        type != null;
+        type = classes.get(type.superName)) {
+      if (type.fields.stream().anyMatch(field -> field.name.equals(access.name))) {
+        return Bytecode.memberName(type.name, access.name);
       }
     }
-    return Optional.empty();
+    return Bytecode.memberName(access.owner, access.name);
   }
 
-  private static void redirect(InsnList code, FieldInsnNode access, String field) {
+  private void redirect(InsnList code, FieldInsnNode access) {
     Type type = Type.getType(access.desc);
     InsnList local = Bytecode.box(type);
-    local.add(new LdcInsnNode(field));
+    local.add(new LdcInsnNode(resolve(access)));
     if (access.getOpcode() == GETSTATIC) {
       local.add(Bytecode.hook("getStatic"));
       local.add(Bytecode.unbox(type));
