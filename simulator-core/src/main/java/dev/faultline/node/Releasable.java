@@ -3,6 +3,9 @@ package dev.faultline.node;
 /** A {@link Node} with resources outside the simulation, which must not outlive the run. */
 public interface Releasable {
 
-  /** Called if the node is still up when the run ends. It must not use the {@link Context}. */
+  /**
+   * Called, possibly more than once, if the node is still up when the run ends. It must not use the
+   * {@link Context}.
+   */
   void release();
 }

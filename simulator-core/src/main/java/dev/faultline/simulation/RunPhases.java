@@ -8,8 +8,6 @@ import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Traffic;
-import dev.faultline.node.Machine;
-import dev.faultline.node.Releasable;
 import dev.faultline.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +59,7 @@ final class RunPhases {
     RunSettings settings = simulation.settings();
     long now = simulation.engine().now();
     simulation.contract().checkEnd(simulation.cluster(), judges, now);
-    releaseNodes();
+    simulation.releaseNodes();
     List<FaultSpan> spans = simulation.faults().spans();
     Ending ending =
         new Ending(
@@ -92,14 +90,6 @@ final class RunPhases {
         .idleFaults(now < planned ? List.of() : simulation.faults().idle(spans))
         .leaders(simulation.faults().leaders(spans, now))
         .build();
-  }
-
-  private void releaseNodes() {
-    for (Machine<?> machine : simulation.cluster().all()) {
-      if (machine.program() instanceof Releasable node) {
-        node.release();
-      }
-    }
   }
 
   private void validate(Validation validation, Ending ending) {

@@ -91,7 +91,12 @@ public final class Simulation {
 
   /** Runs to the end and returns the checked result. */
   public RunResult run() {
-    return contract.thread().during(() -> new RunPhases(this).toEnd());
+    try {
+      return contract.thread().during(() -> new RunPhases(this).toEnd());
+    } catch (RuntimeException | Error thrown) {
+      releaseNodes();
+      throw thrown;
+    }
   }
 
   /** Ends the run now and checks what has happened so far. */
@@ -349,6 +354,14 @@ public final class Simulation {
             options.choices().map(unwatched::choosing).orElse(unwatched));
     baseline = other;
     return other;
+  }
+
+  /** Releases what the nodes of this run and of its baseline hold outside the simulation. */
+  void releaseNodes() {
+    wiring.releaseNodes();
+    if (baseline != null) {
+      baseline.releaseNodes();
+    }
   }
 
   /** Returns the total number of client sessions; a client without a pool has one. */

@@ -16,6 +16,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
 import dev.faultline.node.NodeFailure;
+import dev.faultline.node.Releasable;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.node.SimulatorFailure;
 import dev.faultline.node.World;
@@ -137,7 +138,20 @@ final class SimulationAssembler {
     }
     contract.checkSetUp(judges);
     if (!contract.setUpFailed()) {
-      contract.thread().during(this::begin);
+      try {
+        contract.thread().during(this::begin);
+      } catch (RuntimeException | Error thrown) {
+        releaseNodes();
+        throw thrown;
+      }
+    }
+  }
+
+  void releaseNodes() {
+    for (Machine<?> machine : cluster.all()) {
+      if (machine.program() instanceof Releasable node) {
+        node.release();
+      }
     }
   }
 

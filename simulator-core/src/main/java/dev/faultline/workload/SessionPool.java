@@ -5,6 +5,7 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.MultiSessionNode;
 import dev.faultline.node.Node;
+import dev.faultline.node.Releasable;
 import dev.faultline.node.Shutdown;
 import dev.faultline.node.Termination;
 import dev.faultline.trace.Level;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the protocol's messages
  */
-public final class SessionPool<M> implements Client<M, Object, Object>, MultiSessionNode<M> {
+public final class SessionPool<M>
+    implements Client<M, Object, Object>, MultiSessionNode<M>, Releasable {
   /** The maximum number of sessions per client; further operations wait. */
   public static final int LIMIT = 1_000;
 
@@ -196,5 +198,14 @@ public final class SessionPool<M> implements Client<M, Object, Object>, MultiSes
   @Override
   public Record view() {
     return sessions.getFirst().client.view();
+  }
+
+  @Override
+  public void release() {
+    for (Session<M> session : sessions) {
+      if (session.client instanceof Releasable client) {
+        client.release();
+      }
+    }
   }
 }

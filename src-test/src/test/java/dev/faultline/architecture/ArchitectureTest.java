@@ -29,6 +29,7 @@ class ArchitectureTest {
               DescribedPredicate.not(
                   resideInAnyPackage(
                       ROOT + ".reports..",
+                      ROOT + ".program..",
                       ROOT + ".outside..",
                       ROOT + ".scenario..",
                       ROOT + ".execution..",
@@ -39,6 +40,13 @@ class ArchitectureTest {
                       ROOT + ".junit..")))
           .as("simulated code");
 
+  /** The code that runs in a worker JVM or manages workers, which are shared by a whole JVM. */
+  private static final DescribedPredicate<JavaClass> WORKERS =
+      resideInAPackage(ROOT + ".program.*")
+          .and(
+              DescribedPredicate.not(
+                  resideInAnyPackage("..config", "..storage", "..system", "..wire")));
+
   @Test
   void theProjectIsSeen() {
     assertThat(CLASSES.contain(Node.class)).isTrue();
@@ -48,6 +56,13 @@ class ArchitectureTest {
   @Test
   void importsRunOneWay() {
     Rules.importsRunOneWay(ImportOrder.ofFaultline()).check(CLASSES);
+  }
+
+  @Test
+  void thePackagesOfProgramsHaveAnOrder() {
+    JavaClasses internal = CLASSES.that(resideInAPackage(ROOT + ".program.*"));
+    Rules.importsRunOneWay(ImportOrder.ofPrograms()).check(internal);
+    Rules.everyPackageHasItsPlace(ImportOrder.ofPrograms()).check(internal);
   }
 
   @Test
@@ -75,7 +90,7 @@ class ArchitectureTest {
   @Test
   void staticFieldsAreConstants() {
     Rules.noStaticState(ROOT)
-        .check(CLASSES.that(DescribedPredicate.not(equivalentTo(RunThread.class))));
+        .check(CLASSES.that(DescribedPredicate.not(equivalentTo(RunThread.class).or(WORKERS))));
   }
 
   @Test
@@ -85,6 +100,6 @@ class ArchitectureTest {
 
   @Test
   void onlyTheCommandLinePrints() {
-    Rules.noPrinting(ROOT, ROOT + ".cli..").check(CLASSES);
+    Rules.noPrinting(ROOT, ROOT + ".cli..").check(CLASSES.that(DescribedPredicate.not(WORKERS)));
   }
 }

@@ -54,12 +54,29 @@ record ImportOrder(String root, List<Rank> ranks) {
             core("simulation"),
             new Rank(List.of("protocols"), PROTOCOL_LIBRARIES),
             new Rank(List.of("reports"), REPORT_LIBRARIES),
+            tools("program"),
             tools("outside"),
             tools("scenario"),
             tools("execution"),
             tools("comparison", "campaign", "sweep"),
             tools("cli"),
             tools("junit")));
+  }
+
+  /** Returns the order within the module {@code programs}. Its bridge becomes a part of the JDK. */
+  static ImportOrder ofPrograms() {
+    return new ImportOrder(
+        "dev.faultline.program",
+        List.of(
+            new Rank(List.of("bridge"), List.of("java.", "org.jspecify.")),
+            tools("wire"),
+            tools("kernel", "storage"),
+            tools("rewrite"),
+            tools("fs", "io", "net", "loader"),
+            tools("runtime"),
+            tools("worker"),
+            tools("launcher", "config"),
+            tools("system")));
   }
 
   private static Rank core(String... packages) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
 import dev.faultline.cli.InProcess.Done;
-import dev.faultline.scenario.Protocols;
+import dev.faultline.library.BuiltInModels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ class ScoresTest {
   List<DynamicTest> scores() {
     Pattern only = Pattern.compile(System.getProperty("faultline.scores.only", ".*"));
     List<DynamicTest> tests = new ArrayList<>();
-    for (String protocol : Protocols.installed().names()) {
+    for (String protocol : BuiltInModels.names()) {
       if (only.matcher(protocol).matches()) {
         String command =
             "score " + protocol + " --short --jobs 1 " + OPTIONS.getOrDefault(protocol, FULL);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.faultline.cli.CommandJvm;
 import dev.faultline.cli.InProcess;
-import dev.faultline.scenario.Protocols;
+import dev.faultline.library.BuiltInModels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ class SeparateJvmTest {
     Map<String, Set<String>> results = new TreeMap<>();
     for (List<String> settings : SETTINGS) {
       try (CommandJvm jvm = new CommandJvm(ROOT, Path.of("scenarios/library"), settings)) {
-        for (String protocol : Protocols.installed().names()) {
+        for (String protocol : BuiltInModels.names()) {
           InProcess.Done done = jvm.run("", underFaults(protocol));
           assertThat(done.exit()).as(done.output()).isZero();
           assertThat(done.output()).contains("\"fingerprint\"", "crash");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
@@ -51,10 +52,12 @@ class ProtocolsPageTest {
         + code(protocol.services())
         + ".\n"
         + settings(protocol)
-        + "\nRules, as far as they apply to a configuration: "
-        + code(Glossary.rules(protocol))
-        + ".\n"
-        + flaws(protocol.flaws());
+        + (protocol instanceof ClassPathAware
+            ? ""
+            : "\nRules, as far as they apply to a configuration: "
+                + code(Glossary.rules(protocol))
+                + ".\n"
+                + flaws(protocol.flaws()));
   }
 
   private static String settings(Protocol<?> protocol) {

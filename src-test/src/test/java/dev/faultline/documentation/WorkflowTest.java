@@ -2,6 +2,7 @@ package dev.faultline.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.library.BuiltInModels;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
 import java.io.IOException;
@@ -96,7 +97,7 @@ class WorkflowTest {
     assertThat(Stream.of(scenarios().split(" ")))
         .map(name -> Page.ROOT.resolve("scenarios/library/" + name + ".yaml"))
         .map(file -> loader.load(file, List.of()).system().protocol())
-        .containsAll(Protocols.installed().names());
+        .containsAll(BuiltInModels.names());
   }
 
   @Test

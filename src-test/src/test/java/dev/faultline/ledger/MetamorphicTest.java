@@ -3,6 +3,7 @@ package dev.faultline.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.library.BuiltInModels;
 import dev.faultline.scenario.ScenarioWriter;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ class MetamorphicTest {
       """;
 
   static Stream<Arguments> protocolsAndSeeds() {
-    return Run.PROTOCOLS.names().stream()
+    return BuiltInModels.names().stream()
         .flatMap(name ->
             Stream.iterate(1, seed -> seed + 1).limit(SEEDS).map(seed -> Arguments.of(name, seed)));
   }

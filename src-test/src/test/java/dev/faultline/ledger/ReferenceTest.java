@@ -3,6 +3,7 @@ package dev.faultline.ledger;
 import static dev.faultline.ledger.Reference.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.library.BuiltInModels;
 import dev.faultline.trace.TraceEntry.Reported;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ class ReferenceTest {
       Map.of("balancer", "executedTwice", "primary-backup", "writesLost");
 
   static List<String> protocols() {
-    return Run.PROTOCOLS.names();
+    return BuiltInModels.names();
   }
 
   @ParameterizedTest

@@ -135,7 +135,7 @@ class SettingsTakeEffectTest {
   static Stream<String> protocols() {
     Pattern only = Pattern.compile(System.getProperty("faultline.settings.only", ".*"));
     // Kafka's timeouts are longer than this run, so KafkaSettingsTakeEffectTest has other ones.
-    return PROTOCOLS.names().stream()
+    return BuiltInModels.names().stream()
         .filter(name -> !name.equals("kafka"))
         .filter(only.asMatchPredicate());
   }

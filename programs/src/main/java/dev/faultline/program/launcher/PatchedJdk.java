@@ -87,23 +87,20 @@ public final class PatchedJdk {
     int feature = Runtime.version().feature();
     String system = System.getProperty("os.name");
     return feature == FEATURE && system.equals("Linux")
-        ? Optional.empty()
+        ? PatchCache.ofUser().problem()
         : Optional.of(
             "programs need JDK "
                 + FEATURE
                 + " on Linux, and this is JDK "
                 + feature
                 + " on "
-                + system);
+                + system
+                + (system.equals("Linux") ? "; set JAVA_HOME to a JDK " + FEATURE : ""));
   }
 
   /** Rewrites the JDK's classes, unless the cache has them. */
   static PatchedJdk prepare() throws IOException {
-    Path cache =
-        Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-            .map(Path::of)
-            .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
-            .resolve("faultline");
+    Path cache = PatchCache.ofUser().folder();
     Path patches =
         Files.createDirectories(cache).resolve("jdk-" + Runtime.version() + "-" + digest());
     try (FileChannel lock =
@@ -118,6 +115,7 @@ public final class PatchedJdk {
         Files.move(partial, patches, StandardCopyOption.ATOMIC_MOVE);
       }
     }
+    PatchCache.ofUser().use(patches);
     return new PatchedJdk(patches);
   }
 
@@ -127,8 +125,17 @@ public final class PatchedJdk {
     builder.command().add(folder.toString());
     Process patcher = builder.redirectErrorStream(true).start();
     String output = new String(patcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (patcher.onExit().join().exitValue() != 0) {
+    if (exitStatus(patcher) != 0) {
       throw new IOException("cannot patch the JDK in " + HOME + ": " + output.strip());
+    }
+  }
+
+  private static int exitStatus(Process process) throws IOException {
+    try {
+      return process.waitFor();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
     }
   }
 

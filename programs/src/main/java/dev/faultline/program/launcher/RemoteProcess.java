@@ -4,8 +4,8 @@ import dev.faultline.node.Context;
 import dev.faultline.program.wire.Input;
 import dev.faultline.program.wire.Request;
 import dev.faultline.program.wire.Response;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,28 +15,44 @@ public final class RemoteProcess implements AutoCloseable {
 
   private static final AtomicLong IDS = new AtomicLong();
 
-  private final long id = IDS.incrementAndGet();
-  private final WorkerPool.Lease lease;
+  /** Destroys the processes of simulations that were stepped and never finished. */
+  private static final Cleaner CLEANER = Cleaner.create();
 
-  public RemoteProcess() {
-    try {
-      this.lease = WorkerPool.SHARED.acquire();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private final long id = IDS.incrementAndGet();
+  private final WorkerPool.Lease lease = WorkerPool.SHARED.acquire();
+  private final Cleaner.Cleanable cleanup = CLEANER.register(this, new Destruction(id, lease));
+
+  private record Destruction(long id, WorkerPool.Lease lease) implements Runnable {
+    @Override
+    public void run() {
+      try {
+        // An unhealthy worker is killed when its last process is released.
+        if (lease.worker.isHealthy()) {
+          lease.worker.call(
+              new Request(id, 0, 0, 0, false, new Input.Destroy()),
+              WorkerPool.SHARED.fallbackTimeout());
+        }
+      } finally {
+        WorkerPool.SHARED.release(lease);
+      }
     }
   }
 
   /** Runs the process for the current event of its node. */
   public Response handle(Input input, Context<?> context, boolean isDiskFull) {
     long epochNanos = Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
-    return lease.worker.call(
-        new Request(
-            id, context.nanoTime(), epochNanos, context.random().nextLong(), isDiskFull, input));
+    try {
+      return lease.worker.call(
+          new Request(
+              id, context.nanoTime(), epochNanos, context.random().nextLong(), isDiskFull, input),
+          WorkerPool.SHARED.fallbackTimeout());
+    } finally {
+      Reference.reachabilityFence(this);
+    }
   }
 
   @Override
   public void close() {
-    lease.worker.call(new Request(id, 0, 0, 0, false, new Input.Destroy()));
-    WorkerPool.SHARED.release(lease);
+    cleanup.clean();
   }
 }

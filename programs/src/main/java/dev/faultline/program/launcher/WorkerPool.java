@@ -1,10 +1,16 @@
 package dev.faultline.program.launcher;
 
+import dev.faultline.node.SimulatorFailure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,20 +33,58 @@ final class WorkerPool {
 
   private final Map<Thread, Lease> leases = new HashMap<>();
   private final Deque<Worker> idle = new ArrayDeque<>();
+  private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
+
+  /** The ids of the threads that wait for the JDK to be patched or a worker to start. */
+  private final Set<Long> starting = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The hang timeout of runs that nobody watches, such as repetitions. It is never the stricter
+   * one.
+   */
+  private final AtomicLong fallbackTimeoutNanos = new AtomicLong(Duration.ofSeconds(30).toNanos());
+
   private @Nullable PatchedJdk jdk;
 
   private WorkerPool() {}
 
-  synchronized Lease acquire() throws IOException {
-    Lease lease = leases.get(Thread.currentThread());
-    if (lease == null || !lease.worker.isHealthy()) {
-      if (jdk == null) {
-        jdk = PatchedJdk.prepare();
-      }
-      lease = new Lease(idle.isEmpty() ? new Worker(jdk.worker()) : idle.pop());
-      leases.put(lease.thread, lease);
+  Lease acquire() {
+    long thread = Thread.currentThread().threadId();
+    starting.add(thread);
+    try {
+      Optional<Lease> reused = reuse();
+      return reused.isPresent() ? reused.get() : lend(new Worker(jdk().worker()));
+    } catch (IOException e) {
+      throw new SimulatorFailure("cannot start a worker JVM: " + e, e);
+    } finally {
+      starting.remove(thread);
     }
+  }
+
+  private synchronized PatchedJdk jdk() throws IOException {
+    if (jdk == null) {
+      jdk = PatchedJdk.prepare();
+    }
+    return jdk;
+  }
+
+  private synchronized Optional<Lease> reuse() {
+    Lease lease = leases.get(Thread.currentThread());
+    if (lease != null && lease.worker.isHealthy()) {
+      lease.processes++;
+      return Optional.of(lease);
+    }
+    while (!idle.isEmpty() && !idle.getFirst().isHealthy()) {
+      discard(idle.pop());
+    }
+    return Optional.ofNullable(idle.poll()).map(this::lend);
+  }
+
+  private synchronized Lease lend(Worker worker) {
+    Lease lease = new Lease(worker);
     lease.processes++;
+    leases.put(lease.thread, lease);
+    workers.add(worker);
     return lease;
   }
 
@@ -50,8 +94,31 @@ final class WorkerPool {
       if (lease.worker.isHealthy()) {
         idle.push(lease.worker);
       } else {
-        lease.worker.close();
+        discard(lease.worker);
       }
     }
+  }
+
+  private void discard(Worker worker) {
+    workers.remove(worker);
+    worker.close();
+  }
+
+  /** Returns whether a worker is lent to the calling thread. */
+  synchronized boolean isLent() {
+    return leases.containsKey(Thread.currentThread());
+  }
+
+  Duration fallbackTimeout() {
+    return Duration.ofNanos(fallbackTimeoutNanos.get());
+  }
+
+  /**
+   * Returns whether a thread is waiting for a worker, and if so applies the timeout to its request.
+   */
+  boolean takeOver(long threadId, Duration hangTimeout) {
+    fallbackTimeoutNanos.accumulateAndGet(hangTimeout.toNanos(), Math::max);
+    return starting.contains(threadId)
+        || workers.stream().anyMatch(worker -> worker.setHangTimeout(threadId, hangTimeout));
   }
 }

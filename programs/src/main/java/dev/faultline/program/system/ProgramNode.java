@@ -136,8 +136,10 @@ final class ProgramNode
       case Output.Log line -> log.report(line.line());
       case Output.Complete completion -> complete(completion);
       case Output.Exit exit -> exited(exit);
-      case Output.Fail failure ->
-          throw new NodeFailure(failure.kind().checkName(), failure.reason(), failure.stack());
+      case Output.Fail failure -> {
+        release();
+        throw new NodeFailure(failure.kind().checkName(), failure.reason(), failure.stack());
+      }
       case Output.Leak leak -> {}
     }
   }

@@ -42,6 +42,8 @@ public final class WorkerMain {
     OutputStream out = new FileOutputStream(FileDescriptor.out);
     Decoder decoder = new Decoder(WorkerMain.class.getClassLoader());
     Encoder encoder = new Encoder();
+    // An empty response says that the worker is ready.
+    encoder.writeFrame(new Response(List.of(), Response.NEVER), out);
     while (true) {
       encoder.writeFrame(handle((Request) decoder.readFrame(in)), out);
     }

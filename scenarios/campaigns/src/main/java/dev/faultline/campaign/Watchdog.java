@@ -1,10 +1,13 @@
 package dev.faultline.campaign;
 
+import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.simulation.WorkerSupervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +58,7 @@ final class Watchdog {
 
   /** Checks the thread once, and returns the hang if it has detected one. */
   Optional<Hang> check(@Nullable ActiveRun now) {
-    if (now == null || now != seen || now.progress() != progress) {
+    if (now == null || waitsForWorker(now) || now != seen || now.progress() != progress) {
       seen = now;
       progress = now == null ? -1 : now.progress();
       polls = 0;
@@ -70,6 +73,19 @@ final class Watchdog {
     return polls > gracePolls && worked + waited >= timeout.toNanos()
         ? Optional.of(hang(now, waited > worked ? Hang.Cause.WAITS : Hang.Cause.WORKS))
         : Optional.empty();
+  }
+
+  private boolean waitsForWorker(ActiveRun run) {
+    return ProgramScenarios.includes(run.scenario())
+        && Workers.SUPERVISOR.takeOver(run.thread().threadId(), timeout);
+  }
+
+  /** Is loaded only for programs. */
+  private static final class Workers {
+    static final WorkerSupervisor SUPERVISOR =
+        ServiceLoader.load(WorkerSupervisor.class, Watchdog.class.getClassLoader())
+            .findFirst()
+            .orElse((thread, timeout) -> false);
   }
 
   private void measure(Thread thread) {

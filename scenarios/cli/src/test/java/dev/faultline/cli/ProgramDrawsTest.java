@@ -1,0 +1,134 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LeaderTargets;
+import dev.faultline.fault.Target;
+import dev.faultline.program.config.ProgramConfig;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.fault.Traits;
+import dev.faultline.values.Share;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnJre;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@EnabledOnJre(JRE.JAVA_25)
+@EnabledOnOs(OS.LINUX)
+class ProgramDrawsTest {
+
+  private static final Protocols PROTOCOLS = Protocols.installed();
+
+  private static Scenario load(String text, String... overrides) {
+    return new ScenarioLoader(PROTOCOLS).parse(text, "store.yaml", List.of(overrides));
+  }
+
+  private static List<Scenario> drawn(String... overrides) {
+    Scenario base =
+        load(
+            ProgramShell.SCENARIO,
+            Stream.concat(
+                    Stream.of("system.config.classpath=['" + ProgramShell.CLASSES + "']"),
+                    Stream.of(overrides))
+                .toArray(String[]::new));
+    return LongStream.range(0, 60).mapToObj(seed -> new Swarm(PROTOCOLS).draw(base, seed)).toList();
+  }
+
+  private static List<Effect> effects(List<Scenario> scenarios) {
+    return scenarios.stream()
+        .flatMap(scenario -> scenario.faults().stream())
+        .map(Fault::effect)
+        .toList();
+  }
+
+  @Test
+  void seedsAreCheapAndKeepWhatOnlyTheUserKnows() {
+    assertThat(
+            drawn("duration=1h", "workload.rate=5000/s", "workload.clients=50", "checks=[program]"))
+        .allSatisfy(scenario -> {
+          WorkloadSettings load = scenario.workload().orElseThrow();
+          assertThat(scenario.duration()).isLessThan(Duration.ofSeconds(40));
+          assertThat(load.rate().orElseThrow().perSecond()).isLessThanOrEqualTo(30);
+          assertThat(load.clients()).isEqualTo(3);
+          assertThat(load.mix()).containsOnlyKeys("get", "put");
+          assertThat(scenario.system().nodes()).hasSize(2);
+          assertThat(scenario.checks()).containsExactly(new Check.Rules("program"));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "seed=1",
+        "fuzz={duration: 100ms, faults: any, nodes: 3}",
+        "system.config.roles={a: {nodes: [n1]}}"
+      })
+  void everySeedIsAValidFile(String override) {
+    assertThat(drawn(override))
+        .allSatisfy(scenario ->
+            assertThat(load(new ScenarioWriter(PROTOCOLS).printBriefly(scenario)))
+                .isEqualTo(scenario));
+  }
+
+  @Test
+  void onlyUnstatedSettingsVary() {
+    List<ProgramConfig> configs =
+        drawn("system.config.partialReads=1%").stream()
+            .map(scenario -> (ProgramConfig) scenario.system().config())
+            .toList();
+
+    assertThat(configs).extracting(ProgramConfig::partialReads).containsOnly(new Share(0.01));
+    assertThat(configs.stream().map(ProgramConfig::preemption).distinct()).hasSizeGreaterThan(2);
+    assertThat(configs).anyMatch(config -> config.preemptionDelay().isPositive());
+  }
+
+  @Test
+  void faultsSuitPrograms() {
+    assertThat(effects(drawn()))
+        .noneMatch(LeaderTargets::areIn)
+        .extracting(Effect::kind)
+        .containsOnly("crash", "kill", "stop", "partition", "clog", "pause", "disk");
+    assertThat(effects(drawn("system.config.facts={leader: x}"))).anyMatch(LeaderTargets::areIn);
+    assertThat(effects(drawn("fuzz.faults=[clock]")))
+        .extracting(Effect::kind)
+        .containsOnly("clock");
+  }
+
+  @Test
+  void faultsStayWithinMaxDown() {
+    assertThat(effects(drawn("system.config.maxDown=0")))
+        .isNotEmpty()
+        .noneMatch(effect -> Traits.of(effect).stops(effect));
+    assertThat(
+            drawn(
+                "system.config.maxDown=1", "fuzz.faults=[stop]", "system.config.startsWithin=20s"))
+        .allSatisfy(scenario -> {
+          Duration free = Duration.ofSeconds(20);
+          for (Fault fault : scenario.faults()) {
+            FaultAction action = ((Fault.Once) fault).action();
+            Duration start = ((Anchor.At) action.anchor()).time();
+            assertThat(start).isGreaterThanOrEqualTo(free);
+            assertThat(action.effect().aim().orElseThrow())
+                .isNotIn(new Target.All(), new Target.Majority());
+            free = start.plus(action.lasts().orElseThrow());
+          }
+        });
+  }
+}

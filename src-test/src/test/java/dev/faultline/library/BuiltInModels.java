@@ -1,0 +1,19 @@
+package dev.faultline.library;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.simulation.ClassPathAware;
+import dev.faultline.simulation.Protocol;
+import java.util.List;
+
+/** The installed protocols that run without code of the user's. */
+public final class BuiltInModels {
+
+  private BuiltInModels() {}
+
+  public static List<String> names() {
+    return Protocols.installed().all().stream()
+        .filter(protocol -> !(protocol instanceof ClassPathAware))
+        .map(Protocol::name)
+        .toList();
+  }
+}
