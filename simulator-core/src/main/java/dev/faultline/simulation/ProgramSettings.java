@@ -3,6 +3,7 @@ package dev.faultline.simulation;
 import dev.faultline.random.Luck;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** The configuration of a {@link ProgramSystem}, as far as campaigns need to know it. */
@@ -16,4 +17,10 @@ public interface ProgramSettings {
 
   /** Returns a copy with random values for the settings that explore races, except those stated. */
   Record vary(Collection<String> stated, Luck luck);
+
+  /**
+   * Returns the files and folders of this machine that the settings name, as entries of a class
+   * path.
+   */
+  List<String> inputs();
 }

@@ -128,6 +128,9 @@ final class SimulationAssembler {
     addAdministrator(deployment, world);
     orchestration.ifPresent(system -> addInfrastructure(deployment, system, world));
     this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
+    if (workload != null && ProgramSystem.of(deployment).isPresent()) {
+      workload.probeWithinMix();
+    }
     requireKnown(settings.network().classes());
     faults.plan(settings.actions());
     if (!settings.replayed()) {

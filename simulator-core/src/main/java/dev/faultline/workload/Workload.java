@@ -8,6 +8,7 @@ import dev.faultline.service.Service;
 import dev.faultline.trace.Recorder;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +33,8 @@ public final class Workload {
 
   /** The drivers of the clients whose probe writes are currently awaited. */
   private List<ClientDriver> probing = drivers;
+
+  private boolean probesWithinMix;
 
   /**
    * Creates a workload that keeps its history and schedules nothing from virtual time {@code end}
@@ -189,12 +192,21 @@ public final class Workload {
     probing.forEach(driver -> driver.probe(timeoutNanos));
   }
 
+  /** Makes probes use only operations of the mix, for clients that may support no others. */
+  public void probeWithinMix() {
+    probesWithinMix = true;
+  }
+
   /** Creates a client's probe write. All clients use one key, to expose livelock among servers. */
   private Record probe(String client, long attempt) {
     String key = service.usesUpKeys() ? "probe-" + attempt : "k1";
     String value = client + "-probe-" + attempt;
     return service.kinds().stream()
-        .filter(kind -> !kind.readsOnly())
+        .filter(kind ->
+            probesWithinMix
+                ? !settings.mix().getOrDefault(kind.name(), Share.NONE).isNone()
+                : !kind.readsOnly())
+        .sorted(Comparator.comparing(Service.Kind::readsOnly))
         .findFirst()
         .map(kind -> service.draw(kind.name(), key, value, "none"))
         .orElseThrow(() -> new IllegalStateException(service.name() + " has nothing to write"));

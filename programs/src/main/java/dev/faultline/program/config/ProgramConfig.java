@@ -7,6 +7,7 @@ import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The configuration of the protocol {@code program}. */
 public record ProgramConfig(
@@ -138,5 +140,14 @@ public record ProgramConfig(
         .findFirst()
         .map(role -> role.launch().over(launch))
         .orElse(launch);
+  }
+
+  @Override
+  public List<String> inputs() {
+    return sections().values().stream()
+        .flatMap(section ->
+            Stream.concat(section.classpath().stream(), section.copy().values().stream()))
+        .map(Path::toString)
+        .toList();
   }
 }

@@ -21,6 +21,8 @@ final class WorkerPool {
 
   static final WorkerPool SHARED = new WorkerPool();
 
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
   static final class Lease {
     final Worker worker;
     private final Thread thread = Thread.currentThread();
@@ -38,11 +40,7 @@ final class WorkerPool {
   /** The ids of the threads that wait for the JDK to be patched or a worker to start. */
   private final Set<Long> starting = ConcurrentHashMap.newKeySet();
 
-  /**
-   * The hang timeout of runs that nobody watches, such as repetitions. It is never the stricter
-   * one.
-   */
-  private final AtomicLong fallbackTimeoutNanos = new AtomicLong(Duration.ofSeconds(30).toNanos());
+  private final AtomicLong longestTimeoutNanos = new AtomicLong();
 
   private @Nullable PatchedJdk jdk;
 
@@ -109,15 +107,20 @@ final class WorkerPool {
     return leases.containsKey(Thread.currentThread());
   }
 
+  /**
+   * Returns the hang timeout of runs that nobody watches, such as repetitions: the longest of any
+   * watched run.
+   */
   Duration fallbackTimeout() {
-    return Duration.ofNanos(fallbackTimeoutNanos.get());
+    long longest = longestTimeoutNanos.get();
+    return longest == 0 ? DEFAULT_TIMEOUT : Duration.ofNanos(longest);
   }
 
   /**
    * Returns whether a thread is waiting for a worker, and if so applies the timeout to its request.
    */
   boolean takeOver(long threadId, Duration hangTimeout) {
-    fallbackTimeoutNanos.accumulateAndGet(hangTimeout.toNanos(), Math::max);
+    longestTimeoutNanos.accumulateAndGet(hangTimeout.toNanos(), Math::max);
     return starting.contains(threadId)
         || workers.stream().anyMatch(worker -> worker.setHangTimeout(threadId, hangTimeout));
   }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,7 +23,7 @@ public final class Points {
   private static final Pattern SPAN = Pattern.compile("[^=]*=[0-9][^:]*\\.\\.[0-9][^:]*");
 
   private final Protocols protocols;
-  private final String code;
+  private final Function<Scenario, String> code;
   private final ScenarioLoader loader;
 
   /** Lets grid points share equal workloads, each of which may list a million arrival times. */
@@ -40,6 +41,13 @@ public final class Points {
    * @param remarks receives the notes of {@link ScenarioLoader} on data files
    */
   public Points(Protocols protocols, String code, Consumer<String> remarks) {
+    this(protocols, scenario -> code, remarks);
+  }
+
+  /**
+   * Creates a loader for scenarios that may name code themselves, so that its hash depends on them.
+   */
+  public Points(Protocols protocols, Function<Scenario, String> code, Consumer<String> remarks) {
     this.loader = new ScenarioLoader(protocols, remarks);
     this.protocols = protocols;
     this.code = code;
@@ -118,7 +126,7 @@ public final class Points {
   private String digest(Scenario scenario) {
     Scenario essence = scenario.withSeed(0).edited(draft -> draft.about = "");
     return new Digest()
-        .add(code)
+        .add(code.apply(scenario))
         .add(new ScenarioWriter(protocols).print(essence, Optional.empty()))
         .finish();
   }

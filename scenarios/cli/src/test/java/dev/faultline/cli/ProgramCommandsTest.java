@@ -112,7 +112,16 @@ class ProgramCommandsTest {
   @Test
   void shardsAreMerged() {
     for (String shard : List.of("--shard=1/2", "--shard=2/2")) {
-      ended(0, store.run("fuzz", store.out(), "--seeds=4", "--jobs=1", "--no-canary", shard));
+      ended(
+          0,
+          store.run(
+              "fuzz",
+              store.out(),
+              "--seeds=4",
+              "fuzz.duration=2s",
+              "--jobs=1",
+              "--no-canary",
+              shard));
     }
 
     assertThat(
@@ -250,5 +259,35 @@ class ProgramCommandsTest {
                     MISBEHAVING,
                     ".args=[compute]")))
         .contains("program/hang", "--hang-after", "Misbehaving.main", "2 failed");
+  }
+
+  @Test
+  void theLivenessProbeStaysWithinTheMix() {
+    ended(
+        0,
+        store.run(
+            "run",
+            "--no-files",
+            "workload.mix={append: 100%}",
+            ".client.main=" + ProgramShell.PACKAGE + "Misbehaving$Appender"));
+  }
+
+  @Test
+  void shardsOfDifferentFilesAreNotMerged() {
+    for (String shard : List.of("--shard=1/2", "--shard=2/2")) {
+      shell.write("a.txt", shard);
+      ended(
+          0,
+          store.run(
+              "fuzz",
+              store.out(),
+              "--seeds=2",
+              "--jobs=1",
+              "fuzz.duration=1s",
+              ".copy={a: a.txt}",
+              shard));
+    }
+
+    ended(64, shell.run("merge", shell.file("out").toString(), "-cp", ProgramShell.CLASSES));
   }
 }

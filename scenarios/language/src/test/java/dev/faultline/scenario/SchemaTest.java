@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The schema accepts what the loader reads, and refuses what a schema can know to be wrong. */
 class SchemaTest {
-  /** The committed schema. Write it anew with {@code -Dgolden.update=true} and read the change. */
+  /** The committed schema. {@code CommittedSchemaTest} keeps it up to date. */
   private static final Path COMMITTED = Path.of("../scenario.schema.json");
 
   private static final Path BAD = Path.of("src/test/resources/bad");
@@ -37,15 +37,6 @@ class SchemaTest {
     try (Stream<Path> files = Files.walk(Path.of("../library"))) {
       return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
     }
-  }
-
-  @Test
-  void theCommittedSchemaIsUpToDate() throws IOException {
-    String generated = ScenarioSchema.generate(Protocols.installed());
-    if (Boolean.getBoolean("golden.update")) {
-      Files.writeString(COMMITTED, generated);
-    }
-    assertThat(COMMITTED).content().isEqualTo(generated);
   }
 
   @ParameterizedTest(name = "{0}")

@@ -4,9 +4,12 @@ import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.scenario.ClassPathEntries;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.simulation.ProgramSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -49,10 +52,7 @@ public final class CodeDigest {
    * @param out the output folder, whose results are skipped if a class path folder contains it
    */
   public static String of(String version, Optional<String> classPath, Path out) throws IOException {
-    Path results = out.toAbsolutePath().normalize();
-    CodeDigest code =
-        new CodeDigest(
-            file -> file.startsWith(results) && !file.toString().matches(".*\\.(class|jar)"));
+    CodeDigest code = skippingResults(out);
     for (Path module : modules()) {
       code.add(module);
     }
@@ -60,6 +60,36 @@ public final class CodeDigest {
       code.add(place);
     }
     return code.digest.add(version).finish();
+  }
+
+  /** Returns the digest of the files that a scenario's programs name; empty for other systems. */
+  public static String ofPrograms(Scenario scenario, Path out) {
+    List<String> inputs =
+        Stream.concat(Stream.of(scenario.system().config()), scenario.system().upgrade().stream())
+            .flatMap(config ->
+                config instanceof ProgramSettings programs
+                    ? programs.inputs().stream()
+                    : Stream.empty())
+            .toList();
+    if (inputs.isEmpty()) {
+      return "";
+    }
+    CodeDigest code = skippingResults(out);
+    try {
+      for (Path place : withLibraries(Optional.of(String.join(File.pathSeparator, inputs)))) {
+        code.add(place);
+      }
+    } catch (IOException e) {
+      throw new ScenarioException(
+          scenario.name() + ": cannot read the files of its programs: " + e.getMessage());
+    }
+    return code.digest.finish();
+  }
+
+  private static CodeDigest skippingResults(Path out) {
+    Path results = out.toAbsolutePath().normalize();
+    return new CodeDigest(
+        file -> file.startsWith(results) && !file.toString().matches(".*\\.(class|jar)"));
   }
 
   /** Returns Faultline's jars or class folders whose code affects runs. */

@@ -86,4 +86,13 @@ public final class Misbehaving {
       return operation;
     }
   }
+
+  /** An adapter for one kind of operation. */
+  public record Appender(List<String> servers)
+      implements ClientAdapter<KvOperation.Append, KvResult> {
+    @Override
+    public KvResult invoke(KvOperation.Append operation) {
+      return new KvResult.Written();
+    }
+  }
 }

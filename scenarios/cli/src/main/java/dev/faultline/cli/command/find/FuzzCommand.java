@@ -175,10 +175,12 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
     return CodeDigest.of(environment.version(), options.classPath.path(), options.out);
   }
 
-  private static String digest(Collection<Scenario> scenarios, Protocols protocols) {
+  private String digest(Collection<Scenario> scenarios, Protocols protocols) {
     Digest digest = new Digest();
-    scenarios.forEach(
-        each -> digest.add(new ScenarioWriter(protocols).print(each, Optional.empty())));
+    scenarios.forEach(each ->
+        digest.add(
+            new ScenarioWriter(protocols).print(each, Optional.empty())
+                + CodeDigest.ofPrograms(each, options.out)));
     return digest.finish();
   }
 

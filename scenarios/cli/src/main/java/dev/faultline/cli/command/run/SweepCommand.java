@@ -13,6 +13,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.JobLimit;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.cli.sweep.SweepJson;
@@ -130,7 +131,10 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
     Optional<Shard> shard = shardOption.shard();
     Protocols protocols = options.protocols();
     String code = codeDigest();
-    Sweep sweep = options.sweep(environment, protocols, code);
+    Sweep sweep = options.sweep(environment, protocols, code, out);
+    jobs =
+        JobLimit.apply(
+            jobs, sweep.points().stream().map(Point::scenario).toList(), environment::warn);
     warn(sweep, protocols);
     if (shard.isPresent()) {
       Part.Plan plan =
@@ -167,7 +171,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
     validateLimits();
     Protocols protocols = options.protocols();
     parts.requireCode(codeDigest());
-    Sweep sweep = options.sweep(environment, protocols, parts.plan().code());
+    Sweep sweep = options.sweep(environment, protocols, parts.plan().code(), out);
     List<SweepFolder> shards = SweepShards.folders(parts, sweep);
     warn(sweep, protocols);
     List<Integer> codes = new ArrayList<>(parts.reportProblems(environment));

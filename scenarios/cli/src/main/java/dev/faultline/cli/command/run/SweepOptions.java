@@ -87,7 +87,7 @@ final class SweepOptions {
   }
 
   /** Builds the sweep and validates every point; {@code code} is a {@link CodeDigest}. */
-  Sweep sweep(CliEnvironment environment, Protocols protocols, String code) {
+  Sweep sweep(CliEnvironment environment, Protocols protocols, String code, Path out) {
     try {
       List<Variation> variations = varied.stream().map(Variation::new).toList();
       requireWithinRunLimit(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
@@ -96,7 +96,9 @@ final class SweepOptions {
       Path file = environment.findScenario(scenario);
       // Bad input gets one line, so notes on data files wait until all is read.
       Set<String> remarks = new LinkedHashSet<>();
-      List<Point> points = new Points(protocols, code, remarks::add).load(file, settings, grid);
+      List<Point> points =
+          new Points(protocols, point -> code + CodeDigest.ofPrograms(point, out), remarks::add)
+              .load(file, settings, grid);
       Scenario first = points.getFirst().scenario();
       Sweep sweep =
           new Sweep(grid.withKeysOf(first.system().config()), points, seeds(first.seed()), place);
