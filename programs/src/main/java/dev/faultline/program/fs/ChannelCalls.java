@@ -7,6 +7,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 
 /** The native methods of {@code FileChannel}. */
+@SuppressWarnings("DoNotCallSuggester") // Only rewritten code calls handlers.
 public final class ChannelCalls {
   private static final String FILE = "sun.nio.ch.UnixFileDispatcherImpl.";
   private static final String CHANNEL = "sun.nio.ch.FileChannelImpl.";

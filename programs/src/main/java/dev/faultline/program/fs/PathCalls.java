@@ -19,6 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The system calls with which {@code java.nio.file} opens, copies, moves and lists files. */
+@SuppressWarnings("DoNotCallSuggester") // Only rewritten code calls handlers.
 public final class PathCalls {
   private static final int COPY_BYTES = 65_536;
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * DNS and network interfaces. A process knows itself, the servers, and the nodes that have
  * connected to it.
  */
+@SuppressWarnings("DoNotCallSuggester") // Only rewritten code calls handlers.
 public final class NameCalls {
 
   private static final String ADDRESS = "java.net.InetAddress.";

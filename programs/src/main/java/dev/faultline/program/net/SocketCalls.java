@@ -12,6 +12,7 @@ import java.net.SocketException;
 import java.util.concurrent.TimeUnit;
 
 /** The system calls of TCP sockets. */
+@SuppressWarnings("DoNotCallSuggester") // Only rewritten code calls handlers.
 public final class SocketCalls {
 
   private static final String NET = "sun.nio.ch.Net.";
