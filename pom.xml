@@ -29,6 +29,7 @@
     <module>src-test/example</module>
     <module>src-test/guests/microraft</module>
     <module>src-test/guests/kafka-raft</module>
+    <module>src-test/guests/zookeeper</module>
   </modules>
 
   <properties>

@@ -1,0 +1,35 @@
+name: zookeeper-epoch-not-renamed
+about: ZOOKEEPER-4269, fixed in 3.6.3. A follower dies before it renames currentEpoch.tmp, and does not start again.
+duration: 10s
+system:
+  protocol: program
+  nodes: 3
+  config:
+    classpath: [target/3.6.2/*]
+    main: org.apache.zookeeper.server.quorum.QuorumPeerMain
+    args: [/conf/zoo.cfg]
+    files:
+      /data/myid: "{{id}}"
+      /conf/zoo.cfg: |
+        tickTime=2000
+        initLimit=10
+        syncLimit=5
+        dataDir=/data
+        clientPort=2181
+        admin.enableServer=false
+        {{#servers}}
+        server.{{id}}={{host}}:2888:3888
+        {{/servers}}
+    client: { main: com.example.zookeeper.ZooKeeperAdapter }
+    facts:
+      leader: 'Have quorum of supporters.*zxid: (0x\p{XDigit}+)\p{XDigit}{8}'
+network: { tcp: true, latency: 500us..2ms }
+workload: { service: kv, timeout: 30s }
+operations:
+  - { at: 2s, client: c1, put: { key: k1, value: v1 } }
+faults:
+  # n1 misses the first election, so it catches up from a snapshot.
+  - { at: 100ms, for: 5s, kill: { target: n1 } }
+  # Its syncs: both epoch files at the first start, then acceptedEpoch.tmp, the snapshot and currentEpoch.tmp.
+  - { on: { disk: after-sync, node: n1, nth: 5 }, for: 1s, kill: { target: n1 } }
+expect: { violation: program/exit }

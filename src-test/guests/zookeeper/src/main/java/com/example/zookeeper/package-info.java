@@ -1,0 +1,2 @@
+/** Apache ZooKeeper as an unmodified program. The servers need no code here. */
+package com.example.zookeeper;
