@@ -171,6 +171,12 @@
             <configuration>
               <artifactItems>
                 <artifactItem>
+                  <groupId>commons-lang</groupId>
+                  <artifactId>commons-lang</artifactId>
+                  <version>2.6</version>
+                  <outputDirectory>${project.build.directory}/3.6.2</outputDirectory>
+                </artifactItem>
+                <artifactItem>
                   <groupId>org.apache.zookeeper</groupId>
                   <artifactId>zookeeper</artifactId>
                   <version>3.6.2</version>
