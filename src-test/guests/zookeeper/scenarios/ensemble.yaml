@@ -26,7 +26,7 @@ system:
       DigestMismatch: 'Digests are not matching|First digest mismatch'
     # With the default of 30s, unsynced-snapshot.yaml is what most early power losses find.
     writeback: 100ms
-network: { tcp: true, latency: 500us..2ms }
+network: { latency: 500us..2ms }
 disk: { sync: 500us..2ms }
 workload: { service: kv, clients: 3, rate: 20/s, timeout: 5s, keys: { count: 8 } }
 faults:

@@ -5,7 +5,7 @@ system:
   protocol: program
   nodes: 3
   config:
-    classpath: [target/3.6.2/*]
+    classpath: [../target/3.6.2/*]
     main: org.apache.zookeeper.server.quorum.QuorumPeerMain
     args: [/conf/zoo.cfg]
     files:
@@ -23,7 +23,7 @@ system:
     client: { main: com.example.zookeeper.ZooKeeperAdapter }
     facts:
       leader: 'Have quorum of supporters.*zxid: (0x\p{XDigit}+)\p{XDigit}{8}'
-network: { tcp: true, latency: 500us..2ms }
+network: { latency: 500us..2ms }
 workload: { service: kv, timeout: 30s }
 operations:
   - { at: 2s, client: c1, put: { key: k1, value: v1 } }

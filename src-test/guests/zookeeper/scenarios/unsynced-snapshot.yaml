@@ -25,7 +25,7 @@ system:
     client: { main: com.example.zookeeper.ZooKeeperAdapter }
     facts:
       leader: 'Have quorum of supporters.*zxid: (0x\p{XDigit}+)\p{XDigit}{8}'
-network: { tcp: true, latency: 500us..2ms }
+network: { latency: 500us..2ms }
 workload: { service: kv, timeout: 30s }
 operations:
   - { at: 2s, client: c1, put: { key: k1, value: v1 } }
