@@ -36,7 +36,8 @@ public interface Guest {
 
   int nextIdentityHash(Class<?> type);
 
-  long nextThreadId();
+  /** Gives a new thread its id, and the seeds of its {@code ThreadLocalRandom}. */
+  void adopt(Thread thread);
 
   Thread[] threads();
 

@@ -85,7 +85,7 @@ public final class Hooks {
   }
 
   public static void switchPoint() {
-    if (--switchPointsLeft < 0 && isInGuest()) {
+    if (--switchPointsLeft < 0) {
       guest.preempt();
     }
   }

@@ -18,6 +18,8 @@ public final class ReflectionAdvice {
    */
   public static final int WAS_FINAL = Modifier.TRANSIENT;
 
+  private static final String NO_ADDRESS = "/0x0000000000000000";
+
   private ReflectionAdvice() {}
 
   /** The JVM orders methods by the addresses of their names. */
@@ -98,5 +100,31 @@ public final class ReflectionAdvice {
     if (type != null && Hooks.isInGuest()) {
       Hooks.guest.initialize(type);
     }
+  }
+
+  /** The JDK skips its own initialization of a class that an earlier process has used. */
+  @Advice(before = "jdk.internal.reflect.MethodHandleAccessorFactory.ensureClassInitialized")
+  public static void initializeForAccess(Class<?> type) {
+    initialize(null, type);
+  }
+
+  @Advice(
+      before = {
+        "java.lang.invoke.MethodHandles$Lookup.unreflectField",
+        "java.lang.invoke.MethodHandles$Lookup.unreflectVarHandle"
+      })
+  public static void initializeForHandle(Object lookup, Field field) {
+    if (Modifier.isStatic(field.getModifiers())) {
+      initialize(null, field.getDeclaringClass());
+    }
+  }
+
+  /** The name of a hidden class, such as a lambda's, ends with its address. */
+  @Advice(after = "java.lang.Class.getName")
+  public static String withoutAddress(String name, Class<?> type) {
+    int slash = name.length() - NO_ADDRESS.length();
+    return slash > 0 && name.charAt(slash) == '/' && Hooks.isInGuest()
+        ? name.substring(0, slash).concat(NO_ADDRESS)
+        : name;
   }
 }

@@ -17,12 +17,16 @@ public final class ThreadAdvice {
     return facade == null ? running : facade;
   }
 
+  @Advice(after = "java.lang.Thread.<init>")
+  public static void created(Thread thread) {
+    if (Hooks.isInGuest() && Vm.guestId(thread) == 0) {
+      Hooks.guest.adopt(thread);
+    }
+  }
+
   /** The JVM's own ids stay as they are, because they identify the owners of monitors. */
   @Advice(after = "java.lang.Thread.threadId")
   public static long threadId(long real, Thread thread) {
-    if (Vm.guestId(thread) == 0 && Hooks.isInGuest() && thread != Vm.currentCarrierThread()) {
-      Vm.guestId(thread, Hooks.guest.nextThreadId());
-    }
     return Vm.guestId(thread) == 0 ? real : Vm.guestId(thread);
   }
 

@@ -65,6 +65,12 @@ public final class Vm {
   @Accessor(THREAD + "threadLocalRandomProbe")
   public static native void randomProbe(Thread thread, int probe);
 
+  @Accessor(THREAD + "threadLocalRandomSeed")
+  public static native void randomSeed(Thread thread, long seed);
+
+  @Accessor(THREAD + "threadLocalRandomSecondarySeed")
+  public static native void randomSecondarySeed(Thread thread, int seed);
+
   @Accessor(THREAD + "dispatchUncaughtException")
   public static native void dispatchUncaught(Thread thread, Throwable thrown);
 

@@ -55,7 +55,9 @@ final class DeadlockDetector {
       while (next != null && path.add(next)) {
         next = waitsFor.get(next);
       }
-      if (next == first && path.size() > 1) {
+      if (next == first
+          && path.size() > 1
+          && path.stream().noneMatch(GuestThread::isInterruptible)) {
         report(path);
         return;
       }

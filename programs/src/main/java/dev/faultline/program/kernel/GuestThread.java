@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a guest, as the scheduler sees it. It is the executor of its own virtual thread. */
@@ -141,6 +142,13 @@ public final class GuestThread implements Executor {
   boolean needsMonitor() {
     int state = Vm.state(virtual);
     return state == BLOCKED || state == WAIT || state == TIMED_WAIT;
+  }
+
+  /** Returns whether an interrupt, which may still come, would end its wait for a lock. */
+  boolean isInterruptible() {
+    return Stream.of(virtual.getStackTrace())
+        .anyMatch(frame ->
+            frame.getModuleName() != null && frame.getMethodName().equals("lockInterruptibly"));
   }
 
   /** Returns the lock for which the thread waits without a timeout. */

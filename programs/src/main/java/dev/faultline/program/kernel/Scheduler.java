@@ -63,7 +63,10 @@ public final class Scheduler {
   /** Starts a guest's platform thread on a virtual thread. */
   @SuppressWarnings("DoNotCall") // The facade's run() is the task.
   public void start(Thread facade) {
-    Thread virtual = newVirtualThread(facade.getName(), NO_INHERITED_THREAD_LOCALS, facade::run);
+    Thread virtual =
+        Host.call(
+            () -> newVirtualThread(facade.getName(), NO_INHERITED_THREAD_LOCALS, facade::run));
+    Vm.guestId(virtual, Vm.guestId(facade));
     Vm.facade(virtual, facade);
     Vm.backing(facade, virtual);
     if (Vm.isInterrupted(facade)) {

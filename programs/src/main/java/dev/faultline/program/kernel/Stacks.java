@@ -78,6 +78,7 @@ public final class Stacks {
             !"app".equals(frame.getClassLoaderName())
                 && !frame.getClassName().startsWith(Hooks.class.getPackageName())
                 && !frame.getClassName().equals("java.lang.VirtualThread")
+                && !frame.getClassName().startsWith("jdk.internal.reflect.")
                 && !method(frame).equals("java.lang.Thread.getStackTrace"));
   }
 }

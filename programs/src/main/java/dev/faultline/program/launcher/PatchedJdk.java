@@ -35,6 +35,10 @@ public final class PatchedJdk {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:ReservedCodeCacheSize=240m",
+          "-XX:+UseTransparentHugePages",
+          // The slow paths of hooks would multiply the size of compiled code.
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=dontinline,*GuestHooks::*",
           "-Xms256m",
           "-Xmx2g",
           "-XX:MetaspaceSize=256m",

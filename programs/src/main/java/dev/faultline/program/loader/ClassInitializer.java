@@ -60,6 +60,9 @@ public final class ClassInitializer {
     inProgress.put(id, GuestThread.current());
     try {
       initialize(target.type().getSuperclass());
+      for (int each : target.interfaces()) {
+        initialize(each);
+      }
       target.initializer().invokeExact();
       initialized[id] = true;
     } catch (Throwable thrown) {

@@ -12,6 +12,7 @@ import java.net.URLClassLoader;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
@@ -38,7 +39,8 @@ public final class GuestClassLoader extends URLClassLoader {
   }
 
   /** A class with static state, and the methods that initialize and reset it. */
-  record StatefulClass(Class<?> type, MethodHandle initializer, MethodHandle reset) {}
+  record StatefulClass(
+      Class<?> type, List<Integer> interfaces, MethodHandle initializer, MethodHandle reset) {}
 
   final ClassPath path;
 
@@ -109,6 +111,7 @@ public final class GuestClassLoader extends URLClassLoader {
       MethodType signature = MethodType.methodType(void.class);
       return new StatefulClass(
           type,
+          path.hierarchy.interfacesToInitialize(name.replace('.', '/')),
           Vm.trustedLookup().findStatic(type, GuestRewriter.INITIALIZER, signature),
           Vm.trustedLookup().findStatic(type, GuestRewriter.RESET, signature));
     } catch (ReflectiveOperationException e) {

@@ -1,5 +1,9 @@
 package dev.faultline.program.rewrite;
 
+import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
+import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +26,13 @@ public final class ClassHierarchy {
   /** A field, with the class that declares it. */
   record ResolvedField(String owner, int access) {}
 
-  private record Header(int id, List<String> supertypes, Map<String, Integer> fields) {}
+  /** {@code eager} has the ids of the interfaces that implementing this type initializes. */
+  private record Header(
+      int id,
+      boolean isInterface,
+      List<Integer> eager,
+      List<String> supertypes,
+      Map<String, Integer> fields) {}
 
   private final Function<String, Optional<byte[]>> source;
   private final Map<String, Optional<Header>> headers = new HashMap<>();
@@ -36,6 +46,14 @@ public final class ClassHierarchy {
   /** Returns the id by which generated code initializes a class, or {@link #STATELESS}. */
   public int id(String internalName) {
     return header(internalName).map(Header::id).orElse(STATELESS);
+  }
+
+  /** Returns the ids of a class's interfaces that have default methods (JLS 12.4.2, step 7). */
+  public List<Integer> interfacesToInitialize(String internalName) {
+    return header(internalName)
+        .filter(header -> !header.isInterface())
+        .map(Header::eager)
+        .orElse(List.of());
   }
 
   public String binaryName(int id) {
@@ -66,16 +84,29 @@ public final class ClassHierarchy {
   private Header parse(byte[] bytes) {
     ClassNode type = new ClassNode();
     new ClassReader(bytes).accept(type, ClassReader.SKIP_CODE);
+    boolean isInterface = Bytecode.has(type.access, ACC_INTERFACE);
+    List<Integer> eager = new ArrayList<>();
+    type.interfaces.forEach(each -> header(each).ifPresent(parent -> eager.addAll(parent.eager())));
     int id = STATELESS;
-    if (id(type.superName) != STATELESS
+    if ((!isInterface && !eager.isEmpty())
+        || id(type.superName) != STATELESS
         || type.fields.stream().anyMatch(StaticInitRewriter::isState)
         || Bytecode.findMethod(type, "<clinit>", "()V").isPresent()) {
       id = names.size();
       names.add(type.name.replace('/', '.'));
+      if (isInterface
+          && type.methods.stream()
+              .anyMatch(method -> !Bytecode.has(method.access, ACC_ABSTRACT | ACC_STATIC))) {
+        eager.add(id);
+      }
     }
     Map<String, Integer> fields = new HashMap<>();
     type.fields.forEach(field -> fields.put(field.name, field.access));
     return new Header(
-        id, Stream.concat(type.interfaces.stream(), Stream.of(type.superName)).toList(), fields);
+        id,
+        isInterface,
+        eager,
+        Stream.concat(type.interfaces.stream(), Stream.of(type.superName)).toList(),
+        fields);
   }
 }

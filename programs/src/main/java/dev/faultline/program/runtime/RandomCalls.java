@@ -30,9 +30,22 @@ public final class RandomCalls {
     return ofCaller().nextLong();
   }
 
-  @ProcessLocal({LOCAL + "seeder", "java.util.SplittableRandom.defaultGen"})
+  @ProcessLocal({
+    LOCAL + "seeder",
+    "java.util.SplittableRandom.defaultGen",
+    "jdk.internal.random.L128X1024MixRandom.defaultGen",
+    "jdk.internal.random.L128X128MixRandom.defaultGen",
+    "jdk.internal.random.L128X256MixRandom.defaultGen",
+    "jdk.internal.random.L32X64MixRandom.defaultGen",
+    "jdk.internal.random.L64X1024MixRandom.defaultGen",
+    "jdk.internal.random.L64X128MixRandom.defaultGen",
+    "jdk.internal.random.L64X128StarStarRandom.defaultGen",
+    "jdk.internal.random.L64X256MixRandom.defaultGen",
+    "jdk.internal.random.Xoroshiro128PlusPlus.defaultGen",
+    "jdk.internal.random.Xoshiro256PlusPlus.DEFAULT_GEN"
+  })
   AtomicLong seeder() {
-    return new AtomicLong(seed());
+    return new AtomicLong(kernel.random("seeders").nextLong());
   }
 
   @ProcessLocal(LOCAL + "probeGenerator")

@@ -3,16 +3,12 @@ package dev.faultline.program.wire;
 import dev.faultline.values.NodeId;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,7 +21,6 @@ public final class Decoder {
 
   private final ClassLoader loader;
   private final List<Class<?>> classes = new ArrayList<>();
-  private final Map<Class<?>, Constructor<?>> constructors = new HashMap<>();
 
   public Decoder(ClassLoader loader) {
     this.loader = loader;
@@ -116,17 +111,8 @@ public final class Decoder {
     return classes.get(id);
   }
 
-  private Object readRecord(Class<?> type, ByteBuffer in) throws ReflectiveOperationException {
-    Constructor<?> constructor = constructors.get(type);
-    if (constructor == null) {
-      constructor =
-          type.getDeclaredConstructor(
-              Stream.of(type.getRecordComponents())
-                  .map(RecordComponent::getType)
-                  .toArray(Class<?>[]::new));
-      constructor.setAccessible(true);
-      constructors.put(type, constructor);
-    }
-    return constructor.newInstance(readValues(in, constructor.getParameterCount()));
+  private Object readRecord(Class<?> type, ByteBuffer in) {
+    RecordShape shape = RecordShape.of(type);
+    return shape.constructor().apply(readValues(in, shape.size()));
   }
 }

@@ -3,8 +3,6 @@ package dev.faultline.program.wire;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +24,7 @@ public final class Encoder {
   /** A byte that occurs in no text. */
   static final byte FRAME_START = 0;
 
-  private record KnownClass(int id, List<Method> accessors) {}
-
-  private final Map<Class<?>, KnownClass> classes = new HashMap<>();
+  private final Map<Class<?>, Integer> classes = new HashMap<>();
   private ByteBuffer buffer = ByteBuffer.allocate(512);
 
   /** Encodes one value by itself, with one character for each byte. */
@@ -100,29 +95,19 @@ public final class Encoder {
   }
 
   private void writeRecord(Record record) {
-    try {
-      for (Method accessor : writeClass(ValueType.RECORD, record.getClass()).accessors()) {
-        write(accessor.invoke(record));
-      }
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException("cannot read " + record.getClass().getName(), e);
+    writeClass(ValueType.RECORD, record.getClass());
+    for (Object component : RecordShape.of(record.getClass()).components().apply(record)) {
+      write(component);
     }
   }
 
-  private KnownClass writeClass(ValueType tag, Class<?> type) {
-    KnownClass known = classes.get(type);
-    begin(tag, 0).putInt(known == null ? classes.size() : known.id());
+  private void writeClass(ValueType tag, Class<?> type) {
+    int next = classes.size();
+    Integer known = classes.putIfAbsent(type, next);
+    begin(tag, 0).putInt(known == null ? next : known);
     if (known == null) {
-      List<Method> accessors =
-          type.isRecord()
-              ? Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList()
-              : List.of();
-      accessors.forEach(accessor -> accessor.setAccessible(true));
-      known = new KnownClass(classes.size(), accessors);
-      classes.put(type, known);
       writeText(type.getName());
     }
-    return known;
   }
 
   /** Writes a tag, and makes room for a number and this many further bytes. */

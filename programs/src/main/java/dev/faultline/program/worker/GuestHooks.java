@@ -1,6 +1,8 @@
 package dev.faultline.program.worker;
 
 import dev.faultline.program.bridge.Guest;
+import dev.faultline.program.bridge.Hooks;
+import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.kernel.Kernel;
 import dev.faultline.program.kernel.ProcessDeath;
 import dev.faultline.program.kernel.Stacks;
@@ -8,6 +10,7 @@ import dev.faultline.program.loader.ClassInitializer;
 import dev.faultline.program.wire.FailureKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Connects rewritten code to the parts of one process. */
@@ -69,7 +72,9 @@ final class GuestHooks implements Guest {
 
   @Override
   public void preempt() {
-    kernel.scheduler().preempt();
+    if (Hooks.isInGuest()) {
+      kernel.scheduler().preempt();
+    }
   }
 
   @Override
@@ -95,8 +100,12 @@ final class GuestHooks implements Guest {
   }
 
   @Override
-  public long nextThreadId() {
-    return ++threadIds;
+  public void adopt(Thread thread) {
+    SplittableRandom random = kernel.random("threads");
+    Vm.guestId(thread, ++threadIds);
+    Vm.randomSeed(thread, random.nextLong());
+    Vm.randomSecondarySeed(thread, random.nextInt() | 1);
+    Vm.randomProbe(thread, 1);
   }
 
   @Override
