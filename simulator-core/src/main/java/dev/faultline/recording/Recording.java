@@ -236,6 +236,11 @@ public class Recording implements LogTape {
     }
   }
 
+  @Override
+  public void failed(long event, long time, NodeId node, String check) {
+    logs.computeIfAbsent(node, NodeLog::new).terminate(event, time, "failed: " + check);
+  }
+
   // Queries.
 
   /** Returns whether the nodes run programs, as opposed to a protocol's state machines. */

@@ -221,7 +221,7 @@ final class SimulationAssembler {
       }
       if (thrown instanceof NodeFailure failure) {
         if (recorder.tape() instanceof LogTape logs) {
-          logs.terminated(recorder.events(), engine.now(), node, "failed: " + failure.check());
+          logs.failed(recorder.events(), engine.now(), node, failure.check());
         }
         judges.add(
             new Violation(

@@ -9,9 +9,12 @@ public interface LogTape extends Tape {
   void logged(long event, long time, NodeId node, Fact entry);
 
   /**
-   * Called when a node ends. A second call for the same event gives a more exact reason.
+   * Called when a node ends, whether it has a log or not.
    *
    * @param how a phrase that follows the node's name
    */
   void terminated(long event, long time, NodeId node, String how);
+
+  /** Called after {@link #terminated} if the cause was that the node's program failed a check. */
+  void failed(long event, long time, NodeId node, String check);
 }

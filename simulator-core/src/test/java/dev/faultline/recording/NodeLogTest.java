@@ -41,6 +41,17 @@ class NodeLogTest {
   }
 
   @Test
+  void aFailureInTheFirstEventIsMarkedButACrashCreatesNoLog() {
+    Recording recording = new Recording();
+    recording.terminated(1, 0, log.node(), "crashed");
+    assertThat(recording.logs()).isEmpty();
+    recording.failed(1, 0, log.node(), "program/exit");
+    assertThat(recording.logs().getFirst().lines())
+        .map(NodeLog.Line::text)
+        .containsExactly("failed: program/exit");
+  }
+
+  @Test
   void coloursAreRemovedAndOtherControlCharactersEscaped() {
     log.add(1, 0, "\033[1;31mred\033[0m\t😀\033[2J\r" + (char) 0x202e + (char) 0xd800, false);
     assertThat(log.lines().getFirst().text()).isEqualTo("red\t😀\\u001b[2J\\u000d\\u202e\\ud800");
