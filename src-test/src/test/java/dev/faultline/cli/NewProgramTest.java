@@ -90,8 +90,8 @@ class NewProgramTest {
   void thePlantedBugIsExplained() {
     assertThat(run("explain", BUG).output())
         .containsSubsequence(
-            "n1 receives data with",
-            "no fsync completes before its crash",
+            "n1 received data with",
+            "no fsync completed before its crash",
             "n1 crashes, losing",
             "not synced",
             "From the log of n1",

@@ -89,13 +89,13 @@ final class ProgramOperationSentences {
         unreached.remove(step.node());
         events.add(step.cause());
         events.add(step.event());
-        String words = "receives data with " + values.first() + " from " + step.peer();
+        String words = "received data with " + values.first() + " from " + step.peer();
         boolean unsynced = crashesBeforeSync(step);
         builder.add(
             step.time(),
             step.event(),
             List.of(step.node()),
-            unsynced ? words + "; no fsync completes before its crash" : words,
+            unsynced ? words + "; no fsync completed before its crash" : words,
             unsynced ? Priority.SUBJECT : Priority.CONTEXT);
       }
     }
