@@ -68,7 +68,7 @@ record ImportOrder(String root, List<Rank> ranks) {
     return new ImportOrder(
         "dev.faultline.program",
         List.of(
-            new Rank(List.of("bridge"), List.of("java.", "org.jspecify.")),
+            new Rank(List.of("bridge"), PROTOCOL_LIBRARIES),
             tools("wire"),
             tools("kernel", "storage"),
             tools("rewrite"),

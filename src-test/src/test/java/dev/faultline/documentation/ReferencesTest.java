@@ -121,7 +121,14 @@ class ReferencesTest {
     if (properties != null && properties.isObject()) {
       keys.addAll(properties.propertyNames());
     }
-    node.forEach(child -> collectKeys(child, keys));
+    // A key can itself be called "properties", so only the schemas of keys are searched.
+    for (JsonNode child : node) {
+      if (child.equals(properties)) {
+        child.forEach(ofKey -> collectKeys(ofKey, keys));
+      } else {
+        collectKeys(child, keys);
+      }
+    }
   }
 
   @Test

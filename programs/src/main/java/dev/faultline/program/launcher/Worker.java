@@ -31,7 +31,7 @@ final class Worker {
     this.responses = new DataInputStream(process.output());
     hangs.begin(START_TIMEOUT);
     try {
-      decoder.readFrame(responses);
+      decoder.readFrame(responses, WorkerProcess.CONSOLE);
     } catch (IOException | RuntimeException e) {
       throw new SimulatorFailure(
           hangs.hasKilled()
@@ -53,7 +53,7 @@ final class Worker {
     hangs.begin(hangTimeout);
     try {
       encoder.writeFrame(request, process.input());
-      Response response = (Response) decoder.readFrame(responses);
+      Response response = (Response) decoder.readFrame(responses, WorkerProcess.CONSOLE);
       if (response.outputs().contains(new Output.Leak())) {
         isHealthy = false;
       }

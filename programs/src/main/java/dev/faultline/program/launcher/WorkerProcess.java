@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,14 @@ import java.util.concurrent.TimeUnit;
  * The operating system's process of a worker. It ends when this JVM does, even if that is killed.
  */
 final class WorkerProcess {
+
+  /**
+   * Receives what a worker's JVM prints, which is shown only to a user who has given it options.
+   */
+  static final PrintStream CONSOLE =
+      System.getenv("FAULTLINE_WORKER_OPTS") == null
+          ? new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)
+          : System.err;
 
   /** Ctrl-C reaches the whole process group, and must not look like a guest's failure. */
   private static final String IGNORE_SIGNALS = "trap '' INT TERM HUP; ";
@@ -62,13 +71,11 @@ final class WorkerProcess {
   }
 
   private void readErrors() {
-    boolean isShown = System.getenv("FAULTLINE_WORKER_OPTS") != null;
+
     try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         keep(line);
-        if (isShown) {
-          System.err.println(line);
-        }
+        CONSOLE.println(line);
         if (line.startsWith(END_OF_DUMP)) {
           dumped.countDown();
         }

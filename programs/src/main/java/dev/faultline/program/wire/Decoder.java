@@ -3,6 +3,7 @@ package dev.faultline.program.wire;
 import dev.faultline.values.NodeId;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** Decodes what one {@link Encoder} wrote. */
 public final class Decoder {
 
-  private static final ValueType[] TYPES = ValueType.values();
+  private static final List<ValueType> TYPES = List.of(ValueType.values());
 
   private final ClassLoader loader;
   private final List<Class<?>> classes = new ArrayList<>();
@@ -37,9 +38,9 @@ public final class Decoder {
   }
 
   /** Reads a frame, and passes on the text that a debugger or profiler has printed before it. */
-  public Object readFrame(DataInputStream in) throws IOException {
+  public Object readFrame(DataInputStream in, OutputStream text) throws IOException {
     for (byte next = in.readByte(); next != Encoder.FRAME_START; next = in.readByte()) {
-      System.err.write(next);
+      text.write(next);
     }
     byte[] frame = new byte[in.readInt()];
     in.readFully(frame);
@@ -48,7 +49,7 @@ public final class Decoder {
 
   private Object read(ByteBuffer in) {
     try {
-      return switch (TYPES[in.get()]) {
+      return switch (TYPES.get(in.get())) {
         case BOOLEAN -> in.get() != 0;
         case INT -> in.getInt();
         case LONG -> in.getLong();

@@ -45,7 +45,7 @@ public final class WorkerMain {
     // An empty response says that the worker is ready.
     encoder.writeFrame(new Response(List.of(), Response.NEVER), out);
     while (true) {
-      encoder.writeFrame(handle((Request) decoder.readFrame(in)), out);
+      encoder.writeFrame(handle((Request) decoder.readFrame(in, System.err)), out);
     }
   }
 

@@ -59,7 +59,7 @@ class ProgramSimulationsTest {
     TestResult first =
         simulations()
             .with("system.config.args=[hang]")
-            .patience(Duration.ofSeconds(2))
+            .patience(Duration.ofSeconds(1))
             .stopAfter(1)
             .findings()
             .toList()
