@@ -7,6 +7,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 
 /** The native methods of {@code FileChannel}. */
+@SuppressWarnings("DoNotCallSuggester") // Only rewritten code calls handlers.
 public final class ChannelCalls {
   private static final String FILE = "sun.nio.ch.UnixFileDispatcherImpl.";
   private static final String CHANNEL = "sun.nio.ch.FileChannelImpl.";
@@ -34,7 +35,7 @@ public final class ChannelCalls {
 
   @Intercept(FILE + "force0")
   int force(FileDescriptor fd) throws IOException {
-    files.sync(files.file(fd).inode);
+    files.file(fd).sync();
     return 0;
   }
 
@@ -91,11 +92,6 @@ public final class ChannelCalls {
   })
   long transfer() {
     return UNSUPPORTED_CASE;
-  }
-
-  @Intercept(CHANNEL + "mapInternal")
-  void map() {
-    throw kernel.unsupported("a memory-mapped file");
   }
 
   @Intercept(FILE + "setDirect0")
