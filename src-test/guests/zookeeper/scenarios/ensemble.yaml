@@ -23,7 +23,7 @@ system:
     facts:
       leader: 'Have quorum of supporters.*zxid: (0x\p{XDigit}+)\p{XDigit}{8}'
       follower: 'Peer state changed: following - broadcast'
-      DigestMismatch: 'Digests are not matching|First digest mismatch'
+      DigestMismatch: Digests are not matching
     # With the default of 30s, unsynced-snapshot.yaml is what most early power losses find.
     writeback: 100ms
 network: { latency: 500us..2ms }

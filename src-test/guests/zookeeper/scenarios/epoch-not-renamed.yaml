@@ -23,6 +23,7 @@ system:
     client: { main: com.example.zookeeper.ZooKeeperAdapter }
     facts:
       leader: 'Have quorum of supporters.*zxid: (0x\p{XDigit}+)\p{XDigit}{8}'
+      EpochTooOld: is older than the last zxid
 network: { latency: 500us..2ms }
 workload: { service: kv, timeout: 30s }
 operations:

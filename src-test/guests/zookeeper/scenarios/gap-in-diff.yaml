@@ -24,6 +24,7 @@ system:
     client: { main: com.example.zookeeper.ZooKeeperAdapter }
     facts:
       leader: 'Have quorum of supporters.*zxid: (0x\p{XDigit}+)\p{XDigit}{8}'
+      DigestMismatch: Digests are not matching
 network: { latency: 500us..2ms }
 workload: { service: kv, timeout: 30s }
 operations:
@@ -39,5 +40,7 @@ faults:
   - { at: 16s, kill: { target: n5 } }
   # The reader can reach only n1.
   - { at: 23s, partition: [[c3], [n2, n3, n4]] }
+# A fixed release passes only if the read gets an answer.
+checks: [linearizable, { availability: { atLeast: 100% } }]
 recovery: false
 expect: { violation: linearizable }

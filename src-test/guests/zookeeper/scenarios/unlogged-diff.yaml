@@ -38,5 +38,7 @@ faults:
   # n3 begins epoch 2 with n1, and both die. n1 then wins against n2 by its epoch, and truncates n2's log.
   - { id: follower, on: { fact: BecameLeader, nth: 2 }, for: 3s, kill: { target: n1 } }
   - { id: leader, on: { fact: BecameLeader, nth: 2 }, kill: { target: n3 } }
+# A fixed release passes only if the read gets an answer.
+checks: [linearizable, { availability: { atLeast: 100% } }]
 recovery: false
 expect: { violation: linearizable }

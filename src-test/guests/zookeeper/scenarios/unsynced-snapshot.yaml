@@ -25,6 +25,7 @@ system:
     client: { main: com.example.zookeeper.ZooKeeperAdapter }
     facts:
       leader: 'Have quorum of supporters.*zxid: (0x\p{XDigit}+)\p{XDigit}{8}'
+      NoSnapshot: No snapshot found, but there are log entries
 network: { latency: 500us..2ms }
 workload: { service: kv, timeout: 30s }
 operations:

@@ -1,0 +1,56 @@
+package com.example.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.faultline.junit.SimulationReport;
+import dev.faultline.junit.SimulationTest;
+
+/** ZooKeeper 3.10.0: what it survives, and what it does not. */
+class NewestReleaseTest {
+  private static final String PASS = "expect=pass";
+  private static final String EARLY_WRITEBACK = "system.config.writeback=1s";
+
+  @SimulationTest(scenario = "scenarios/ensemble.yaml", seeds = 2)
+  void survivesTheLossOfItsLeaders(SimulationReport report) {
+    assertEquals(2, report.seedsWith("BecameLeader"));
+    assertEquals(0, report.seedsWith("DigestMismatch"));
+  }
+
+  @SimulationTest(
+      scenario = "scenarios/ensemble.yaml",
+      set = {"faults=[]", "duration=3s", "workload.rate=200/s", "workload.keys.count=2"},
+      seeds = 2)
+  void adapterIsLinearizableUnderContention(SimulationReport report) {
+    assertEquals(0, report.seedsWith("DigestMismatch"));
+  }
+
+  @SimulationTest(scenario = "scenarios/snapshot-before-epoch.yaml", seeds = 2)
+  void snapshotOfALaterEpochPreventsTheStart(SimulationReport report) {
+    assertEquals(2, report.seedsWith("EpochTooOld"));
+  }
+
+  @SimulationTest(scenario = "scenarios/log-before-epoch.yaml", seeds = 2)
+  void logOfALaterEpochPreventsTheStart(SimulationReport report) {
+    assertEquals(2, report.seedsWith("EpochTooOld"));
+  }
+
+  @SimulationTest(scenario = "scenarios/unsynced-snapshot.yaml", seeds = 1)
+  void lostFirstSnapshotPreventsTheStart(SimulationReport report) {
+    assertEquals(1, report.seedsWith("NoSnapshot"));
+  }
+
+  @SimulationTest(
+      scenario = "scenarios/unsynced-snapshot.yaml",
+      set = {PASS, EARLY_WRITEBACK},
+      seeds = 1)
+  void firstSnapshotSurvivesAfterWriteback() {}
+
+  @SimulationTest(scenario = "scenarios/unsynced-log.yaml", seeds = 1)
+  void lostEndOfAnOlderLogCausesAStaleRead() {}
+
+  @SimulationTest(
+      scenario = "scenarios/unsynced-log.yaml",
+      set = {PASS, EARLY_WRITEBACK},
+      seeds = 1)
+  void olderLogSurvivesAfterWriteback() {}
+}
