@@ -7,9 +7,9 @@ import org.apiguardian.api.API;
  * may use threads, sockets and files.
  *
  * <p>An implementation has a public constructor that takes the host names of the servers as a
- * {@code List<String>}. An instance performs one operation at a time. An operation that has timed
- * out is interrupted when the next one begins, and a further instance is created if all are still
- * busy.
+ * {@code List<String>}. An instance performs one operation at a time, always on the same thread,
+ * which is interrupted when the operation times out. If it is still busy when the next operation
+ * begins, a further instance is created.
  *
  * @param <O> the service's operations
  * @param <R> the service's results

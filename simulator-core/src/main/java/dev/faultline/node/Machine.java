@@ -152,6 +152,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   /** Simulates a power loss: volatile state is lost, and peers get no resets or refusals. */
   public void crash() {
+    if (current == null && disk != null) {
+      // The page cache of a volume outlives its process.
+      disk.crash();
+    }
     isRefusing = false;
     terminate(Termination.CRASH);
   }

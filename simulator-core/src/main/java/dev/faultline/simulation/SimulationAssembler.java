@@ -129,7 +129,7 @@ final class SimulationAssembler {
     orchestration.ifPresent(system -> addInfrastructure(deployment, system, world));
     this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
     if (workload != null && ProgramSystem.of(deployment).isPresent()) {
-      workload.probeWithinMix();
+      workload.probeLikeLoad();
     }
     requireKnown(settings.network().classes());
     faults.plan(settings.actions());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Drives one client: starts its operations up to the concurrency limit and times them out. */
 final class ClientDriver {
   /** The pause after a failure, so that a closed loop that fails at once still advances time. */
-  private static final long PAUSE_AFTER_FAILURE = 1_000_000;
+  static final long PAUSE_AFTER_FAILURE = 1_000_000;
 
   /** The time between operations of a crashed closed-loop client that never got a response. */
   private static final long FALLBACK_INTERVAL = 100_000_000;
@@ -55,6 +55,7 @@ final class ClientDriver {
   private boolean starting;
   private @Nullable Event timeoutEvent;
   private @Nullable Scheduled probe;
+  private long probePause;
   private long attempts;
   private boolean progressed;
 
@@ -267,7 +268,7 @@ final class ClientDriver {
     if (operation.due == probe) {
       progressed = outcome instanceof Outcome.Ok<?>;
       if (!progressed && machine.isUp()) {
-        engine.schedule(engine.now() + PAUSE_AFTER_FAILURE, event -> probeAgain());
+        engine.schedule(engine.now() + probePause, event -> probeAgain());
       }
     } else if (source.isClosedLoop() && open + queue.size() < loops()) {
       scheduleNext(pauseAfter(outcome));
@@ -394,7 +395,8 @@ final class ClientDriver {
   }
 
   /** Stops the load, and retries a probe write with this timeout per attempt until one succeeds. */
-  void probe(long timeoutNanos) {
+  void probe(long timeoutNanos, long pauseNanos) {
+    probePause = pauseNanos;
     stop();
     timeout = timeoutNanos;
     probeAgain();

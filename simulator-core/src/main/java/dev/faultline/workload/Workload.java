@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
 
 /** Makes clients perform their operations, and keeps the history. */
 public final class Workload {
+
+  private static final long SLOW_PROBE_PAUSE_NANOS = 100_000_000;
+
   private final Service service;
   private final List<ClientDriver> drivers = new ArrayList<>();
 
@@ -34,7 +37,7 @@ public final class Workload {
   /** The drivers of the clients whose probe writes are currently awaited. */
   private List<ClientDriver> probing = drivers;
 
-  private boolean probesWithinMix;
+  private boolean probesLikeLoad;
 
   /**
    * Creates a workload that keeps its history and schedules nothing from virtual time {@code end}
@@ -189,12 +192,20 @@ public final class Workload {
    */
   public void probe(long timeoutNanos, int first, int most) {
     probing = List.copyOf(drivers.subList(first, Math.min(first + most, drivers.size())));
-    probing.forEach(driver -> driver.probe(timeoutNanos));
+    if (probesLikeLoad) {
+      long timeout = Math.min(timeoutNanos, settings.timeout().toNanos());
+      probing.forEach(driver -> driver.probe(timeout, Math.min(SLOW_PROBE_PAUSE_NANOS, timeout)));
+    } else {
+      probing.forEach(driver -> driver.probe(timeoutNanos, ClientDriver.PAUSE_AFTER_FAILURE));
+    }
   }
 
-  /** Makes probes use only operations of the mix, for clients that may support no others. */
-  public void probeWithinMix() {
-    probesWithinMix = true;
+  /**
+   * Makes probes use the workload's mix and timeout, for clients that may support no other
+   * operations and never retry by themselves.
+   */
+  public void probeLikeLoad() {
+    probesLikeLoad = true;
   }
 
   /** Creates a client's probe write. All clients use one key, to expose livelock among servers. */
@@ -203,7 +214,7 @@ public final class Workload {
     String value = client + "-probe-" + attempt;
     return service.kinds().stream()
         .filter(kind ->
-            probesWithinMix
+            probesLikeLoad
                 ? !settings.mix().getOrDefault(kind.name(), Share.NONE).isNone()
                 : !kind.readsOnly())
         .sorted(Comparator.comparing(Service.Kind::readsOnly))

@@ -100,8 +100,13 @@ final class ProgramNode
 
   @Override
   public void invoke(Object request, Consumer<Outcome<Object>> callback) {
+    invoke(request, Long.MAX_VALUE, callback);
+  }
+
+  @Override
+  public void invoke(Object request, long timeoutNanos, Consumer<Outcome<Object>> callback) {
     done = callback;
-    handle(new Input.Invoke(++operation, Encoder.toText(request)));
+    handle(new Input.Invoke(++operation, Encoder.toText(request), timeoutNanos));
   }
 
   @Override

@@ -113,7 +113,7 @@ public final class Decoder {
   }
 
   private Object readRecord(Class<?> type, ByteBuffer in) {
-    RecordShape shape = RecordShape.of(type);
+    RecordAccess shape = RecordAccess.of(type);
     return shape.constructor().apply(readValues(in, shape.size()));
   }
 }

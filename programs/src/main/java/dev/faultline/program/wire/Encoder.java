@@ -96,7 +96,7 @@ public final class Encoder {
 
   private void writeRecord(Record record) {
     writeClass(ValueType.RECORD, record.getClass());
-    for (Object component : RecordShape.of(record.getClass()).components().apply(record)) {
+    for (Object component : RecordAccess.of(record.getClass()).components().apply(record)) {
       write(component);
     }
   }

@@ -21,7 +21,7 @@ public sealed interface Input {
   /**
    * An operation for the client adapter, encoded so that the guest's class loader can decode it.
    */
-  record Invoke(long id, String operation) implements Input {}
+  record Invoke(long id, String operation, long timeoutNanos) implements Input {}
 
   /** SIGTERM. */
   record Stop() implements Input {}

@@ -35,11 +35,11 @@ class EncodingTest {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(out.toByteArray()));
     Decoder decoder = new Decoder(getClass().getClassLoader());
     for (Object value : values) {
-      assertThat(decoder.readFrame(in)).isEqualTo(value);
+      assertThat(decoder.readFrame(in, System.err)).isEqualTo(value);
       assertThat(Decoder.fromText(Encoder.toText(value), getClass().getClassLoader()))
           .isEqualTo(value);
     }
-    assertThatThrownBy(() -> decoder.readFrame(in)).isInstanceOf(EOFException.class);
+    assertThatThrownBy(() -> decoder.readFrame(in, System.err)).isInstanceOf(EOFException.class);
   }
 
   @Test

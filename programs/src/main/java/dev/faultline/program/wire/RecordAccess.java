@@ -1,21 +1,18 @@
 package dev.faultline.program.wire;
 
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import dev.faultline.values.RecordShape;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** How a record is taken apart and built. Reflection is too slow for the records of every event. */
-record RecordShape(
+record RecordAccess(
     int size, Function<Object, Object[]> components, Function<Object[], Object> constructor) {
 
   @SuppressWarnings("unchecked") // The list was a response's outputs.
-  private static final Map<Class<?>, RecordShape> FREQUENT =
+  private static final Map<Class<?>, RecordAccess> FREQUENT =
       Map.ofEntries(
           direct(
               Request.class,
@@ -53,63 +50,35 @@ record RecordShape(
               it -> new Object[] {it.socket(), it.payload()},
               v -> new Segment.Data((int) v[0], (String) v[1])));
 
-  private static final ClassValue<RecordShape> SHAPES =
+  private static final ClassValue<RecordAccess> SHAPES =
       new ClassValue<>() {
         @Override
-        protected RecordShape computeValue(Class<?> type) {
+        protected RecordAccess computeValue(Class<?> type) {
           return Objects.requireNonNullElseGet(FREQUENT.get(type), () -> reflective(type));
         }
       };
 
-  static RecordShape of(Class<?> type) {
+  static RecordAccess of(Class<?> type) {
     return SHAPES.get(type);
   }
 
-  private static <R> Map.Entry<Class<?>, RecordShape> direct(
+  private static <R> Map.Entry<Class<?>, RecordAccess> direct(
       Class<R> type, Function<R, Object[]> components, Function<Object[], Object> constructor) {
     return Map.entry(
         type,
-        new RecordShape(
+        new RecordAccess(
             type.getRecordComponents().length, components.compose(type::cast), constructor));
   }
 
-  private static RecordShape reflective(Class<?> type) {
-    Method[] accessors =
-        Stream.of(type.getRecordComponents())
-            .map(RecordComponent::getAccessor)
-            .toArray(Method[]::new);
-    AccessibleObject.setAccessible(accessors, true);
-    try {
-      Constructor<?> constructor =
-          type.getDeclaredConstructor(
-              Stream.of(accessors).map(Method::getReturnType).toArray(Class<?>[]::new));
-      constructor.setAccessible(true);
-      return new RecordShape(
-          accessors.length,
-          record -> read(record, accessors),
-          values -> build(constructor, values));
-    } catch (NoSuchMethodException e) {
-      throw new IllegalArgumentException(type.getName() + " has no canonical constructor", e);
-    }
-  }
-
-  private static Object[] read(Object record, Method[] accessors) {
-    Object[] values = new Object[accessors.length];
-    try {
-      for (int i = 0; i < values.length; i++) {
-        values[i] = accessors[i].invoke(record);
-      }
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException("cannot read " + record.getClass().getName(), e);
-    }
-    return values;
-  }
-
-  private static Object build(Constructor<?> constructor, Object[] values) {
-    try {
-      return constructor.newInstance(values);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException("cannot decode " + constructor.getName(), e);
-    }
+  private static RecordAccess reflective(Class<?> type) {
+    RecordShape shape = RecordShape.of(type);
+    return new RecordAccess(
+        shape.size(),
+        record -> {
+          Object[] values = new Object[shape.size()];
+          Arrays.setAll(values, i -> shape.readAsDeclared(record, i));
+          return values;
+        },
+        shape::make);
   }
 }
