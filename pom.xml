@@ -30,6 +30,7 @@
     <module>src-test/guests/microraft</module>
     <module>src-test/guests/kafka-raft</module>
     <module>src-test/guests/zookeeper</module>
+    <module>src-test/guests/ratis</module>
   </modules>
 
   <properties>

@@ -1,6 +1,7 @@
 package dev.faultline.program.wire;
 
 import dev.faultline.values.RecordShape;
+import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +71,19 @@ record RecordAccess(
             type.getRecordComponents().length, components.compose(type::cast), constructor));
   }
 
+  private static Object build(MethodHandle constructor, Object[] values) {
+    try {
+      return constructor.invokeExact(values);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   private static RecordAccess reflective(Class<?> type) {
     RecordShape shape = RecordShape.of(type);
+    MethodHandle constructor = shape.spreadingConstructor();
     return new RecordAccess(
         shape.size(),
         record -> {
@@ -79,6 +91,6 @@ record RecordAccess(
           Arrays.setAll(values, i -> shape.readAsDeclared(record, i));
           return values;
         },
-        shape::make);
+        values -> build(constructor, values));
   }
 }

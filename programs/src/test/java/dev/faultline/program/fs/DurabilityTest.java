@@ -89,6 +89,12 @@ class DurabilityTest {
     assertThat(contents).map(each -> each.length).contains(0);
   }
 
+  @GuestTest(
+      "faults=[{at: 1s, for: 3s, kill: {target: n1}}, {at: 2s, for: 1s, crash: {target: n1}}]")
+  void aPowerLossAlsoHitsANodeWhoseProcessIsDown() throws Exception {
+    assertThat(afterRestart(DurabilityTest::unsynced)).map(each -> each.length).contains(0);
+  }
+
   @GuestTest({CRASH, "system.config.writeback=500ms"})
   void writebackMakesWritesDurable() throws Exception {
     assertThat(afterRestart(DurabilityTest::unsynced)).containsOnly(pattern(BYTES));
