@@ -712,7 +712,7 @@
               <execution>
                 <id>default-cli</id>
                 <configuration>
-                  <skippedModules>mirror,microraft-guest,kafka-raft-guest</skippedModules>
+                  <skippedModules>mirror,microraft-guest,kafka-raft-guest,zookeeper-guest,ratis-guest</skippedModules>
                   <overview>${maven.multiModuleProjectDirectory}/config/javadoc-overview.html</overview>
                   <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
                 </configuration>
