@@ -1,0 +1,77 @@
+package dev.faultline.program.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.program.GuestTest;
+import java.beans.Introspector;
+import java.io.ObjectInputFilter;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.net.HttpURLConnection;
+import java.net.URLConnection;
+import java.rmi.registry.LocateRegistry;
+import java.rmi.server.UID;
+import java.util.List;
+import javax.naming.NamingException;
+import javax.naming.spi.NamingManager;
+import org.junit.jupiter.api.Tag;
+
+/** Processes share the classes of the JDK, but must not see each other through them. */
+@Tag("system")
+class SharedJdkStateTest {
+
+  enum Mode {
+    FAST
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Setting {
+    Mode value();
+  }
+
+  public static final class Bean {
+    @Setting(Mode.FAST)
+    public int getSize() {
+      return 0;
+    }
+  }
+
+  @GuestTest
+  void beanPropertiesHaveTheEnumConstantsOfThisProcess() throws Exception {
+    var size = Introspector.getBeanInfo(Bean.class, Object.class).getPropertyDescriptors()[0];
+    assertThat(size.getReadMethod().getAnnotation(Setting.class).value()).isSameAs(Mode.FAST);
+  }
+
+  @GuestTest
+  void theDefaultsOfUrlConnectionsAreNew() {
+    assertThat(
+            List.of(
+                HttpURLConnection.getFollowRedirects(), URLConnection.getDefaultUseCaches("http")))
+        .containsOnly(true);
+    HttpURLConnection.setFollowRedirects(false);
+    URLConnection.setDefaultUseCaches("http", false);
+  }
+
+  @GuestTest
+  void eachProcessMaySetASerialFilter() {
+    ObjectInputFilter.Config.setSerialFilter(
+        ObjectInputFilter.Config.createFilter("maxdepth=1000"));
+  }
+
+  @GuestTest
+  void eachProcessMaySetANamingFactory() throws Exception {
+    NamingManager.setInitialContextFactoryBuilder(environment -> {
+      throw new NamingException();
+    });
+  }
+
+  @GuestTest
+  void eachProcessMayCreateAnRmiRegistry() throws Exception {
+    assertThat(LocateRegistry.createRegistry(1099).list()).isEmpty();
+  }
+
+  @GuestTest
+  void rmiIdentifiersRepeat() {
+    System.out.println(new UID());
+  }
+}
