@@ -25,6 +25,8 @@ public interface Guest {
 
   void initialize(Class<?> type);
 
+  boolean isOnClassPath(Class<?> type);
+
   /** Called at the switch point at which {@link Hooks#switchPointsLeft} runs out. */
   void preempt();
 
@@ -41,6 +43,9 @@ public interface Guest {
 
   Thread[] threads();
 
-  /** Keeps an object reachable until the process ends. */
-  void retain(Object referent);
+  /** Keeps a reference from being cleared until the process ends. */
+  void retain(Object reference, Object referent);
+
+  /** Returns the process's substitute for the monitor of a shared object. */
+  Object monitorOf(Object shared);
 }

@@ -84,6 +84,13 @@ public final class Hooks {
     }
   }
 
+  /** For code of a guest's own loader, which may have another class of the name that it uses. */
+  public static void initializeThrough(Class<?> named, int classId) {
+    if (!initialized[classId] && guest.isOnClassPath(named)) {
+      guest.initialize(classId);
+    }
+  }
+
   public static void switchPoint() {
     if (--switchPointsLeft < 0) {
       guest.preempt();

@@ -93,7 +93,7 @@ public final class ObjectAdvice {
       })
   public static void referenceCreated(Object reference, @Nullable Object referent) {
     if (referent != null && Hooks.isInGuest() && !isJdkCleaner(reference)) {
-      Hooks.guest.retain(referent);
+      Hooks.guest.retain(reference, referent);
     }
   }
 

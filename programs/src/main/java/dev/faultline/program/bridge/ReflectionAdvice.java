@@ -1,5 +1,6 @@
 package dev.faultline.program.bridge;
 
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -126,5 +127,32 @@ public final class ReflectionAdvice {
     return slash > 0 && name.charAt(slash) == '/' && Hooks.isInGuest()
         ? name.substring(0, slash).concat(NO_ADDRESS)
         : name;
+  }
+
+  /**
+   * The clocks and the current thread are native, so handles and reflection need the advice too.
+   */
+  @Advice(after = "java.lang.invoke.MethodHandles$Lookup.findStatic")
+  public static MethodHandle advised(
+      MethodHandle handle, Object lookup, Class<?> owner, String name)
+      throws ReflectiveOperationException {
+    if (owner != System.class && owner != Thread.class) {
+      return handle;
+    }
+    return switch (name) {
+      case "nanoTime", "currentTimeMillis" ->
+          Vm.trustedLookup().findStatic(ClockAdvice.class, name, handle.type());
+      case "identityHashCode" ->
+          Vm.trustedLookup().findStatic(ObjectAdvice.class, name, handle.type());
+      case "currentThread" ->
+          Vm.trustedLookup().findStatic(ThreadAdvice.class, name, handle.type());
+      default -> handle;
+    };
+  }
+
+  @Advice(after = "java.lang.invoke.MethodHandles$Lookup.unreflect")
+  public static MethodHandle advised(MethodHandle handle, Object lookup, Method method)
+      throws ReflectiveOperationException {
+    return advised(handle, lookup, method.getDeclaringClass(), method.getName());
   }
 }

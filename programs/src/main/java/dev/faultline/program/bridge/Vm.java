@@ -221,6 +221,9 @@ public final class Vm {
   public static native void putReference(
       Object unsafe, Object object, long offset, @Nullable Object value);
 
+  @Accessor(UNSAFE + "setMemory")
+  public static native void fill(Object unsafe, long address, long bytes, byte value);
+
   @Accessor(UNSAFE + "reallocateMemory")
   public static native long reallocate(Object unsafe, long address, long bytes);
 

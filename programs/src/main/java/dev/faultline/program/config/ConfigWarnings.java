@@ -20,7 +20,8 @@ public final class ConfigWarnings {
    */
   private static final Pattern READ_ONCE =
       Pattern.compile(
-          "(?!jdk\\.(internal\\.)?http|sun\\.net\\.http)(jdk|sun)\\..*|user\\.dir|file\\.encoding|line\\.separator|java\\.io\\.tmpdir");
+          "(?!jdk\\.(internal\\.)?http|sun\\.net\\.http)(jdk|sun)\\..*|user\\.dir|file\\.encoding|line\\.separator|java\\.io\\.tmpdir"
+              + "|java\\.(security\\.(properties|debug)|locale\\..*|net\\.preferIPv6.*)|javax\\.net\\.debug");
 
   private ConfigWarnings() {}
 

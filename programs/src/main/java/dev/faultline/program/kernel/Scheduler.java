@@ -43,6 +43,7 @@ public final class Scheduler {
   private int nonDaemons;
   private int work;
   private int granted;
+  private boolean expectsPinning;
   private Runnable onLastNonDaemon = () -> {};
 
   Scheduler(Kernel kernel) {
@@ -61,11 +62,9 @@ public final class Scheduler {
   }
 
   /** Starts a guest's platform thread on a virtual thread. */
-  @SuppressWarnings("DoNotCall") // The facade's run() is the task.
   public void start(Thread facade) {
     Thread virtual =
-        Host.call(
-            () -> newVirtualThread(facade.getName(), NO_INHERITED_THREAD_LOCALS, facade::run));
+        Host.call(() -> newVirtualThread(facade.getName(), NO_INHERITED_THREAD_LOCALS, facade));
     Vm.guestId(virtual, Vm.guestId(facade));
     Vm.facade(virtual, facade);
     Vm.backing(facade, virtual);
@@ -192,20 +191,40 @@ public final class Scheduler {
     }
   }
 
+  /** Notes that the JVM will initialize classes of the guest, which pins their threads. */
+  public void expectPinning() {
+    expectsPinning = true;
+  }
+
+  /**
+   * A pinned thread cannot wait for a monitor, so an owner is preempted only if it seems to spin.
+   */
+  private boolean mustKeepRunning(GuestThread thread) {
+    return expectsPinning
+        && work < 10 * SWITCH_POINTS_PER_EVENT
+        && Host.call(() -> Vm.monitors(Vm.snapshot(thread.virtual)).length > 0);
+  }
+
   /** Lets other threads run. A pinned thread continues instead. */
   @SuppressWarnings("ThreadPriorityCheck") // Yielding is how a virtual thread leaves its carrier.
   public void preempt() {
     kernel.requireAlive();
     work += granted + 1;
+    Hooks.iterationsLeft = MAX_ITERATIONS;
     grantSwitchPoints();
     long maxDelay = kernel.spec().preemptionDelayNanos();
     GuestThread thread = GuestThread.of(Thread.currentThread());
-    if (thread != null && maxDelay > 0) {
+    if (thread == null
+        || (maxDelay == 0 && ready.isEmpty() && work < SWITCH_POINTS_PER_EVENT)
+        || mustKeepRunning(thread)) {
+      return;
+    }
+    if (maxDelay > 0) {
       Timers.Timeout timeout =
           kernel.timers().schedule(random.nextLong(maxDelay) + 1, thread::resume);
       thread.suspend();
       timeout.cancel(false);
-    } else if (thread != null && (!ready.isEmpty() || work >= SWITCH_POINTS_PER_EVENT)) {
+    } else {
       Thread.yield();
     }
     kernel.requireAlive();

@@ -12,6 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the classes that a guest defines itself, and keeps native code out. */
+@SuppressWarnings("DoNotCallSuggester") // Some handlers only refuse.
 public final class LoaderCalls {
 
   private static final String LOADER = "java.lang.ClassLoader.";
@@ -92,6 +93,8 @@ public final class LoaderCalls {
     }
     if (loader == application) {
       application.preventReuse();
+    } else {
+      kernel.scheduler().expectPinning();
     }
     rewritten =
         Host.call(() ->

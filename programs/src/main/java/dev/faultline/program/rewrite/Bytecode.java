@@ -3,16 +3,22 @@ package dev.faultline.program.rewrite;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 import static org.objectweb.asm.Opcodes.ACC_TRANSIENT;
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.ATHROW;
 import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.D2F;
+import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.L2I;
+import static org.objectweb.asm.Opcodes.MONITORENTER;
+import static org.objectweb.asm.Opcodes.MONITOREXIT;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V1_5;
@@ -39,6 +45,7 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -197,6 +204,26 @@ final class Bytecode {
     code.add(after.get());
     code.add(list(cleaned, new InsnNode(ATHROW)));
     method.tryCatchBlocks.add(new TryCatchBlockNode(begin, done, thrown, null));
+  }
+
+  /**
+   * Turns a synchronized method into a synchronized statement, so that code can precede the lock.
+   */
+  static void lockExplicitly(ClassNode type, MethodNode method) {
+    if (!has(method.access, ACC_SYNCHRONIZED)) {
+      return;
+    }
+    int monitor = method.maxLocals++;
+    method.access &= ~ACC_SYNCHRONIZED;
+    InsnList lock =
+        list(
+            has(method.access, ACC_STATIC)
+                ? new LdcInsnNode(Type.getObjectType(type.name))
+                : new VarInsnNode(ALOAD, 0),
+            new InsnNode(DUP),
+            new VarInsnNode(ASTORE, monitor),
+            new InsnNode(MONITORENTER));
+    surround(method, lock, () -> list(new VarInsnNode(ALOAD, monitor), new InsnNode(MONITOREXIT)));
   }
 
   static MethodNode addMethod(ClassNode type, int access, String name, String descriptor) {

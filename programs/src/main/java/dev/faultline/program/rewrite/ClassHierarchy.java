@@ -60,6 +60,11 @@ public final class ClassHierarchy {
     return names.get(id);
   }
 
+  /** Returns the first class, from this one upwards, that is not on the class path. */
+  String jdkSuperclass(String name) {
+    return header(name).map(header -> jdkSuperclass(header.supertypes().getLast())).orElse(name);
+  }
+
   /** Resolves a field as JVMS 5.4.3.2 does; empty if it is not on the class path. */
   Optional<ResolvedField> resolve(String owner, String name) {
     return header(owner)

@@ -3,11 +3,13 @@ package dev.faultline.program.rewrite;
 import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 
 import dev.faultline.program.bridge.Hooks;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -58,6 +60,20 @@ public final class GuestRewriter {
 
   /** Rewrites a class; the JVM still initializes one that the guest defines itself. */
   public Rewritten rewrite(byte[] bytes, boolean isOnClassPath) {
+    Set<String> huge = new HashSet<>();
+    while (true) {
+      try {
+        return rewrite(bytes, isOnClassPath, huge);
+      } catch (MethodTooLargeException e) {
+        if (!huge.add(e.getMethodName().replace(INITIALIZER, "<clinit>") + e.getDescriptor())) {
+          throw new LinkageError("a method is too large to be simulated", e);
+        }
+      }
+    }
+  }
+
+  /** The huge methods get no switch points, which would take them beyond the JVM's 64 KB. */
+  private Rewritten rewrite(byte[] bytes, boolean isOnClassPath, Set<String> huge) {
     ClassNode type = Bytecode.read(bytes);
     // Older formats have no static methods in interfaces, and no class constants.
     type.version = (type.version & 0xFFFF) < Opcodes.V1_8 ? Opcodes.V1_8 : type.version;
@@ -66,7 +82,7 @@ public final class GuestRewriter {
       if (method.instructions.size() > 0) {
         isReusable &=
             Stream.of(method.instructions.toArray()).noneMatch(GuestRewriter::cachesObjects);
-        rewrite(type, method, isOnClassPath);
+        rewrite(type, method, isOnClassPath, !huge.contains(method.name + method.desc));
       }
     }
     if (isOnClassPath) {
@@ -78,14 +94,19 @@ public final class GuestRewriter {
     return new Rewritten(Bytecode.write(type), isReusable);
   }
 
-  private void rewrite(ClassNode type, MethodNode method, boolean isOnClassPath) {
+  private void rewrite(
+      ClassNode type, MethodNode method, boolean isOnClassPath, boolean isPreemptible) {
     Optional<Integer> firstLine =
         Stream.of(method.instructions.toArray())
             .filter(LineNumberNode.class::isInstance)
             .map(each -> ((LineNumberNode) each).line)
             .findFirst();
-    switchPoints.rewrite(type, method);
-    initialization.guardUses(type, method);
+
+    MonitorRewriter.rewrite(method);
+    if (isPreemptible) {
+      switchPoints.rewrite(type, method);
+    }
+    initialization.guardUses(type, method, isOnClassPath);
     if (isOnClassPath) {
       initialization.guardEntry(type, method);
     }

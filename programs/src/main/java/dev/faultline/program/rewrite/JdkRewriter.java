@@ -4,6 +4,7 @@ import dev.faultline.program.bridge.Advice;
 import dev.faultline.program.bridge.ClockAdvice;
 import dev.faultline.program.bridge.Guest;
 import dev.faultline.program.bridge.Hooks;
+import dev.faultline.program.bridge.Monitors;
 import dev.faultline.program.bridge.ObjectAdvice;
 import dev.faultline.program.bridge.ReflectionAdvice;
 import dev.faultline.program.bridge.ThreadAdvice;
@@ -31,6 +32,7 @@ public final class JdkRewriter {
               ClockAdvice.class,
               Guest.class,
               Hooks.class,
+              Monitors.class,
               ObjectAdvice.class,
               ReflectionAdvice.class,
               ThreadAdvice.class,
@@ -45,6 +47,14 @@ public final class JdkRewriter {
           "java.lang.invoke.MethodHandleNatives.linkMethod",
           "java.lang.invoke.MethodHandleNatives.linkMethodHandleConstant",
           "java.nio.Bits.reserveMemory",
+          // These contend for monitors with the JVM's own threads, so they must not switch.
+          "java.lang.ref.ReferenceQueue.poll",
+          "jdk.internal.ref.Cleaner.add",
+          "jdk.internal.ref.Cleaner.remove",
+          "jdk.internal.ref.CleanerImpl$CleanableList.insert",
+          "jdk.internal.ref.CleanerImpl$CleanableList.remove",
+          // Loading and lookups.
+
           "jdk.internal.loader.BuiltinClassLoader.loadClassOrNull",
           "jdk.internal.loader.BuiltinClassLoader.findClassInModuleOrNull",
           "jdk.internal.loader.BuiltinClassLoader.findResource",
@@ -128,6 +138,7 @@ public final class JdkRewriter {
       }
       if (isInitializer || HOST_SECTIONS.contains(name)) {
         unseenMembers.remove(name);
+        Bytecode.lockExplicitly(type, method);
         Bytecode.surround(
             method,
             Bytecode.list(Bytecode.hook("enterHost")),

@@ -98,7 +98,7 @@ final class StaticInitRewriter {
   }
 
   /** Makes allocations and accesses to static fields initialize their classes. */
-  void guardUses(ClassNode type, MethodNode method) {
+  void guardUses(ClassNode type, MethodNode method, boolean isOnClassPath) {
     // Without branches one guard for each class is enough, which keeps large tables under 64 KB.
     boolean isStraight = method.tryCatchBlocks.isEmpty();
     Set<String> initialized =
@@ -110,7 +110,11 @@ final class StaticInitRewriter {
               || each instanceof LookupSwitchInsnNode);
       String used = usedClass(each);
       if (used != null && !initialized.contains(used)) {
-        method.instructions.insertBefore(each, guard(used));
+        method.instructions.insertBefore(
+            each,
+            isOnClassPath
+                ? guard(used)
+                : guardThrough(each instanceof FieldInsnNode access ? access.owner : used, used));
         if (isStraight) {
           initialized.add(used);
         }
@@ -137,5 +141,15 @@ final class StaticInitRewriter {
     return id == ClassHierarchy.STATELESS
         ? Bytecode.list()
         : Bytecode.list(new LdcInsnNode(id), Bytecode.hook("initialize"));
+  }
+
+  private InsnList guardThrough(String named, String declaring) {
+    int id = hierarchy.id(declaring);
+    return id == ClassHierarchy.STATELESS
+        ? Bytecode.list()
+        : Bytecode.list(
+            new LdcInsnNode(Type.getObjectType(named)),
+            new LdcInsnNode(id),
+            Bytecode.hook("initializeThrough"));
   }
 }

@@ -1,29 +1,19 @@
 package dev.faultline.program.rewrite;
 
-import static org.objectweb.asm.Opcodes.ACC_STATIC;
-import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 import static org.objectweb.asm.Opcodes.ACC_VOLATILE;
-import static org.objectweb.asm.Opcodes.ALOAD;
-import static org.objectweb.asm.Opcodes.ASTORE;
-import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
-import static org.objectweb.asm.Opcodes.MONITOREXIT;
 
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /** Inserts the points at which the scheduler can preempt, stop or unwind a guest's thread. */
 final class SwitchPointRewriter {
@@ -34,7 +24,9 @@ final class SwitchPointRewriter {
           "java/util/concurrent/(?!TimeUnit|ThreadLocalRandom)[^.]+\\.(?!<init>).*"
               + "|java/lang/invoke/VarHandle\\..*"
               + "|sun/misc/Unsafe\\.(compareAnd|getAnd|putOrdered|.*Volatile).*"
-              + "|java/util/(Map|Queue|Deque)\\.(get|put|remove|containsKey|poll|offer|peek|isEmpty)"
+              + "|java/util/((Sorted|Navigable)?Map|Queue|Deque)\\..*"
+              + "|java/util/(Set|Collection)\\.(contains|add|remove|isEmpty|size)"
+              + "|java/util/List\\.(contains|isEmpty)"
               + "|java/lang/Thread\\.(start|onSpinWait|isAlive|isInterrupted|interrupted|getState)"
               + "|java/lang/System\\.(nanoTime|currentTimeMillis)|java/time/\\w+\\.(now|instant|millis)"
               + "|java/nio/channels/\\w+\\.(selectNow|read|write|accept|finishConnect)|java/io/\\w+\\.(available|ready)");
@@ -48,9 +40,7 @@ final class SwitchPointRewriter {
   }
 
   void rewrite(ClassNode type, MethodNode method) {
-    if (Bytecode.has(method.access, ACC_SYNCHRONIZED)) {
-      lockExplicitly(type, method);
-    }
+    Bytecode.lockExplicitly(type, method);
     rethrowUnwinding(method);
     Set<LabelNode> passed = new HashSet<>();
     for (AbstractInsnNode each : method.instructions.toArray()) {
@@ -66,7 +56,8 @@ final class SwitchPointRewriter {
 
   private boolean isSwitchPoint(ClassNode type, AbstractInsnNode instruction) {
     return switch (instruction) {
-      case MethodInsnNode call -> SWITCHING_CALL.matcher(call.owner + "." + call.name).matches();
+      case MethodInsnNode call ->
+          SWITCHING_CALL.matcher(hierarchy.jdkSuperclass(call.owner) + "." + call.name).matches();
       case FieldInsnNode access -> isVolatile(type, access);
       default -> instruction.getOpcode() == MONITORENTER;
     };
@@ -85,24 +76,6 @@ final class SwitchPointRewriter {
                     .anyMatch(field ->
                         field.name.equals(access.name)
                             && Bytecode.has(field.access, ACC_VOLATILE)));
-  }
-
-  /** The JVM locks a synchronized method's monitor before its first instruction could switch. */
-  private static void lockExplicitly(ClassNode type, MethodNode method) {
-    int monitor = method.maxLocals++;
-    method.access &= ~ACC_SYNCHRONIZED;
-    InsnList lock =
-        Bytecode.list(
-            Bytecode.has(method.access, ACC_STATIC)
-                ? new LdcInsnNode(Type.getObjectType(type.name))
-                : new VarInsnNode(ALOAD, 0),
-            new InsnNode(DUP),
-            new VarInsnNode(ASTORE, monitor),
-            new InsnNode(MONITORENTER));
-    Bytecode.surround(
-        method,
-        lock,
-        () -> Bytecode.list(new VarInsnNode(ALOAD, monitor), new InsnNode(MONITOREXIT)));
   }
 
   /** Keeps a guest from catching the error that unwinds the threads of a dead process. */

@@ -10,7 +10,6 @@ import dev.faultline.program.kernel.ProcessLocal;
 import dev.faultline.program.kernel.Stacks;
 import dev.faultline.program.kernel.WaitQueue;
 import dev.faultline.program.net.TcpStack;
-import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.Output;
 import java.io.File;
 import java.io.IOException;
@@ -23,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
 /** How a process starts and exits. */
+@SuppressWarnings("DoNotCallSuggester") // Some handlers only refuse.
 public final class Lifecycle {
 
   private final Kernel kernel;
@@ -97,7 +97,8 @@ public final class Lifecycle {
         throw thrown;
       }
       thrown.printStackTrace();
-      halt(FailureKind.EXCEPTION, "threw " + thrown + " in the thread \"main\"", Stacks.of(thrown));
+      kernel.emit(
+          new Output.MainThrew("threw " + thrown + " in the thread \"main\"", Stacks.of(thrown)));
     }
   }
 
@@ -132,18 +133,18 @@ public final class Lifecycle {
     isExiting = true;
     Vm.runShutdownHooks();
     deleteOnExit.reversed().forEach(File::delete);
-    halt(FailureKind.EXIT, reason, stack);
+    halt(reason, stack);
   }
 
   @Intercept("java.lang.Runtime.halt")
   void halt(Runtime runtime, int status) {
-    halt(FailureKind.EXIT, withLastException("halted with status " + status), Stacks.current());
+    halt(withLastException("halted with status " + status), Stacks.current());
   }
 
-  private void halt(FailureKind kind, String reason, String stack) {
+  private void halt(String reason, String stack) {
     kernel.descriptors().closeAll();
     network.abortAll();
-    kernel.emit(new Output.Exit(kind, reason, stack));
+    kernel.emit(new Output.Exit(reason, stack));
     kernel.kill();
     throw new ProcessDeath();
   }

@@ -13,6 +13,7 @@ import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** JMX. The platform's beans describe an idle machine that never collects garbage. */
+@SuppressWarnings("DoNotCallSuggester") // Some handlers only refuse.
 public final class ManagementCalls {
 
   private static final String VM = "sun.management.VMManagementImpl.";
@@ -125,5 +126,16 @@ public final class ManagementCalls {
   @Intercept({THREADS + "findDeadlockedThreads0", THREADS + "findMonitorDeadlockedThreads0"})
   Thread @Nullable [] noDeadlock() {
     return null;
+  }
+
+  @Intercept("sun.rmi.server.UnicastServerRef.exportObject")
+  void exportRemoteObject() {
+    throw kernel.unsupported("RMI");
+  }
+
+  /** The JDK writes preferences from a thread that all processes would share. */
+  @Intercept({"java.util.prefs.Preferences.userRoot", "java.util.prefs.Preferences.systemRoot"})
+  void preferences() {
+    throw kernel.unsupported("java.util.prefs");
   }
 }

@@ -57,7 +57,10 @@ public final class MemoryCalls {
 
   @Intercept(UNSAFE + "allocateMemory")
   long allocate(Object unsafe, long bytes) {
-    return resize(0, bytes);
+    long address = resize(0, bytes);
+    // What an earlier process has left there must not show.
+    Vm.fill(Vm.unsafe(), address, bytes, (byte) 0);
+    return address;
   }
 
   @Intercept(UNSAFE + "reallocateMemory")

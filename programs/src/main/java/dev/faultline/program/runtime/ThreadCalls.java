@@ -21,6 +21,12 @@ public final class ThreadCalls {
 
   private static final String THREAD = "java.lang.Thread.";
 
+  /**
+   * The shortest sleep on Linux. Without it, {@code parkNanos(1)} in a loop would all but stop
+   * time.
+   */
+  private static final long TIMER_SLACK_NANOS = 50_000;
+
   private final Kernel kernel;
   private int unnamedThreads;
   private int pools;
@@ -83,7 +89,7 @@ public final class ThreadCalls {
 
   @Intercept("java.lang.VirtualThread.schedule")
   Future<?> schedule(Object thread, Runnable action, long delay, TimeUnit unit) {
-    return kernel.timers().schedule(unit.toNanos(delay), action);
+    return kernel.timers().schedule(Math.max(TIMER_SLACK_NANOS, unit.toNanos(delay)), action);
   }
 
   @Intercept("java.lang.VirtualThread.parkOnCarrierThread")

@@ -12,6 +12,7 @@ import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.program.launcher.RemoteProcess;
 import dev.faultline.program.wire.Decoder;
 import dev.faultline.program.wire.Encoder;
+import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.Input;
 import dev.faultline.program.wire.Output;
 import dev.faultline.program.wire.ProcessSpec;
@@ -22,7 +23,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ final class ProgramNode
   /** How often a process that has exited because of a disk fault checks whether it can restart. */
   private static final Duration DISK_POLL = Duration.ofMillis(100);
 
+  /** How long after a disk error a process may exit because of it. */
+  private static final Duration DISK_ERROR_GRACE = Duration.ofSeconds(5);
+
   record View(String main, boolean running) {}
 
   private final Context<Segment> context;
@@ -46,7 +50,7 @@ final class ProgramNode
   private final Timer wake;
   private final Timer restart;
   private long wakeAt;
-  private boolean hasSeenDiskError;
+  private OptionalLong diskErrorAt = OptionalLong.empty();
   private @Nullable RemoteProcess process;
   private @Nullable Shutdown shutdown;
   private long operation;
@@ -66,12 +70,12 @@ final class ProgramNode
 
   @Override
   public void start() {
-    if (hasSeenDiskError && files.isBroken()) {
+    if (diskErrorAt.isPresent() && files.isBroken()) {
       restart.restart(DISK_POLL);
       return;
     }
     context.report(new LogMark("started " + spec.entryPoint()));
-    hasSeenDiskError = false;
+    diskErrorAt = OptionalLong.empty();
     process = new RemoteProcess();
     if (!spec.isClient()) {
       context.report(new LogFacts.ProcessStarted());
@@ -137,9 +141,11 @@ final class ProgramNode
       case Output.Send send -> context.send(NodeId.of(send.peer()), send.segment());
       case Output.Change change -> files.write(change.change());
       case Output.Sync sync -> sync(sync);
-      case Output.DiskError error -> hasSeenDiskError = true;
+      case Output.DiskError error -> diskErrorAt = OptionalLong.of(context.nanoTime());
       case Output.Log line -> log.report(line.line());
       case Output.Complete completion -> complete(completion);
+      case Output.MainThrew thrown ->
+          requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
       case Output.Exit exit -> exited(exit);
       case Output.Fail failure -> {
         release();
@@ -174,12 +180,22 @@ final class ProgramNode
     if (shutdown != null) {
       shutdown.exit();
     } else {
-      restart.restart(
-          config
-              .restartAfter()
-              .or(() -> hasSeenDiskError ? Optional.of(DISK_POLL) : Optional.empty())
-              .orElseThrow(
-                  () -> new NodeFailure(exit.kind().checkName(), exit.reason(), exit.stack())));
+      requireSupervised(FailureKind.EXIT, exit.reason(), exit.stack());
+      restart.restart(config.restartAfter().orElse(DISK_POLL));
+    }
+  }
+
+  /**
+   * Reports a failure, unless the scenario expects failures or the process is giving up on its
+   * disk.
+   */
+  private void requireSupervised(FailureKind kind, String reason, String stack) {
+    boolean followsDiskError =
+        diskErrorAt.isPresent()
+            && context.nanoTime() - diskErrorAt.getAsLong() <= DISK_ERROR_GRACE.toNanos();
+    if (config.restartAfter().isEmpty() && shutdown == null && !followsDiskError) {
+      release();
+      throw new NodeFailure(kind.checkName(), reason, stack);
     }
   }
 

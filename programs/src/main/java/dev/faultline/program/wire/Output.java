@@ -24,7 +24,10 @@ public sealed interface Output {
    *
    * @param reason a phrase that follows the node's name
    */
-  record Exit(FailureKind kind, String reason, String stack) implements Output {}
+  record Exit(String reason, String stack) implements Output {}
+
+  /** The main thread has ended with an exception; other threads may keep the process alive. */
+  record MainThrew(String reason, String stack) implements Output {}
 
   /**
    * The run cannot continue.

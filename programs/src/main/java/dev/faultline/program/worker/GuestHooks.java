@@ -7,9 +7,9 @@ import dev.faultline.program.kernel.Kernel;
 import dev.faultline.program.kernel.ProcessDeath;
 import dev.faultline.program.kernel.Stacks;
 import dev.faultline.program.loader.ClassInitializer;
+import dev.faultline.program.loader.GuestClassLoader;
 import dev.faultline.program.wire.FailureKind;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.IdentityHashMap;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,8 @@ final class GuestHooks implements Guest {
   private final Handlers handlers;
   private final ClassInitializer classes;
   private final JdkStatics statics;
-  private final List<Object> retained = new ArrayList<>();
+  private final RetainedReferents retained = new RetainedReferents();
+  private final IdentityHashMap<Object, Object> monitors = new IdentityHashMap<>();
   private long threadIds;
 
   GuestHooks(Kernel kernel, Handlers handlers, ClassInitializer classes) {
@@ -118,8 +119,24 @@ final class GuestHooks implements Guest {
   }
 
   @Override
-  public void retain(Object referent) {
-    retained.add(referent);
+  public void retain(Object reference, Object referent) {
+    // Linking a lambda for Host.call would create a weak reference in turn.
+    Hooks.enterHost();
+    try {
+      retained.add(reference, referent);
+    } finally {
+      Hooks.exitHost();
+    }
+  }
+
+  @Override
+  public Object monitorOf(Object shared) {
+    return monitors.computeIfAbsent(shared, first -> new Object());
+  }
+
+  @Override
+  public boolean isOnClassPath(Class<?> type) {
+    return type.getClassLoader() instanceof GuestClassLoader;
   }
 
   /** Lets go of the guest's objects, because the JDK's caches may keep this process for a while. */

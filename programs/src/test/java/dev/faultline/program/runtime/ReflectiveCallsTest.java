@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.program.GuestTest;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Tag;
 
 /** Dynamic languages and frameworks reach the JDK through reflection. */
@@ -32,15 +31,5 @@ class ReflectiveCallsTest {
   void reflectionSeesTheCurrentThread() throws Exception {
     assertThat(Thread.class.getMethod("currentThread").invoke(null))
         .isSameAs(Thread.currentThread());
-  }
-
-  @GuestTest
-  void theNamesOfProxyClassesRepeat() {
-    Object proxy =
-        Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {Runnable.class},
-            (self, method, arguments) -> "");
-    System.out.println(proxy.getClass().getName());
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.program.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.program.GuestTest;
 import java.beans.Introspector;
@@ -12,6 +13,9 @@ import java.net.URLConnection;
 import java.rmi.registry.LocateRegistry;
 import java.rmi.server.UID;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.prefs.Preferences;
 import javax.naming.NamingException;
 import javax.naming.spi.NamingManager;
 import org.junit.jupiter.api.Tag;
@@ -65,9 +69,21 @@ class SharedJdkStateTest {
     });
   }
 
+  @GuestTest("system.config.unavailable=[java.rmi, java.util.prefs]")
+  void whatCannotBeIsolatedIsNotSimulated() {
+    assertThatThrownBy(() -> LocateRegistry.createRegistry(1099))
+        .hasMessage("RMI is not simulated");
+    assertThatThrownBy(Preferences::userRoot).hasMessage("java.util.prefs is not simulated");
+  }
+
   @GuestTest
-  void eachProcessMayCreateAnRmiRegistry() throws Exception {
-    assertThat(LocateRegistry.createRegistry(1099).list()).isEmpty();
+  void theKeysOfAWeakMapAreFreedAfterTheirRemoval() {
+    Map<Object, String> map = new WeakHashMap<>();
+    for (int i = 0; i < 2_500; i++) {
+      Object key = new byte[1 << 20];
+      map.put(key, "value");
+      assertThat(map.remove(key)).isEqualTo("value");
+    }
   }
 
   @GuestTest

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /** Writes the log of each node to {@code logs/NODE.log}, with virtual timestamps. */
 public final class LogFiles {
@@ -28,7 +29,7 @@ public final class LogFiles {
               String.format(
                   Locale.ROOT,
                   "%11.6f %s %s",
-                  line.time() / 1_000 / 1e6,
+                  TimeUnit.NANOSECONDS.toMicros(line.time()) / 1e6,
                   line.node(),
                   line.signed()));
           out.write('\n');
