@@ -15,6 +15,9 @@ public interface ProgramSettings {
   /** Returns how many servers may be down at once, if the user has limited that. */
   Optional<Integer> maxDown();
 
+  /** Returns the longest time for which a preempted thread does not run. */
+  Duration preemptionDelay();
+
   /** Returns a copy with random values for the settings that explore races, except those stated. */
   Record vary(Collection<String> stated, Luck luck);
 

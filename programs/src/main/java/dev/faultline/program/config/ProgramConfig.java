@@ -62,7 +62,7 @@ public record ProgramConfig(
   private static final double MAX_SLOWDOWN_NANOS = 2_000;
 
   /** Every delay is an event, so delays are drawn only for preemptions that are this rare. */
-  private static final double RARE_PREEMPTION = 0.002;
+  private static final double RARE_PREEMPTION = 0.02;
 
   public static final ProgramConfig DEFAULT =
       new ProgramConfig(
@@ -98,7 +98,8 @@ public record ProgramConfig(
         stated.contains("preemption") || preemptionDelay.isPositive()
             ? preemption
             : new Share(
-                luck.at("preemption").pick(List.of(0.0002, RARE_PREEMPTION, 0.02, 0.02, 0.1)));
+                luck.at("preemption")
+                    .pick(List.of(0.0002, 0.002, RARE_PREEMPTION, RARE_PREEMPTION, 0.1)));
     Duration delay =
         hasDelay || chance.isNone() || chance.value() > RARE_PREEMPTION
             ? preemptionDelay

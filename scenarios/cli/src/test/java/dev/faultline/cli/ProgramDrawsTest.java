@@ -9,6 +9,7 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.LeaderTargets;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
+import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
@@ -97,6 +98,39 @@ class ProgramDrawsTest {
     assertThat(configs).extracting(ProgramConfig::partialReads).containsOnly(new Share(0.01));
     assertThat(configs.stream().map(ProgramConfig::preemption).distinct()).hasSizeGreaterThan(2);
     assertThat(configs).anyMatch(config -> config.preemptionDelay().isPositive());
+  }
+
+  @Test
+  void someSeedsLetRequestsOvertakeADelayedThread() {
+    assertThat(drawn())
+        .filteredOn(scenario -> scenario.workload().orElseThrow().arrivals().isPresent())
+        .hasSizeBetween(6, 36)
+        .allSatisfy(scenario -> {
+          Duration delay = ((ProgramConfig) scenario.system().config()).preemptionDelay();
+          assertThat(List.of(scenario.network().latency(), scenario.disk().sync()))
+              .containsOnly(new Distribution.Exponential(delay.dividedBy(10)));
+        });
+  }
+
+  @Test
+  void onlyAnUnstatedEnvironmentVaries() {
+    assertThat(drawn()).anyMatch(scenario -> scenario.disk().damage().equals(new Share(1)));
+    assertThat(drawn("network.latency=7ms", "disk={sync: 7ms, damage: 0%}"))
+        .allSatisfy(scenario -> {
+          assertThat(scenario.disk().damage()).isEqualTo(Share.NONE);
+          assertThat(scenario.workload().orElseThrow().arrivals()).isEmpty();
+          assertThat(List.of(scenario.network().latency(), scenario.disk().sync()))
+              .containsOnly(new Distribution.Constant(Duration.ofMillis(7)));
+        });
+  }
+
+  @Test
+  void crashesFollowDiskErrors() {
+    Target all = new Target.All();
+
+    assertThat(effects(drawn()))
+        .containsSequence(new Effect.FullDisk(all), new Effect.Crash(all, false))
+        .containsSequence(new Effect.FailSyncs(all), new Effect.Crash(all, false));
   }
 
   @Test

@@ -69,6 +69,11 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
     Duration at(double share) {
       return from.plusMillis((long) (share * length.toMillis()));
     }
+
+    Fault once(String id, double start, double lasts, Effect effect) {
+      return new Fault.Once(
+          new FaultAction(id, new Anchor.At(at(start)), Optional.of(share(lasts)), effect));
+    }
   }
 
   List<Fault> draw(List<FaultKind> kinds, Luck luck) {
@@ -91,7 +96,28 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
       }
       fault.ifPresent(faults::add);
     }
+    if (!isLimited()
+        && kinds.containsAll(List.of(FaultKind.DISK, FaultKind.CRASH))
+        && luck.at("hasDiskError").chance(0.25)) {
+      faults.addAll(diskErrorThenCrash(count + 1, window(0, 1), luck.at("diskError")));
+    }
     return faults;
+  }
+
+  /** An ignored disk error shows only if a crash follows before the data is written again. */
+  private List<Fault> diskErrorThenCrash(int number, Window window, Luck luck) {
+    Target target =
+        luck.at("all").chance(0.5)
+            ? new Target.All()
+            : new Target.Named(List.of(luck.at("server").pick(pool.scene().servers())));
+    Effect error =
+        luck.at("full").chance(0.5) ? new Effect.FullDisk(target) : new Effect.FailSyncs(target);
+    double length = 0.05;
+    double from = luck.at("at").unit() * (1 - 2 * length);
+    return List.of(
+        window.once("disk-" + number, from, length, error),
+        window.once(
+            "crash-" + (number + 1), from + length, length / 2, new Effect.Crash(target, false)));
   }
 
   private boolean isLimited() {
@@ -122,12 +148,11 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
         luck.at("for")
             .magnitude(
                 longest / (luck.at("brief").chance(kind.traits().brief()) ? 100 : 4), longest);
-    return new Fault.Once(
-        new FaultAction(
-            id,
-            new Anchor.At(window.at(luck.at("at").unit() * (1 - length))),
-            Optional.of(window.share(length)),
-            kind.traits().draw(pool, luck.at("effect"))));
+    return window.once(
+        id,
+        luck.at("at").unit() * (1 - length),
+        length,
+        kind.traits().draw(pool, luck.at("effect")));
   }
 
   /** Draws a series of restarts, in which a server is likely to be hit again while it recovers. */

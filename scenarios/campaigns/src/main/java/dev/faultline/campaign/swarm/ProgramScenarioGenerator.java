@@ -1,6 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.disk.DiskSettings;
+import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
@@ -20,6 +21,8 @@ import dev.faultline.simulation.ProgramSettings;
 import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
+import dev.faultline.values.Share;
+import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +57,16 @@ record ProgramScenarioGenerator(
   private static final int MAX_CLIENTS = 3;
   private static final int MAX_OPEN = 2;
 
+  /** A preemption delay below this is too short to matter at the usual latencies and rates. */
+  private static final Duration SHORT_DELAY = Duration.ofMillis(1);
+
+  /** The time for a message or a sync, such that a whole request can overtake a delayed thread. */
+  private static final Distribution FAST = new Distribution.Exponential(Duration.ofNanos(10_000));
+
+  /** Makes operations overlap. The period is round, so that they also meet periodic tasks. */
+  private static final Arrivals BURSTS =
+      new Arrivals.Bursts(Duration.ofNanos(50_000), Duration.ofMillis(500).minusNanos(50_000));
+
   Scenario scenario(long seed) {
     Scenario drawn =
         pinned
@@ -78,13 +91,13 @@ record ProgramScenarioGenerator(
       draft.measure = Optional.empty();
     }
     if (!pinned.includes(Kept.SYSTEM)) {
-      Record varied = settings.vary(base.system().stated().orElse(List.of()), luck.at("races"));
+      Record varied = vary(fuzz);
       draft.system =
           new SystemConfigGenerator(protocols, fuzz)
               .drawStated(base.system().withConfig(varied), pinned.nodes(), luck.at("system"));
     }
     if (!pinned.includes(Kept.WORKLOAD)) {
-      draft.workload = base.workload().map(written -> workload(written, fuzz, draft.duration));
+      draft.workload = base.workload().map(written -> workload(written, fuzz, draft));
       draft.operations = List.of();
     }
     fillEnvironment(draft, fuzz);
@@ -94,10 +107,40 @@ record ProgramScenarioGenerator(
     draft.faults.addAll(faults(draft, fuzz));
   }
 
-  private WorkloadSettings workload(WorkloadSettings written, FuzzSection fuzz, Duration duration) {
+  /** Frequent delays cost many events, which pays only if the network can be made fast enough. */
+  private Record vary(FuzzSection fuzz) {
+    List<String> kept = new ArrayList<>(pinned.base().system().stated().orElse(List.of()));
+    Record varied = settings.vary(kept, luck.at("races"));
+    boolean isLatencyFree =
+        !pinned.includes(Kept.NETWORK)
+            && fuzz.latency().isEmpty()
+            && pinned.base().network().latency().equals(NetworkSection.CALM.latency());
+    if (isLatencyFree || !seeksRaces(varied)) {
+      return varied;
+    }
+    kept.add("preemptionDelay");
+    return settings.vary(kept, luck.at("races"));
+  }
+
+  /**
+   * Returns whether this seed looks for races between threads. Code takes no time, so two requests
+   * race only if one arrives while the thread of the other is delayed.
+   */
+  private boolean seeksRaces(Record config) {
+    Duration delay = ((ProgramSettings) config).preemptionDelay();
+    return settings.preemptionDelay().isZero()
+        && delay.isPositive()
+        && delay.compareTo(SHORT_DELAY) < 0;
+  }
+
+  private WorkloadSettings workload(
+      WorkloadSettings written, FuzzSection fuzz, ScenarioDraft draft) {
     double maxRate = Math.min(MAX_RATE, written.rate().map(Rate::perSecond).orElse(MAX_RATE));
     Rate rate =
-        new Rate(ValueRangeSampler.rounded(luck.at("rate").magnitude(maxRate / 4, maxRate)));
+        new Rate(
+            seeksRaces(draft.system.config())
+                ? maxRate
+                : ValueRangeSampler.rounded(luck.at("rate").magnitude(maxRate / 4, maxRate)));
     // With few keys, a lost or stale value is likely to be read.
     int keys =
         Math.min(written.keys().count(), luck.at("keys").pick(List.of(1, 4, Integer.MAX_VALUE)));
@@ -110,13 +153,16 @@ record ProgramScenarioGenerator(
             written.mix(),
             written.timeout(),
             new Capacity(Math.min(written.open().most(), MAX_OPEN)),
-            Optional.empty(),
+            seeksRaces(draft.system.config()) ? Optional.of(BURSTS) : Optional.empty(),
             Optional.empty(),
             written.work());
     WorkloadSettings drawn =
         new WorkloadGenerator(fuzz, FAULTS)
             .draw(
-                protocols.service(written.service()), pinned.base(), duration, luck.at("workload"));
+                protocols.service(written.service()),
+                pinned.base(),
+                draft.duration,
+                luck.at("workload"));
     WorkloadSettings mixed = StatedFuzzKeys.of(fuzz, Kept.WORKLOAD).copy(drawn, light);
     return pinned.clients() || !pinned.base().network().links().isEmpty()
         ? mixed.withClients(written.clients())
@@ -131,12 +177,25 @@ record ProgramScenarioGenerator(
       draft.network =
           (isDefault ? keys.and("latency") : keys)
               .copy(world.network(draft.system.servers(), luck.at("network")), draft.network);
+      if (isDefault && fuzz.latency().isEmpty() && seeksRaces(draft.system.config())) {
+        draft.network = StatedFuzzKeys.with(draft.network, "latency", FAST);
+      }
     }
     if (!pinned.includes(Kept.DISK)) {
       StatedFuzzKeys keys = StatedFuzzKeys.of(fuzz, Kept.DISK);
       boolean isDefault = draft.disk.sync().equals(DiskSettings.DEFAULT.sync());
+      DiskSettings drawn = world.disk(luck.at("disk"));
+      Distribution sync = seeksRaces(draft.system.config()) ? FAST : drawn.sync();
+      // Only a write that crosses a sector boundary can tear, and few small records do.
+      boolean tears = draft.disk.equals(DiskSettings.DEFAULT) && luck.at("tears").chance(0.75);
       draft.disk =
-          (isDefault ? keys.and("sync") : keys).copy(world.disk(luck.at("disk")), draft.disk);
+          keys.copy(
+              drawn,
+              new DiskSettings(
+                  isDefault ? sync : draft.disk.sync(),
+                  tears ? new Share(1) : draft.disk.damage(),
+                  draft.disk.holes(),
+                  draft.disk.checksums()));
     }
     if (!pinned.includes(Kept.CLOCKS)) {
       draft.clocks =

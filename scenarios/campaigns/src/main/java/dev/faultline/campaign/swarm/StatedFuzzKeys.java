@@ -52,6 +52,15 @@ record StatedFuzzKeys(List<String> names) {
     return new StatedFuzzKeys(Stream.concat(names.stream(), Stream.of(name)).toList());
   }
 
+  /**
+   * Returns a section with another value for one setting, which must not conflict with the rest.
+   */
+  @SuppressWarnings("unchecked") // A changed record has the class of the original.
+  static <R extends Record> R with(R section, String name, Object value) {
+    RecordShape shape = RecordShape.of(section.getClass());
+    return (R) shape.with(section, indexOf(name, shape), value).orElseThrow();
+  }
+
   private static int indexOf(String name, RecordShape shape) {
     return IntStream.range(0, shape.size())
         .filter(setting -> shape.name(setting).equals(name))
