@@ -14,6 +14,7 @@ import java.security.ProtectionDomain;
 import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import org.jspecify.annotations.Nullable;
 
@@ -229,6 +230,9 @@ public final class Vm {
 
   @Accessor("jdk.internal.misc.VM.getNanoTimeAdjustment")
   public static native long nanosSince(long epochSecond);
+
+  @Accessor("java.nio.Bits.RESERVED_MEMORY")
+  public static native AtomicLong directBufferBytes();
 
   @Accessor("java.nio.DirectByteBuffer.<init>")
   public static native ByteBuffer memory(long address, long length);

@@ -1,5 +1,6 @@
 package dev.faultline.program.worker;
 
+import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.loader.ClassPath;
 import dev.faultline.program.wire.Decoder;
 import dev.faultline.program.wire.Encoder;
@@ -19,6 +20,11 @@ import java.util.Objects;
 
 /** Answers requests from standard input until it ends. */
 public final class WorkerMain {
+
+  /**
+   * Only a full collection frees the direct buffers of earlier runs, and the heap rarely needs one.
+   */
+  private static final long MAX_DEAD_BUFFER_BYTES = 128 << 20;
 
   private final Map<Long, GuestProcess> processes = new HashMap<>();
   private final Map<List<String>, ClassPath> classPaths = new HashMap<>();
@@ -51,6 +57,9 @@ public final class WorkerMain {
 
   private Response handle(Request request) {
     if (request.input() instanceof Input.Start start) {
+      if (processes.isEmpty() && Vm.directBufferBytes().get() > MAX_DEAD_BUFFER_BYTES) {
+        System.gc();
+      }
       processes.put(
           request.process(),
           new GuestProcess(
