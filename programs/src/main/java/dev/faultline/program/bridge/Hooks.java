@@ -60,6 +60,31 @@ public final class Hooks {
     }
   }
 
+  /**
+   * Suspends the open host sections if a class loader is a guest's own, and returns their number.
+   * The thread stays pinned.
+   */
+  public static int enterLoader(Object loader) {
+    if (hostDepth == 0 || !isOnCarrier()) {
+      return 0;
+    }
+    String type = loader.getClass().getName();
+    if (type.startsWith("jdk.internal.")
+        || type.startsWith("sun.")
+        || type.equals("dev.faultline.program.loader.GuestClassLoader")) {
+      return 0;
+    }
+    int suspended = hostDepth;
+    hostDepth = 0;
+    return suspended;
+  }
+
+  public static void exitLoader(int suspended) {
+    if (suspended > 0) {
+      hostDepth = suspended;
+    }
+  }
+
   public static @Nullable Object call(int handler, Object[] arguments) throws Throwable {
     return guest.call(handler, arguments);
   }

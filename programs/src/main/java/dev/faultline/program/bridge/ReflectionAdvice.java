@@ -119,6 +119,16 @@ public final class ReflectionAdvice {
     }
   }
 
+  /** Netty, for one, searches the stack for a static initializer. */
+  @Advice(
+      after = {
+        "java.lang.StackTraceElement.getMethodName",
+        "java.lang.StackFrameInfo.getMethodName"
+      })
+  public static String originalMethodName(String name) {
+    return (Hooks.PREFIX + "clinit").equals(name) ? "<clinit>" : name;
+  }
+
   /** The name of a hidden class, such as a lambda's, ends with its address. */
   @Advice(after = "java.lang.Class.getName")
   public static String withoutAddress(String name, Class<?> type) {

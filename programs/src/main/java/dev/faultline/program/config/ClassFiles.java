@@ -41,6 +41,14 @@ record ClassFiles(List<String> classPath) {
     if (found.isEmpty() || !found.firstEntry().getValue().name.replace('/', '.').equals(name)) {
       List<String> known =
           classPath.stream().flatMap(entry -> classNames(Path.of(entry)).stream()).toList();
+      if (known.contains("BOOT-INF.classes." + name)) {
+        throw new IllegalArgumentException(
+            setting
+                + ": the class '"
+                + name
+                + "' is nested in a Spring Boot jar; unpack that with"
+                + " 'java -Djarmode=tools -jar JAR extract', and use the extracted jar");
+      }
       String advice =
           known.stream()
               .filter(other -> other.endsWith("." + name))

@@ -1,8 +1,10 @@
 package dev.faultline.program.kernel;
 
 import dev.faultline.program.bridge.Hooks;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,10 +21,27 @@ public final class Stacks {
   }
 
   public static String of(Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
-        .map(each -> format(each.toString(), each.getStackTrace()))
-        .collect(Collectors.joining("caused by "));
+    StringJoiner text = new StringJoiner("caused by ");
+    StackTraceElement[] enclosing = {};
+    for (Throwable each :
+        Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList()) {
+      StackTraceElement[] frames = each.getStackTrace();
+      text.add(format(each.toString(), withoutShared(frames, enclosing)));
+      enclosing = frames;
+    }
+    return text.toString();
+  }
+
+  /** Of the frames that a cause shares with its enclosing exception, keeps only the innermost. */
+  private static StackTraceElement[] withoutShared(
+      StackTraceElement[] frames, StackTraceElement[] enclosing) {
+    int own = frames.length;
+    for (int i = enclosing.length;
+        i > 0 && own > 0 && frames[own - 1].equals(enclosing[i - 1]);
+        i--) {
+      own--;
+    }
+    return Arrays.copyOf(frames, Math.min(own + 1, frames.length));
   }
 
   public static String current() {

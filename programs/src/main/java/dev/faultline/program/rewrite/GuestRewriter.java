@@ -92,6 +92,7 @@ public final class GuestRewriter {
     advice.redirectCalls(type.name, method);
     streams.redirectAccesses(method);
     IdentityHashes.replacePlainObjects(method);
+    LoaderEntries.rewrite(method);
     LabelNode entry = new LabelNode();
     firstLine.ifPresent(
         line -> method.instructions.insert(Bytecode.list(entry, new LineNumberNode(line, entry))));

@@ -133,6 +133,9 @@ public final class JdkRewriter {
             Bytecode.list(Bytecode.hook("enterHost")),
             () -> Bytecode.list(Bytecode.hook("exitHost")));
       }
+      if (type.name.equals("java/lang/ClassLoader")) {
+        LoaderEntries.rewrite(method);
+      }
       interceptor.intercept(type, method);
     }
     if (HASHED.contains(type.name)) {

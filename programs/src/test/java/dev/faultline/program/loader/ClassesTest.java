@@ -64,6 +64,12 @@ class ClassesTest {
         CompletableFuture.completedFuture("ready").thenApplyAsync(Function.identity()).join();
   }
 
+  static final class Introspective {
+    static final String TRACED = new Throwable().getStackTrace()[0].getMethodName();
+    static final String WALKED =
+        StackWalker.getInstance().walk(frames -> frames.findFirst()).orElseThrow().getMethodName();
+  }
+
   public static final class Plugin implements LongSupplier {
     @Override
     public long getAsLong() {
@@ -110,6 +116,11 @@ class ClassesTest {
         .isInstanceOf(ExceptionInInitializerError.class);
     assertThatThrownBy(() -> System.out.println(Broken.VALUE))
         .isInstanceOf(NoClassDefFoundError.class);
+  }
+
+  @GuestTest
+  void anInitializerHasItsNameOnTheStack() {
+    assertThat(List.of(Introspective.TRACED, Introspective.WALKED)).containsOnly("<clinit>");
   }
 
   @GuestTest

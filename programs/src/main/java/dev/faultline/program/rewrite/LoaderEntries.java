@@ -1,0 +1,34 @@
+package dev.faultline.program.rewrite;
+
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ILOAD;
+import static org.objectweb.asm.Opcodes.ISTORE;
+
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/**
+ * Keeps a guest's own class loaders on the simulated machine. The JVM also calls them from host
+ * sections, as for the nest host of a lambda, where their files and descriptors do not exist.
+ */
+final class LoaderEntries {
+
+  private LoaderEntries() {}
+
+  /** Rewrites a method if it is the one by which the JVM calls a class loader. */
+  static void rewrite(MethodNode method) {
+    if (method.name.equals("loadClass")
+        && method.desc.equals("(Ljava/lang/String;)Ljava/lang/Class;")
+        && !Bytecode.has(method.access, ACC_STATIC)) {
+      int depth = method.maxLocals++;
+      Bytecode.surround(
+          method,
+          Bytecode.list(
+              new VarInsnNode(ALOAD, 0),
+              Bytecode.hook("enterLoader"),
+              new VarInsnNode(ISTORE, depth)),
+          () -> Bytecode.list(new VarInsnNode(ILOAD, depth), Bytecode.hook("exitLoader")));
+    }
+  }
+}
