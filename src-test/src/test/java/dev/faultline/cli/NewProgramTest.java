@@ -90,7 +90,7 @@ class NewProgramTest {
   void thePlantedBugIsExplained() {
     assertThat(run("explain", BUG).output())
         .containsSubsequence(
-            "n1 received data with",
+            "n1 received data containing",
             "no fsync completed before its crash",
             "n1 crashes, losing",
             "not synced",

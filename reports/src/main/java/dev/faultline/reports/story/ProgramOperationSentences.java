@@ -89,7 +89,7 @@ final class ProgramOperationSentences {
         unreached.remove(step.node());
         events.add(step.cause());
         events.add(step.event());
-        String words = "received data with " + values.first() + " from " + step.peer();
+        String words = "received data containing " + values.first() + " from " + step.peer();
         boolean unsynced = crashesBeforeSync(step);
         builder.add(
             step.time(),
