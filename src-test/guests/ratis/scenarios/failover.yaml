@@ -13,6 +13,7 @@ system:
     facts:
       leader: 'CANDIDATE to LEADER at term (\d+)'
       follower: to FOLLOWER at term
+      Reelected: 'to LEADER at term (?!1\b)'
     startsWithin: 1s
 network: { latency: 500us..2ms }
 disk: { sync: 500us..2ms }

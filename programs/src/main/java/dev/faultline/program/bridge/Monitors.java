@@ -1,5 +1,7 @@
 package dev.faultline.program.bridge;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Gives each process its own monitors for the objects that all share: strings, cached boxes and the
  * JDK's classes.
@@ -16,7 +18,10 @@ public final class Monitors {
     return object instanceof String
         || object instanceof Boolean
         || object instanceof Character
-        || ((object instanceof Integer || object instanceof Long)
+        || ((object instanceof Byte
+                || object instanceof Short
+                || object instanceof Integer
+                || object instanceof Long)
             && ((Number) object).longValue() == ((Number) object).byteValue())
         || (object instanceof Class<?> type && type.getModule().isNamed());
   }
@@ -49,5 +54,10 @@ public final class Monitors {
 
   public static void notifyAll(Object object) {
     locked(object).notifyAll();
+  }
+
+  public static void timedWait(TimeUnit unit, Object object, long timeout)
+      throws InterruptedException {
+    unit.timedWait(locked(object), timeout);
   }
 }

@@ -95,7 +95,8 @@ public final class Scheduler {
     }
   }
 
-  private void uncaught(Thread thread, Throwable thrown) {
+  /** Passes an exception to the thread's handler; an error ends the run instead. */
+  public void uncaught(Thread thread, Throwable thrown) {
     try {
       kernel.requireAlive();
       if (thrown instanceof Error) {

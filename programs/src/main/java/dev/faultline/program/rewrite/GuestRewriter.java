@@ -105,6 +105,8 @@ public final class GuestRewriter {
     MonitorRewriter.rewrite(method);
     if (isPreemptible) {
       switchPoints.rewrite(type, method);
+    } else {
+      SwitchPointRewriter.rethrowUnwinding(method);
     }
     initialization.guardUses(type, method, isOnClassPath);
     if (isOnClassPath) {

@@ -41,6 +41,15 @@ final class MonitorRewriter {
                   call.desc.replace("(", "(Ljava/lang/Object;")));
         } else if (call.owner.equals("java/lang/Thread") && call.name.equals("holdsLock")) {
           call.owner = MONITORS;
+        } else if (call.owner.equals("java/util/concurrent/TimeUnit")
+            && call.name.equals("timedWait")) {
+          method.instructions.set(
+              call,
+              new MethodInsnNode(
+                  INVOKESTATIC,
+                  MONITORS,
+                  call.name,
+                  call.desc.replace("(", "(L" + call.owner + ";")));
         }
       }
     }

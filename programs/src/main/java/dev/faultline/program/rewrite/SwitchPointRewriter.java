@@ -6,6 +6,7 @@ import static org.objectweb.asm.Opcodes.MONITORENTER;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -31,6 +32,21 @@ final class SwitchPointRewriter {
               + "|java/lang/System\\.(nanoTime|currentTimeMillis)|java/time/\\w+\\.(now|instant|millis)"
               + "|java/nio/channels/\\w+\\.(selectNow|read|write|accept|finishConnect)|java/io/\\w+\\.(available|ready)");
 
+  private static final Set<String> PUBLISHING =
+      Set.of(
+          "add",
+          "complete",
+          "countDown",
+          "execute",
+          "offer",
+          "push",
+          "put",
+          "release",
+          "set",
+          "start",
+          "submit",
+          "unlock");
+
   private static final Set<String> CATCH_ALL = Set.of("java/lang/Throwable", "java/lang/Error");
 
   private final ClassHierarchy hierarchy;
@@ -50,8 +66,19 @@ final class SwitchPointRewriter {
         method.instructions.insertBefore(each, Bytecode.hook("iterate"));
       } else if (isSwitchPoint(type, each)) {
         method.instructions.insertBefore(each, Bytecode.hook("switchPoint"));
+        if (publishes(each)) {
+          method.instructions.insert(each, Bytecode.hook("switchPoint"));
+        }
       }
     }
+  }
+
+  /** A thread that hands something over may wrongly go on using it, so others get a turn first. */
+  private static boolean publishes(AbstractInsnNode switchPoint) {
+    return switchPoint instanceof MethodInsnNode call
+        ? PUBLISHING.contains(call.name)
+        : switchPoint.getOpcode() == Opcodes.PUTFIELD
+            || switchPoint.getOpcode() == Opcodes.PUTSTATIC;
   }
 
   private boolean isSwitchPoint(ClassNode type, AbstractInsnNode instruction) {
@@ -79,7 +106,7 @@ final class SwitchPointRewriter {
   }
 
   /** Keeps a guest from catching the error that unwinds the threads of a dead process. */
-  private static void rethrowUnwinding(MethodNode method) {
+  static void rethrowUnwinding(MethodNode method) {
     InsnList code = method.instructions;
     method.tryCatchBlocks.stream()
         .filter(block ->

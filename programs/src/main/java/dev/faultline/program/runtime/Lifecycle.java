@@ -96,9 +96,10 @@ public final class Lifecycle {
       if (thrown instanceof Error) {
         throw thrown;
       }
-      thrown.printStackTrace();
+
       kernel.emit(
           new Output.MainThrew("threw " + thrown + " in the thread \"main\"", Stacks.of(thrown)));
+      kernel.scheduler().uncaught(ThreadAdvice.currentThread(), thrown);
     }
   }
 
@@ -131,6 +132,7 @@ public final class Lifecycle {
   private void exit(String reason, String stack) { // As in the JDK, a second call never returns.
     new WaitQueue(kernel).await(() -> !isExiting, WaitQueue.FOREVER);
     isExiting = true;
+    kernel.emit(new Output.Exiting());
     Vm.runShutdownHooks();
     deleteOnExit.reversed().forEach(File::delete);
     halt(reason, stack);

@@ -4,9 +4,10 @@ import dev.faultline.program.bridge.Vm;
 import dev.faultline.program.kernel.Intercept;
 import dev.faultline.program.kernel.Passthrough;
 import java.lang.ref.Cleaner;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -18,7 +19,8 @@ public final class MemoryCalls {
   private static final String RUNTIME = "java.lang.Runtime.";
   private static final String UNSAFE = "sun.misc.Unsafe.";
 
-  private final Set<Long> allocated = new HashSet<>();
+  /** The sizes of the allocations, by address. */
+  private final Map<Long, Long> allocated = new HashMap<>();
 
   @Intercept({RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
   long heap() {
@@ -57,10 +59,7 @@ public final class MemoryCalls {
 
   @Intercept(UNSAFE + "allocateMemory")
   long allocate(Object unsafe, long bytes) {
-    long address = resize(0, bytes);
-    // What an earlier process has left there must not show.
-    Vm.fill(Vm.unsafe(), address, bytes, (byte) 0);
-    return address;
+    return resize(0, bytes);
   }
 
   @Intercept(UNSAFE + "reallocateMemory")
@@ -85,12 +84,16 @@ public final class MemoryCalls {
 
   private long resize(long address, long bytes) {
     long resized = Vm.reallocate(Vm.unsafe(), address, bytes);
-    allocated.remove(address);
-    allocated.add(resized);
+    long kept = Objects.requireNonNullElse(allocated.remove(address), 0L);
+    if (bytes > kept) {
+      // What an earlier process has left there must not show.
+      Vm.fill(Vm.unsafe(), resized + kept, bytes - kept, (byte) 0);
+    }
+    allocated.put(resized, bytes);
     return resized;
   }
 
   public void freeAll() {
-    List.copyOf(allocated).forEach(address -> resize(address, 0));
+    List.copyOf(allocated.keySet()).forEach(address -> resize(address, 0));
   }
 }

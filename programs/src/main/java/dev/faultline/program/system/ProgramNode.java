@@ -50,6 +50,7 @@ final class ProgramNode
   private final Timer wake;
   private final Timer restart;
   private long wakeAt;
+  private boolean isGivingUp;
   private OptionalLong diskErrorAt = OptionalLong.empty();
   private @Nullable RemoteProcess process;
   private @Nullable Shutdown shutdown;
@@ -76,6 +77,7 @@ final class ProgramNode
     }
     context.report(new LogMark("started " + spec.entryPoint()));
     diskErrorAt = OptionalLong.empty();
+    isGivingUp = false;
     process = new RemoteProcess();
     if (!spec.isClient()) {
       context.report(new LogFacts.ProcessStarted());
@@ -146,6 +148,7 @@ final class ProgramNode
       case Output.Complete completion -> complete(completion);
       case Output.MainThrew thrown ->
           requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
+      case Output.Exiting exiting -> noteGivingUp();
       case Output.Exit exit -> exited(exit);
       case Output.Fail failure -> {
         release();
@@ -173,6 +176,12 @@ final class ProgramNode
         });
   }
 
+  private void noteGivingUp() {
+    isGivingUp |=
+        diskErrorAt.isPresent()
+            && context.nanoTime() - diskErrorAt.getAsLong() <= DISK_ERROR_GRACE.toNanos();
+  }
+
   private void exited(Output.Exit exit) {
     context.report(new LogMark(exit.reason()));
     release();
@@ -190,10 +199,8 @@ final class ProgramNode
    * disk.
    */
   private void requireSupervised(FailureKind kind, String reason, String stack) {
-    boolean followsDiskError =
-        diskErrorAt.isPresent()
-            && context.nanoTime() - diskErrorAt.getAsLong() <= DISK_ERROR_GRACE.toNanos();
-    if (config.restartAfter().isEmpty() && shutdown == null && !followsDiskError) {
+    noteGivingUp();
+    if (config.restartAfter().isEmpty() && shutdown == null && !isGivingUp) {
       release();
       throw new NodeFailure(kind.checkName(), reason, stack);
     }

@@ -13,6 +13,9 @@ public sealed interface Output {
   /** The process has noticed a disk fault, which is a legitimate reason to exit. */
   record DiskError() implements Output {}
 
+  /** The process begins to run its shutdown hooks. */
+  record Exiting() implements Output {}
+
   /** A line on standard output or standard error. */
   record Log(String line) implements Output {}
 

@@ -142,5 +142,6 @@ final class GuestHooks implements Guest {
   /** Lets go of the guest's objects, because the JDK's caches may keep this process for a while. */
   void release() {
     retained.clear();
+    monitors.clear();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.program.GuestTest;
 import dev.faultline.program.ProgramRun;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -119,5 +120,28 @@ class RacesTest {
       Thread.onSpinWait();
     }
     assertThat(System.nanoTime() - begin).isBetween(4_000_000L, 7_000_000L);
+  }
+
+  @GuestTest("system.config.preemption=100%")
+  void threadsSwitchAfterAnObjectIsHandedOver() throws Exception {
+    List<Integer> seen = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      int[] box = {0};
+      Thread reader = new Thread(() -> seen.add(box[0]));
+      reader.start();
+      box[0] = 1;
+      reader.join();
+    }
+    assertThat(seen).contains(0, 1);
+  }
+
+  @GuestTest
+  void waitingWorksOnTheMonitorOfAString() throws Exception {
+    Object lock = String.valueOf(7).intern();
+    synchronized (lock) {
+      TimeUnit.SECONDS.timedWait(lock, 1);
+      lock.notifyAll();
+      assertThat(Thread.holdsLock(lock)).isTrue();
+    }
   }
 }

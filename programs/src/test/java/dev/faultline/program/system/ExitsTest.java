@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.program.ProgramRun;
 import java.io.File;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,8 @@ class ExitsTest {
   /** Exits this many milliseconds after it has found its disk full. */
   static final class GivesUp {
     public static void main(String[] arguments) throws InterruptedException {
+      Runtime.getRuntime()
+          .addShutdownHook(new Thread(() -> LockSupport.parkNanos(20_000_000_000L)));
       Thread.sleep(1_000);
       Thread.sleep(
           new File("/").getUsableSpace() == 0 ? Long.parseLong(arguments[0]) : Long.MAX_VALUE);

@@ -143,6 +143,10 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
     if (kind == FaultKind.KILL && luck.at("triggered").chance(0.5)) {
       return restarts(id, new Effect.Kill(new Target.Reporter()), window, luck);
     }
+    if (kind == FaultKind.STOP && !isLimited() && luck.at("triggered").chance(0.5)) {
+      return restarts(
+          id, new Effect.Stop(new Target.Reporter(), Effect.Stop.USUAL_GRACE), window, luck);
+    }
     double longest = Math.min(0.7, MAX_FAULT_NANOS / window.length().toNanos());
     double length =
         luck.at("for")
@@ -199,6 +203,11 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
   }
 
   private boolean isAllowed(Effect effect) {
+    if (effect instanceof Effect.Clog clog
+        && clog.from().size() == 1
+        && clog.from().equals(clog.to())) {
+      return false;
+    }
     if (!hasLeaders && LeaderTargets.areIn(effect)) {
       return false;
     }

@@ -8,6 +8,6 @@ import dev.faultline.junit.SimulationTest;
 class FailoverTest {
   @SimulationTest(scenario = "scenarios/failover.yaml", seeds = 2)
   void staysLinearizable(SimulationReport report) {
-    assertEquals(2, report.seedsWith("BecameLeader"));
+    assertEquals(2, report.seedsWith("Reelected"));
   }
 }
