@@ -220,9 +220,14 @@ public final class FileVolume implements Volume {
   public int crash(RandomGenerator random) {
     writeBack();
     PowerLoss loss = new PowerLoss(durable, settings.damage(), random);
-    int lost = 0;
+    int lost = failedPages.size();
     for (int key : List.copyOf(dirty.keySet())) {
       List<FileChange> changes = take(key, each -> true);
+      if (key != JOURNAL && durable.find(key).isEmpty()) {
+        // The creation of the file was lost, unless the program had deleted it anyway.
+        lost += cached.find(key).isPresent() ? changes.size() : 0;
+        continue;
+      }
       lost +=
           settings.holes() && key != JOURNAL ? loss.keepBlocks(changes) : loss.keepPrefix(changes);
     }

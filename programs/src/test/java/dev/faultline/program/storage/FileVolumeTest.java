@@ -49,6 +49,19 @@ class FileVolumeTest {
   }
 
   @Test
+  void theWritesToALostFileCountAsLost() {
+    for (int seed = 0; seed < 30; seed++) {
+      volume = withTwoEmptyFiles(0, false);
+      volume.write(new FileChange.Create(ROOT, "new", 20, Inode.REGULAR, 1));
+      write(20, 0, "1");
+      write(20, 1, "2");
+      int lost = volume.crash(new SplittableRandom(seed));
+      Inode file = new FileTree(volume.open(new TreeMap<>(), WRITEBACK)).root().child("new");
+      assertThat((long) lost).isEqualTo(file == null ? 3 : 2 - file.content().size());
+    }
+  }
+
+  @Test
   void aSyncCoversOneFile() throws Exception {
     assertThat(
             outcomes(

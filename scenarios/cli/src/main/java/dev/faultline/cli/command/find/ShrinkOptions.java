@@ -21,7 +21,8 @@ final class ShrinkOptions {
   @Option(
       names = TIME,
       paramLabel = "T",
-      description = "the total CPU time limit for shrinking all failures (default: 2m)")
+      description =
+          "the total CPU time limit for shrinking all failures; wall-clock time for programs (default: 2m)")
   private String time = "2m";
 
   @Spec(Spec.Target.MIXEE)
