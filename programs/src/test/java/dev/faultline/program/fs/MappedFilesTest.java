@@ -75,7 +75,9 @@ class MappedFilesTest {
   void onlyForcedStoresAreSureToSurviveACrash() throws Exception {
     if (incarnation() == 1) {
       for (int i = 0; i < 20; i++) {
-        MappedByteBuffer buffer = map(Path.of("f" + i)); buffer.put(bytes("safe")); buffer.force().rewind().put(bytes("late"));
+        MappedByteBuffer buffer = map(Path.of("f" + i));
+        buffer.put(bytes("safe"));
+        buffer.force().rewind().put(bytes("late"));
       }
       hang();
     }

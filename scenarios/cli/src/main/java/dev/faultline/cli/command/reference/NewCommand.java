@@ -183,7 +183,8 @@ public final class NewCommand implements Callable<Integer> {
             + File.pathSeparator
             + folder.resolve("target/test-classes");
     report("wrote", folder.toString());
-    report("it needs", "Linux, JDK 25, and 'mvn -Dquick -DskipTests install' in Faultline's checkout");
+    report(
+        "it needs", "Linux, JDK 25, and 'mvn -Dquick -DskipTests install' in Faultline's checkout");
     report("test it", ShellCommand.of("mvn", List.of("-f", folder.toString(), "test")));
     report(
         "run it",
