@@ -35,6 +35,8 @@ public final class PatchedJdk {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:ReservedCodeCacheSize=240m",
+          // The main loops of threads are slow to suspend while they are interpreted.
+          "-XX:Tier3BackEdgeThreshold=3000",
           "-XX:+UseTransparentHugePages",
           // The slow paths of hooks would multiply the size of compiled code.
           "-XX:CompileCommand=quiet",
