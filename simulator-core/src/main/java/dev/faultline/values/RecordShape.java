@@ -289,14 +289,6 @@ public final class RecordShape {
     }
   }
 
-  /**
-   * Returns a constructor from {@code Object[]} to {@code Object}, for components of the declared
-   * types.
-   */
-  public MethodHandle spreadingConstructor() {
-    return constructor.asType(constructor.type().generic()).asSpreader(Object[].class, size());
-  }
-
   private static @Nullable Object narrowed(@Nullable Object value, Class<?> type) {
     if (value instanceof Long number) {
       long whole = number;

@@ -77,10 +77,12 @@ final class HangDetector {
     call.cpuNanos = process.cpuNanos();
     if (before >= 0) {
       long used = call.cpuNanos - before;
-      // A worker that used nothing is blocked. One that used more than the interval was also
-      // compiling.
+      // A worker that used nothing is blocked, unless the machine is busy. One that used more
+      // than the interval was also compiling.
       call.spentNanos +=
-          used == 0 ? POLL_INTERVAL.toNanos() : Math.min(used, POLL_INTERVAL.toNanos());
+          used == 0 && process.isAsleep()
+              ? POLL_INTERVAL.toNanos()
+              : Math.min(used, POLL_INTERVAL.toNanos());
     }
     return call.spentNanos >= call.timeout.toNanos();
   }

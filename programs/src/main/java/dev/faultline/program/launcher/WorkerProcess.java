@@ -5,11 +5,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The operating system's process of a worker. It ends when this JVM does, even if that is killed.
@@ -109,6 +113,21 @@ final class WorkerProcess {
 
   boolean isAlive() {
     return process.isAlive();
+  }
+
+  /** Returns whether all threads sleep: none is stopped, or waits for a processor or a disk. */
+  boolean isAsleep() {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+      for (Path thread : threads.toList()) {
+        if (!Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1)
+            .contains(") S ")) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException | UncheckedIOException threadEnded) {
+      return false;
+    }
   }
 
   long cpuNanos() {

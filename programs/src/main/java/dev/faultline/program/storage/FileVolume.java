@@ -220,7 +220,14 @@ public final class FileVolume implements Volume {
   public int crash(RandomGenerator random) {
     writeBack();
     PowerLoss loss = new PowerLoss(durable, settings.damage(), random);
-    int lost = failedPages.size();
+    // Pages do not tell how many writes a failed sync dropped, so each such file counts once.
+    int lost =
+        (int)
+            failedPages.stream()
+                .map(Page::inode)
+                .distinct()
+                .filter(inode -> cached.find(inode).isPresent())
+                .count();
     for (int key : List.copyOf(dirty.keySet())) {
       List<FileChange> changes = take(key, each -> true);
       if (key != JOURNAL && durable.find(key).isEmpty()) {

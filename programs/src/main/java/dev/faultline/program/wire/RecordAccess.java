@@ -1,12 +1,13 @@
 package dev.faultline.program.wire;
 
 import dev.faultline.values.RecordShape;
-import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Constructor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** How a record is taken apart and built. Reflection is too slow for the records of every event. */
 record RecordAccess(
@@ -71,19 +72,28 @@ record RecordAccess(
             type.getRecordComponents().length, components.compose(type::cast), constructor));
   }
 
-  private static Object build(MethodHandle constructor, Object[] values) {
+  private static Object build(Constructor<?> constructor, Object[] values) {
     try {
-      return constructor.invokeExact(values);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
+      return constructor.newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException("cannot decode " + constructor.getName(), e);
     }
   }
 
   private static RecordAccess reflective(Class<?> type) {
     RecordShape shape = RecordShape.of(type);
-    MethodHandle constructor = shape.spreadingConstructor();
+    // RecordShape.make builds a method handle in each call, so it is used only for inlined
+    // components.
+    Class<?>[] types =
+        IntStream.range(0, shape.size()).mapToObj(shape::type).toArray(Class<?>[]::new);
+    Function<Object[], Object> constructor;
+    try {
+      Constructor<?> canonical = type.getDeclaredConstructor(types);
+      canonical.setAccessible(true);
+      constructor = values -> build(canonical, values);
+    } catch (NoSuchMethodException inlined) {
+      constructor = shape::make;
+    }
     return new RecordAccess(
         shape.size(),
         record -> {
@@ -91,6 +101,6 @@ record RecordAccess(
           Arrays.setAll(values, i -> shape.readAsDeclared(record, i));
           return values;
         },
-        values -> build(constructor, values));
+        constructor);
   }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnJre;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.JRE;
@@ -73,6 +74,24 @@ class WorkerTest {
           .hasMessageContaining("WorkerMain");
     } finally {
       WorkerPool.SHARED.release(lease);
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void onlyAProcessThatWantsNoProcessorIsAsleep() throws IOException {
+    WorkerProcess blocked = new WorkerProcess(new ProcessBuilder("cat"));
+    WorkerProcess busy =
+        new WorkerProcess(new ProcessBuilder("/bin/sh", "-c", "echo; while :; do :; done"));
+    try {
+      assertThat(busy.output().read()).isEqualTo('\n');
+      assertThat(busy.isAsleep()).isFalse();
+      while (!blocked.isAsleep() && !Thread.currentThread().isInterrupted()) {
+        Thread.onSpinWait();
+      }
+    } finally {
+      blocked.kill();
+      busy.kill();
     }
   }
 

@@ -125,7 +125,14 @@ class ProgramCommandsTest {
     }
 
     assertThat(
-            ended(0, shell.run("merge", shell.file("out").toString(), "-cp", ProgramShell.CLASSES)))
+            ended(
+                0,
+                shell.run(
+                    "merge",
+                    shell.file("out").toString(),
+                    "--out=" + shell.file("merged"),
+                    "-cp",
+                    ProgramShell.CLASSES)))
         .contains("4 passed");
   }
 
@@ -288,6 +295,13 @@ class ProgramCommandsTest {
               shard));
     }
 
-    ended(64, shell.run("merge", shell.file("out").toString(), "-cp", ProgramShell.CLASSES));
+    ended(
+        64,
+        shell.run(
+            "merge",
+            shell.file("out").toString(),
+            "--out=" + shell.file("merged"),
+            "-cp",
+            ProgramShell.CLASSES));
   }
 }
