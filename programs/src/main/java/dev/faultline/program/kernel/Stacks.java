@@ -86,9 +86,7 @@ public final class Stacks {
   }
 
   static String method(StackTraceElement frame) {
-    return frame.getClassName()
-        + "."
-        + frame.getMethodName().replace(Hooks.PREFIX + "clinit", "<clinit>");
+    return frame.getClassName() + "." + frame.getMethodName();
   }
 
   private static Stream<StackTraceElement> visible(StackTraceElement[] frames) {

@@ -5,7 +5,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 
-/** The clocks and pending timeouts of a process. Time stands still during an event. */
+/** The clocks and pending timeouts of a process. Time does not advance during an event. */
 public final class Timers {
 
   /** About a year; longer delays would overflow. */

@@ -32,26 +32,19 @@ final class MonitorRewriter {
                 INVOKESTATIC, MONITORS, "of", "(Ljava/lang/Object;)Ljava/lang/Object;"));
       } else if (each instanceof MethodInsnNode call) {
         if (call.getOpcode() != INVOKESTATIC && CALLS.contains(call.name + call.desc)) {
-          method.instructions.set(
-              call,
-              new MethodInsnNode(
-                  INVOKESTATIC,
-                  MONITORS,
-                  call.name,
-                  call.desc.replace("(", "(Ljava/lang/Object;")));
+          method.instructions.set(call, asStatic(call, "java/lang/Object"));
         } else if (call.owner.equals("java/lang/Thread") && call.name.equals("holdsLock")) {
           call.owner = MONITORS;
         } else if (call.owner.equals("java/util/concurrent/TimeUnit")
             && call.name.equals("timedWait")) {
-          method.instructions.set(
-              call,
-              new MethodInsnNode(
-                  INVOKESTATIC,
-                  MONITORS,
-                  call.name,
-                  call.desc.replace("(", "(L" + call.owner + ";")));
+          method.instructions.set(call, asStatic(call, call.owner));
         }
       }
     }
+  }
+
+  private static MethodInsnNode asStatic(MethodInsnNode call, String receiver) {
+    return new MethodInsnNode(
+        INVOKESTATIC, MONITORS, call.name, call.desc.replace("(", "(L" + receiver + ";"));
   }
 }

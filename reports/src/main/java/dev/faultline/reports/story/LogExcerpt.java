@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The lines of one node's log that bear on an explanation. */
+/** The lines of one node's log that are relevant to an explanation. */
 public record LogExcerpt(NodeId node, List<Entry> entries) {
   private static final int MAX_NODES = 7;
   private static final int LAST_LINES = 5;

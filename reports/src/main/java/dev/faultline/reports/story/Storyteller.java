@@ -5,6 +5,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.reports.Units;
+import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class Storyteller {
 
   /** Returns whether a program failed by itself, in which case any stacks are the program's. */
   public static boolean isProgramFailure(Violation violation) {
-    return violation.check().startsWith("program/");
+    return violation.check().startsWith(ProgramSystem.FAILURE_PREFIX);
   }
 
   private static Story listingFaults(Account account, String headline, String reason) {
