@@ -140,6 +140,11 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>protocols-foundations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -25,6 +25,7 @@
     <module>services</module>
     <module>kafka</module>
     <module>jobs</module>
+    <module>foundations</module>
     <module>all</module>
   </modules>
 

@@ -50,5 +50,9 @@
       <groupId>dev.faultline</groupId>
       <artifactId>protocols-jobs</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>protocols-foundations</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,18 @@
+package dev.faultline.benchmark;
+
+/** Prints what an event of each foundational protocol costs beside one of Raft, with all checks. */
+public final class FoundationsBenchmark {
+  private static final int WARM_UP = 3;
+  private static final int ROUNDS = 7;
+
+  private FoundationsBenchmark() {}
+
+  public static void main(String[] arguments) {}
+
+  private static void measure(String scenario, String... overrides) {
+    LibraryRuns runs = new LibraryRuns();
+    double[][] nanos =
+        Meter.interleaved(WARM_UP, ROUNDS, runs.raft(), runs.of(scenario, overrides));
+    Meter.printRatio(scenario + " / Raft", nanos[1], nanos[0]);
+  }
+}
