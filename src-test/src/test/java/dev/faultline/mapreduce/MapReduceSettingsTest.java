@@ -94,6 +94,15 @@ class MapReduceSettingsTest {
         .hasSizeGreaterThan(10);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1GB, 1", "1GiB, 0"})
+  void anInputThatIsRoundedUpCausesAWarning(String input, int warnings) {
+    PreparedRun run = scenario("job: {input: " + input + "}").prepare(PROTOCOLS);
+    assertThat(run.deployment().misfits(run.settings()))
+        .hasSize(warnings)
+        .allMatch(misfit -> misfit.problem().endsWith("reads 1GiB"));
+  }
+
   @Test
   void thereIsOneResourceManager() {
     assertThatThrownBy(() -> scenario("", "system.nodes={ workers: 4, resourcemanagers: 2 }"))

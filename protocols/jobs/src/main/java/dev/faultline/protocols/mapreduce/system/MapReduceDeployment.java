@@ -39,8 +39,11 @@ import dev.faultline.protocols.mapreduce.master.MasterHost;
 import dev.faultline.protocols.mapreduce.metrics.JobMeter;
 import dev.faultline.protocols.mapreduce.worker.WorkerNode;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.DataSize;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -156,6 +159,20 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
     return group.equals(MapReduceTiers.WORKERS.name())
         ? declared
         : new FaultBudget(declared.stopped(), 0, declared.clocks(), false);
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    long read = cluster.plan().inputBlocks() * cluster.storage().blockBytes();
+    Stream<Misfit> rounded =
+        cluster.config().job().input().stream()
+            .filter(stated -> stated.bytes() != read)
+            .map(stated ->
+                new Misfit(
+                    "job.input",
+                    "it is rounded up to whole blocks, so the job reads " + new DataSize(read),
+                    false));
+    return Stream.concat(DeclaredDeployment.super.misfits(run).stream(), rounded).toList();
   }
 
   @Override
