@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("system")
 class BruteForceAgreementTest {
   private static final int SEEDS = Integer.getInteger("faultline.consistency.seeds", 100);
   private static final ConsistencyChecker CHECKER = ConsistencyChecker.of(new StoreModel());

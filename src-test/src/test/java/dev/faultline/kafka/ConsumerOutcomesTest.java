@@ -11,11 +11,13 @@ import static dev.faultline.partitioned.LogMeasure.STALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How long consumer groups stall, and what they repeat or skip. */
+@Tag("system")
 class ConsumerOutcomesTest {
   /** The session ends after 42 to 45 s, and the survivor hears of it within a heartbeat of 3 s. */
   @Test

@@ -25,12 +25,14 @@ import dev.faultline.protocols.stream.metrics.StreamMeter;
 import dev.faultline.scenario.ScenarioException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outcomes that Flink's documentation states for each combination of settings and fault. */
+@Tag("system")
 class StreamOutcomesTest {
   private static final String CRASH = "task-manager-crash";
 

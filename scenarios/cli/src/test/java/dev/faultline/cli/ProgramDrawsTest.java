@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnJre;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnJre(JRE.JAVA_25)
 @EnabledOnOs(OS.LINUX)
+@Tag("system")
 class ProgramDrawsTest {
 
   private static final Protocols PROTOCOLS = Protocols.installed();

@@ -22,12 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Open-loop load on protocols whose clients have one operation open at a time. */
+@Tag("system")
 class ClientSessionsTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final NodeId C1 = NodeId.of("c1");

@@ -22,8 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class OrchestratedScenarioGeneratorTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
 
