@@ -34,7 +34,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
-        <include>README.md</include>
+        <include>README*.md</include>
         <include>CHANGELOG.md</include>
         <include>ARCHITECTURE.md</include>
         <include>CONTRIBUTING.md</include>

@@ -45,6 +45,8 @@ class DocumentationTest {
     List<Page> pages = Page.all();
     Desk desk = new Desk(folder);
     return pages.stream()
+        // TranslationTest shows that its commands are those of README.md.
+        .filter(page -> !page.name().equals("README.zh-CN.md"))
         .filter(page -> only.matcher(page.name()).find())
         .map(page -> DynamicTest.dynamicTest(page.name(), () -> follow(page, desk)))
         .onClose(desk::close);

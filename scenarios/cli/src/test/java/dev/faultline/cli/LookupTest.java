@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,6 +156,32 @@ class LookupTest {
         .hasSizeGreaterThanOrEqualTo(2)
         .anyMatch(line -> line.matches("  broken +cannot be used: .*"))
         .anyMatch(line -> line.matches("  probe/calm +Nothing happens\\."));
+  }
+
+  @Test
+  void listScenariosSearchesByTerm() {
+    shell.write("library/counter/g-counter.yaml", "about: Both sides count.");
+    shell.write("library/raft/calm.yaml", "about: Nothing happens.");
+    Answer answer = shell.run("list", "scenarios", "CRDTs");
+
+    assertThat(answer.code()).isZero();
+    assertThat(answer.out())
+        .contains("./faultline run counter/g-counter", "Both sides count.")
+        .doesNotContain("raft/calm");
+    assertThat(shell.run("list", "scenarios", "无冲突复制数据类型")).isEqualTo(answer);
+    assertThat(shell.run("list", "scenarios", "crtd"))
+        .isEqualTo(
+            new Answer(4, "", "faultline: no scenario matches 'crtd'; did you mean 'CRDT'?\n"));
+  }
+
+  @Test
+  void aSearchOfAnotherListOrForTooLongAQueryIsRefused() {
+    Answer faults = shell.run("list", "faults", "crash");
+    Answer tooLong = shell.run("list", "scenarios", "x".repeat(201));
+
+    assertThat(List.of(faults.code(), tooLong.code())).containsOnly(64);
+    assertThat(faults.err()).hasLineCount(1).contains("only scenarios can be searched");
+    assertThat(tooLong.err()).hasLineCount(1).contains("at most 200 characters");
   }
 
   @Test

@@ -70,6 +70,23 @@ public final class ScenarioLoader {
     return read(name, text, name, Path.of(""), overrides);
   }
 
+  /**
+   * Reads only the description of a scenario, which is much faster than validating it.
+   *
+   * @throws ScenarioException when the file is not readable YAML
+   */
+  public static String about(Path file) {
+    try {
+      Optional<Tree> about =
+          tree(file.toString(), SourceText.read(file)) instanceof Tree.Mapping top
+              ? top.find("about").map(Tree.Entry::value)
+              : Optional.empty();
+      return about.orElse(null) instanceof Tree.Scalar scalar ? scalar.text() : "";
+    } catch (InputException e) {
+      throw new ScenarioException(e.line());
+    }
+  }
+
   private Scenario read(
       String source, String text, String name, Path folder, List<String> overrides) {
     try {

@@ -1,6 +1,9 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.cli.search.Concept;
+import dev.faultline.cli.search.ScenarioSearch;
+import dev.faultline.cli.search.Topic;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -14,6 +17,7 @@ import dev.faultline.service.ConsistencyChecks;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,20 +26,40 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The {@code list} command: lists protocols, services, faults, checks or scenarios. */
 @Command(
     name = "list",
     description = "Lists protocols, services, faults, checks or library scenarios.",
-    footer = {"", "Example:", "  faultline list scenarios"})
+    footer = {
+      "",
+      "Examples:",
+      "  faultline list protocols",
+      "  faultline list scenarios split brain"
+    })
 public final class ListCommand implements Callable<Integer> {
+  private static final int MAX_QUERY_LENGTH = 200;
+
   private final CliEnvironment environment;
 
   @Parameters(
+      index = "0",
       paramLabel = "protocols|services|faults|checks|scenarios",
       description = "what to list")
   private Category category;
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "WORD",
+      description =
+          "search the scenarios for these words, or for a term in English or Chinese, such as 2PC; best matches first")
+  private List<String> words = new ArrayList<>();
+
+  @Spec private CommandSpec spec;
 
   @Mixin private ClassPathOption classPath;
 
@@ -58,6 +82,9 @@ public final class ListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (!words.isEmpty()) {
+      return search(query());
+    }
     Protocols protocols = classPath.protocols();
     Rows rows = new Rows(environment.ink());
     switch (category) {
@@ -65,10 +92,51 @@ public final class ListCommand implements Callable<Integer> {
       case SERVICES -> protocols.services().forEach(service -> report(service, rows));
       case FAULTS -> rows.rows(Glossary.faults());
       case CHECKS -> reportChecks(protocols, rows);
-      case SCENARIOS -> rows.rows(scenarios(protocols));
+      case SCENARIOS -> rows.rows(scenarios());
     }
     environment.out().print(rows);
     return rows.isEmpty() ? ExitCode.NOTHING_MATCHED : ExitCode.AS_EXPECTED;
+  }
+
+  private String query() {
+    if (category != Category.SCENARIOS) {
+      throw new ParameterException(
+          spec.commandLine(), "only scenarios can be searched, not " + category);
+    }
+    String query = String.join(" ", words).replaceAll("\\s+", " ");
+    if (query.length() > MAX_QUERY_LENGTH) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "expected a query of at most " + MAX_QUERY_LENGTH + " characters, got " + query.length());
+    }
+    return query;
+  }
+
+  private int search(String query) {
+    SequencedMap<String, String> descriptions = scenarios();
+    ScenarioSearch search = new ScenarioSearch(descriptions, Topic.builtInConcepts());
+    SequencedMap<String, String> found = new LinkedHashMap<>();
+    search.find(query).forEach(name -> found.put(name, descriptions.getOrDefault(name, "")));
+    if (found.isEmpty()) {
+      String hint =
+          search
+              .suggestion(query)
+              .map(near -> "did you mean '" + near + "'?")
+              .orElse("docs/concepts.md lists the terms");
+      environment.complain("faultline: no scenario matches '" + query + "'; " + hint);
+      return ExitCode.NOTHING_MATCHED;
+    }
+    Rows rows = new Rows(environment.ink());
+    search.concept(query).ifPresent(concept -> explain(concept, rows));
+    environment.out().print(rows.rows(found));
+    return ExitCode.AS_EXPECTED;
+  }
+
+  private void explain(Concept concept, Rows rows) {
+    rows.row("concept", concept.name() + ": " + concept.definition())
+        .row("example", concept.example())
+        .whole("", environment.command() + " " + concept.command())
+        .gap();
   }
 
   private static void report(Protocol<?> protocol, Rows rows) {
@@ -105,19 +173,17 @@ public final class ListCommand implements Callable<Integer> {
   }
 
   /** Returns the description of each library scenario, by name. */
-  private SequencedMap<String, String> scenarios(Protocols protocols) {
-
-    ScenarioLoader loader = new ScenarioLoader(protocols);
+  private SequencedMap<String, String> scenarios() {
     SequencedMap<String, String> descriptions = new LinkedHashMap<>();
     new ScenarioFinder(environment.library())
         .files()
-        .forEach((name, file) -> descriptions.put(name, about(loader, file)));
+        .forEach((name, file) -> descriptions.put(name, about(file)));
     return descriptions;
   }
 
-  private static String about(ScenarioLoader loader, Path file) {
+  private static String about(Path file) {
     try {
-      return loader.load(file, List.of()).about();
+      return ScenarioLoader.about(file);
     } catch (ScenarioException e) {
       return "cannot be used: " + e.getMessage();
     }
