@@ -24,7 +24,7 @@ final class HelpLayout {
     groups.put("Run", List.of("run", "replay", "compare", "sweep"));
     groups.put("Find", List.of("fuzz", "merge", "shrink", "bisect", "tolerates", "score", "check"));
     groups.put("Understand", List.of("explain", "debug", "trace", "show", "validate", "list"));
-    groups.put("Reference", List.of("new", "import", "schema", "generate-completion"));
+    groups.put("Set up", List.of("new", "import", "schema", "generate-completion"));
     // The subcommands of import; a group is shown only under the command that has its members.
     groups.put("Sources", List.of("kubernetes", "traces"));
     return groups;

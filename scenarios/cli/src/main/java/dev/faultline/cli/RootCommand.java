@@ -13,8 +13,10 @@ import picocli.CommandLine.Spec;
         "Simulates distributed systems. The same scenario and seed always give the same run.",
     footer = {
       "",
-      "Example:",
+      "Examples:",
+      "  faultline list scenarios",
       "  faultline run raft/minority-partition",
+      "  faultline new scenario my-partition",
       "",
       "'faultline COMMAND --help' explains a command."
     })

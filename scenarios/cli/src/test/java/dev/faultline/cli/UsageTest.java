@@ -31,8 +31,8 @@ class UsageTest {
 
     assertThat(answer.code()).isZero();
     assertThat(answer.err()).isEmpty();
-    assertThat(answer.out().lines().filter(line -> line.matches("Run|Find|Understand|Reference")))
-        .containsExactly("Run", "Find", "Understand", "Reference");
+    assertThat(answer.out().lines().filter(line -> line.matches("Run|Find|Understand|Set up")))
+        .containsExactly("Run", "Find", "Understand", "Set up");
     assertThat(answer.out())
         .containsSubsequence("\nRun\n  run ", "\n  replay ", "\nUnderstand\n  explain ")
         .doesNotContain("twin")

@@ -17,6 +17,12 @@ public final class ExitCode {
   public static final int BAD_INPUT = 64;
   public static final int INTERNAL_ERROR = 70;
 
+  /** For the {@code exitCodeList} of a command whose other codes have their own meanings. */
+  public static final String BAD_INPUT_HELP = "64:bad usage or bad scenario";
+
+  public static final String INTERNAL_ERROR_HELP =
+      "70:internal error, or results that could not be written";
+
   /** The failure codes, the most severe first. */
   private static final List<Integer> BY_SEVERITY =
       List.of(
@@ -37,7 +43,7 @@ public final class ExitCode {
     return BY_SEVERITY.stream().filter(codes::contains).findFirst().orElse(AS_EXPECTED);
   }
 
-  /** Returns each code with its meaning, for the help of every command. */
+  /** Returns each code with its meaning, for commands that have no list of their own. */
   public static Map<String, String> list() {
     Map<String, String> list = new LinkedHashMap<>();
     list.put("0", "ended as expected");

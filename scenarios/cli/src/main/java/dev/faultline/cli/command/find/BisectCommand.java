@@ -31,6 +31,13 @@ import picocli.CommandLine.Parameters;
       "Finds the commit that introduced a failure, with 'git bisect run'.",
       "It works in a temporary worktree and does not touch your checkout."
     },
+    exitCodeList = {
+      "0:the commit was found",
+      "2:undecided, for example because commits had to be skipped",
+      "4:the failure does not occur at the bad revision, or also occurs at the good one",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
     footer = {
       "",
       "Examples:",

@@ -46,8 +46,14 @@ import picocli.CommandLine.Spec;
       "It first runs the default campaign, which is fuzz on an ordinary scenario. It then runs",
       "targeted campaigns: a bug whose library scenario has a fuzz section is searched for with",
       "those settings. Half of the bug-free protocol's seeds use the targeted settings",
-      "that it tolerates. Exits 1 on a false alarm, or when a campaign misses a bug under the",
-      "settings that the bug needs."
+      "that it tolerates."
+    },
+    exitCodeList = {
+      "0:no missed bug and no false alarm",
+      "1:a false alarm, or a campaign missed a bug under the settings that the bug needs",
+      "2:interrupted",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
     },
     footer = {
       "",
@@ -55,7 +61,7 @@ import picocli.CommandLine.Spec;
       "  faultline score raft --short",
       "  faultline score raft --default-only",
       "  faultline score raft --flaws R01,R04 --strategies random,pct --clean-seeds 0",
-      "  faultline score raft --out docs/reference/score"
+      "  faultline score raft --out scores"
     })
 public final class ScoreCommand implements Callable<Integer> {
   private final CliEnvironment environment;

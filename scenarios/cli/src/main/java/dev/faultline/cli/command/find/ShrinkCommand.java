@@ -32,6 +32,14 @@ import picocli.CommandLine.Option;
       "Shrinks a failure to a minimal scenario that violates the same check.",
       "If a minimal scenario no longer reaches its failure, the failure is searched for again."
     },
+    exitCodeList = {
+      "0:a shrunk scenario was written",
+      "1:code hung or exited",
+      "2:interrupted",
+      "4:the scenario violates no check",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
     footer = {
       "",
       "Examples:",

@@ -31,6 +31,12 @@ import picocli.CommandLine.Mixin;
       "Explains in a few sentences what led to a violation.",
       "It reruns the scenario. A run's report.html has the same explanation with a diagram."
     },
+    exitCodeList = {
+      "0:the run was explained, whatever its verdict",
+      "1:code hung or exited, and the run could not be explained",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
     footer = {
       "",
       "Examples:",

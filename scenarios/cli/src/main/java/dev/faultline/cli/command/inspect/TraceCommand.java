@@ -35,6 +35,13 @@ import picocli.CommandLine.Spec;
       "Prints the steps of a run, as text or for a visualization tool.",
       "It reruns the scenario, up to the first violation if there is one."
     },
+    exitCodeList = {
+      "0:the steps were printed, whatever the verdict of the run",
+      "1:code hung or exited",
+      "4:a node or type of the filters does not occur in the run",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
     footer = {
       "",
       "Formats:",
@@ -45,7 +52,7 @@ import picocli.CommandLine.Spec;
       "  perfetto  a timeline, for ui.perfetto.dev",
       "",
       "Examples:",
-      "  faultline trace raft/minority-partition --from 10s --to 10.2s --without Heartbeat",
+      "  faultline trace raft/minority-partition --from 10s --to 10.2s --node n1",
       "  faultline trace raft/minority-partition --to 1s --format perfetto > run.json",
       "  faultline trace raft/flaw-r04-forgotten-vote --explain --format mermaid"
     })
@@ -99,7 +106,7 @@ public final class TraceCommand implements Callable<Integer> {
 
   @Option(
       names = "--explain",
-      description = "only the steps that led to the violation, as in 'explain' and report.html")
+      description = "only the steps that led to the violation, as in 'explain'")
   private boolean explain;
 
   @Option(names = "--story", hidden = true, description = "the former name of --explain")

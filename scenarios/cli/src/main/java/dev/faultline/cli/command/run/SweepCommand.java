@@ -61,7 +61,7 @@ import picocli.CommandLine.Spec;
       "Every combination of values runs with the same seeds; without --vary, the scenario runs",
       "unchanged. For each series, such as a policy, the summary says where all checks hold: up",
       "to which load, or from how many servers. A violated invariant exits with 1. A missed",
-      "threshold is a valid result and exits with 0, unless --fail-on-miss is given. An undecided",
+      "gate is a valid result and exits with 0, unless --fail-on-miss is given. An undecided",
       "run or Ctrl-C exits with 2. Repeat the command to resume, optionally with more values or",
       "seeds."
     },
@@ -111,7 +111,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
 
   @Option(
       names = "--fail-on-miss",
-      description = "exits with 1 when any run misses a threshold, as run does; for CI")
+      description = "exits with 1 when any run misses a gate, as run does; for CI")
   private boolean failOnMiss;
 
   @Mixin private HangTimeoutOption hangTimeout;
