@@ -56,6 +56,53 @@ class ShownCommandsTest {
   }
 
   @Test
+  @DisplayName("each image is shown on a page, and has a valid command for docs/regenerate")
+  void images() throws IOException {
+    Path table = Page.ROOT.resolve("docs/images/commands.txt");
+    List<Page> pages = Page.all();
+    List<Path> listed = new ArrayList<>(List.of(table));
+    for (String line : Files.readAllLines(table)) {
+      if (line.isBlank() || line.startsWith("#")) {
+        continue;
+      }
+      String[] columns = line.split(" +", 3);
+      assertThat(columns).as("image, output file and command").hasSize(3);
+      listed.add(table.resolveSibling(columns[0]));
+      Page page =
+          pages.stream()
+              .filter(each -> each.text().contains("images/" + columns[0]))
+              .findFirst()
+              .orElseThrow(() -> new AssertionError("no page shows " + columns[0]));
+      Matcher command = COMMAND.matcher(columns[2]);
+      if (command.matches()) {
+        check(page, command.group(1));
+      }
+    }
+    try (Stream<Path> files = Files.list(table.getParent())) {
+      assertThat(files).as("the images in %s", table).containsExactlyInAnyOrderElementsOf(listed);
+    }
+  }
+
+  /** Only a run shows whether the names in a filter exist. */
+  @Test
+  void theFirstExampleInTheHelpOfTraceRuns() {
+    String prefix = "  faultline ";
+    String example =
+        InProcess.run("trace", "--help")
+            .output()
+            .lines()
+            .filter(line -> line.startsWith(prefix))
+            .findFirst()
+            .orElseThrow();
+
+    InProcess.Done done =
+        InProcess.run(Desk.words(example.substring(prefix.length())).toArray(String[]::new));
+
+    assertThat(done.exit()).as(done.output()).isZero();
+    assertThat(done.output()).isNotEmpty();
+  }
+
+  @Test
   void wrongOptionsScenariosAndSettingsAreFound() {
     Page page = new Page(folder, List.of());
     assertThatThrownBy(() -> check(page, "fuzz raft/calm --sedes 3"))
@@ -100,14 +147,25 @@ class ShownCommandsTest {
 
   /** A file that the page shows, a file of the checkout, or else a name in the library. */
   private String locate(Page page, String scenario) throws IOException {
-    for (Block block : page.blocks()) {
-      if (block.title().filter(scenario::equals).isPresent()) {
-        return Files.writeString(Files.createTempFile(folder, "shown", ".yaml"), block.text())
-            .toString();
-      }
+    if (page.blocks().stream()
+        .anyMatch(block -> block.title().filter(scenario::equals).isPresent())) {
+      return writeFiles(page).resolve(scenario).toString();
     }
     Path file = Page.ROOT.resolve(scenario);
     return Files.isRegularFile(file) ? file.toString() : scenario;
+  }
+
+  /** Writes all files of a page to a new folder, because a scenario can refer to the others. */
+  private Path writeFiles(Page page) throws IOException {
+    Path shown = Files.createTempDirectory(folder, "shown");
+    for (Block block : page.blocks()) {
+      if (block.title().isPresent() && !block.language().equals("diff")) {
+        Path file = shown.resolve(block.title().get());
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, block.text());
+      }
+    }
+    return shown;
   }
 
   /** Each plain value of a sweep's axes; ranges and nested values have a syntax of their own. */
