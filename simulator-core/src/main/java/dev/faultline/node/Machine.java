@@ -16,6 +16,7 @@ import dev.faultline.network.Network;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Distribution;
 import dev.faultline.trace.EventKind;
+import dev.faultline.trace.HandlerStarted;
 import dev.faultline.trace.KernelSignalNames;
 import dev.faultline.trace.LogTape;
 import dev.faultline.trace.Recorder;
@@ -506,6 +507,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     recorder.begin(now, kind, key, peerKey, type);
     if (recorder.wantsDescriptions()) {
       recorder.describe(kind, id, peer, type, content, cause, message);
+    }
+    if (recorder.reportsHandlers()) {
+      recorder.report(id, new HandlerStarted(kind, recorder.current(), cause));
     }
   }
 

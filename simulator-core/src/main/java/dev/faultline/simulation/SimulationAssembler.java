@@ -29,6 +29,7 @@ import dev.faultline.random.Ordinals;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.HandlerStarted;
 import dev.faultline.trace.Level;
 import dev.faultline.trace.LogLine;
 import dev.faultline.trace.LogMark;
@@ -100,6 +101,8 @@ final class SimulationAssembler {
             new FactRouter(),
             options.tape().orElse(null));
     recorder.watch(judges.watched(), node -> cluster.get(node).disk().unsynced());
+    recorder.reportHandlers(
+        GuardedDeployment.as(HandlerStarted.Subscriber.class, deployment).isPresent());
     Choices choices =
         options
             .choices()

@@ -38,6 +38,7 @@ public final class Recorder {
 
   private List<Class<?>> watched = List.of();
   private boolean watching;
+  private boolean reportsHandlers;
   private Function<NodeId, List<String>> unsynced = node -> List.of();
   private boolean inSyncCallback;
 
@@ -170,6 +171,15 @@ public final class Recorder {
     watched = List.copyOf(classes);
     watching = !classes.isEmpty();
     unsynced = unsyncedOf;
+  }
+
+  /** Sets whether every handler begins with a {@link HandlerStarted}; call before any event. */
+  public void reportHandlers(boolean enabled) {
+    reportsHandlers = enabled;
+  }
+
+  public boolean reportsHandlers() {
+    return reportsHandlers;
   }
 
   /** Returns whether an invariant watches any class of message or fact; see {@link #watch}. */

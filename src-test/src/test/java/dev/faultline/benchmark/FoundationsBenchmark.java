@@ -7,7 +7,15 @@ public final class FoundationsBenchmark {
 
   private FoundationsBenchmark() {}
 
-  public static void main(String[] arguments) {}
+  public static void main(String[] arguments) {
+    measure(
+        "logical-clocks/calm",
+        "duration=200s",
+        "system.nodes=5",
+        "clocks.offset=10ms",
+        "checks=[logical-clocks]",
+        LibraryRuns.RAFT_NETWORK);
+  }
 
   private static void measure(String scenario, String... overrides) {
     LibraryRuns runs = new LibraryRuns();

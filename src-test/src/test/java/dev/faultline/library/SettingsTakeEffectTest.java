@@ -82,6 +82,7 @@ class SettingsTakeEffectTest {
           Map.entry("consensus", DECISIONS),
           Map.entry("redlock", LONG_WORK),
           Map.entry("file-lock", LONG_WORK),
+          Map.entry("logical-clocks", List.of("clocks.offset=1h")),
           Map.entry(
               "coordination",
               List.of(

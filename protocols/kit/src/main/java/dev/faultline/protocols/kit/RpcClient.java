@@ -42,6 +42,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   private Predicate<O> failsOver = operation -> true;
   private int attempts;
   private boolean startsAnywhere;
+  private boolean spreadsRequests;
   private RequestId latest;
 
   /** The callback of the open operation; null if there is none. */
@@ -82,6 +83,12 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   /** Sends the first request to a random server, which spreads clients over the servers. */
   public RpcClient<M, O, R> startAnywhere() {
     startsAnywhere = true;
+    return this;
+  }
+
+  /** Sends each new request to a random server, even one that has timed out before. */
+  public RpcClient<M, O, R> spreadRequests() {
+    spreadsRequests = true;
     return this;
   }
 
@@ -150,6 +157,12 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> whenDone) {
     latest = new RequestId(latest.session(), latest.number() + 1);
+    // After an abandoned request, failover continues, so that it finds a live server in bounded
+    // time.
+    if (spreadsRequests && done == null) {
+      asking.beginAnywhere();
+      asking.heard(asking.server()); // It may have recovered since it timed out.
+    }
     done = whenDone;
     M message = request.apply(latest, operation);
     if (failsOver.test(operation)) {

@@ -41,6 +41,29 @@ class RpcClientTest {
   }
 
   @Test
+  void spreadsRequestsOverAllServersIncludingOneThatTimedOut() {
+    client.spreadRequests().invoke("a", outcomes::add);
+    context.runFor(TIMEOUT);
+    List<String> tried = new ArrayList<>(List.of(receivers().getLast()));
+    for (int number = 1; number <= 30; number++) {
+      client.receive(NodeId.of(tried.getLast()), new Reply(id(number), "done"));
+      client.invoke("a", outcomes::add);
+      tried.addAll(receivers());
+    }
+
+    assertThat(tried).containsOnly("n1", "n2", "n3");
+  }
+
+  @Test
+  void spreadingDoesNotReturnToTheServerOfAnAbandonedRequest() {
+    client.spreadRequests();
+    for (int round = 0; round < 5; round++) {
+      SERVERS.forEach(server -> client.invoke("a", outcomes::add));
+      assertThat(receivers()).containsExactlyInAnyOrder("n1", "n2", "n3");
+    }
+  }
+
+  @Test
   void failsOverAndStaysWithTheServerThatReplied() {
     client.invoke("a", outcomes::add);
     context.runFor(TIMEOUT);

@@ -1,0 +1,170 @@
+package dev.faultline.protocols.clocks.causality;
+
+import dev.faultline.figures.Figure;
+import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Meter;
+import dev.faultline.figures.Panel;
+import dev.faultline.protocols.clocks.ClockFact;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** Measures how the clocks order the events between the warm-up and the end of the load. */
+public final class ClockMeter implements Meter {
+  private static final Figure EVENTS = count("stampedEvents", "events stamped");
+  private static final Figure INVERTED_MESSAGES =
+      share("invertedMessages", "wall clock: messages received before sent");
+  private static final Figure WALL_INVERSIONS =
+      count("wallInversions", "wall clock: causal pairs inverted");
+  private static final Figure WALL_TIES = count("wallTies", "wall clock: causal pairs tied");
+  private static final Figure CONCURRENT = count("concurrentPairs", "concurrent pairs");
+  private static final Figure WALL_ORDERED =
+      share("orderedByWall", "wall clock: concurrent pairs ordered");
+  private static final Figure LAMPORT_ORDERED =
+      share("orderedByLamport", "Lamport clock: concurrent pairs ordered");
+  private static final Figure HYBRID_ORDERED =
+      share("orderedByHybrid", "hybrid clock: concurrent pairs ordered");
+  private static final Figure LEAD =
+      new Figure(
+          "maxHybridLead", "hybrid clock: largest lead over wall clock", FigureUnit.NANOSECONDS);
+  private static final Figure COUNTER = count("maxHybridCounter", "hybrid clock: largest counter");
+  private static final Figure REJECTED =
+      count("rejectedMessages", "messages rejected by maxOffset");
+
+  private static final int CHART_INTERVALS = 60;
+
+  private final CausalHistory history;
+  private final int servers;
+  private final boolean hasMaxOffset;
+  private final long from;
+  private final long until;
+  private long rejected;
+
+  public ClockMeter(List<NodeId> servers, boolean hasMaxOffset, long from, long until) {
+    this.history = new CausalHistory(servers, CausalHistory.MAX_EVENTS);
+    this.servers = servers.size();
+    this.hasMaxOffset = hasMaxOffset;
+    this.from = from;
+    this.until = until;
+  }
+
+  private static Figure count(String key, String description) {
+    return new Figure(key, description, FigureUnit.COUNT);
+  }
+
+  private static Figure share(String key, String description) {
+    return new Figure(key, description, FigureUnit.SHARE);
+  }
+
+  @Override
+  public List<Figure> figures() {
+    return List.of(
+        EVENTS,
+        CONCURRENT,
+        INVERTED_MESSAGES,
+        WALL_INVERSIONS,
+        WALL_TIES,
+        WALL_ORDERED,
+        LAMPORT_ORDERED,
+        HYBRID_ORDERED,
+        LEAD,
+        COUNTER,
+        REJECTED);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    history.on(fact, node, time);
+    if (fact instanceof ClockFact.Rejected && isMeasured(time)) {
+      rejected++;
+    }
+  }
+
+  private boolean isMeasured(long time) {
+    return time >= from && time < until;
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    List<CausalEvent> events =
+        history.events().filter(event -> isMeasured(event.sighting.time())).toList();
+    List<Figure> inapplicable = hasMaxOffset ? List.of() : List.of(REJECTED);
+    if (events.isEmpty() || history.whyIncomplete().isPresent()) {
+      String reason = history.whyIncomplete().orElse("no event was stamped");
+      return new Measurements(
+          figures().stream().map(figure -> figure.unmeasured(reason)).toList(),
+          List.of(),
+          List.of(),
+          inapplicable);
+    }
+    List<CausalEvent> receipts = events.stream().filter(event -> event.send != null).toList();
+    List<Panel> panels =
+        List.of(
+            chart(INVERTED_MESSAGES, receipts, event -> isInverted(event) ? 1 : 0, end),
+            chart(LEAD, events, ClockMeter::leadNanos, end),
+            chart(COUNTER, events, ClockMeter::counter, end));
+    return new Measurements(values(events, receipts), panels, List.of(), inapplicable);
+  }
+
+  private List<FigureValue> values(List<CausalEvent> events, List<CausalEvent> receipts) {
+    PairCounts wall = PairCounts.of(events, servers, ScalarClock.WALL);
+    long inverted = receipts.stream().filter(ClockMeter::isInverted).count();
+    return List.of(
+        EVENTS.exactly(events.size()),
+        CONCURRENT.exactly(wall.concurrent()),
+        INVERTED_MESSAGES.ratio(inverted, receipts.size(), "no message was received"),
+        WALL_INVERSIONS.exactly(wall.inverted()),
+        WALL_TIES.exactly(wall.tied()),
+        ordered(WALL_ORDERED, wall),
+        ordered(LAMPORT_ORDERED, PairCounts.of(events, servers, ScalarClock.LAMPORT)),
+        ordered(HYBRID_ORDERED, PairCounts.of(events, servers, ScalarClock.HYBRID)),
+        LEAD.exactly(events.stream().mapToDouble(ClockMeter::leadNanos).max().orElseThrow()),
+        COUNTER.exactly(events.stream().mapToDouble(ClockMeter::counter).max().orElseThrow()),
+        REJECTED.exactly(rejected));
+  }
+
+  private static FigureValue ordered(Figure figure, PairCounts pairs) {
+    return figure.ratio(pairs.concurrentOrdered(), pairs.concurrent(), "no events were concurrent");
+  }
+
+  private static boolean isInverted(CausalEvent event) {
+    return event.send != null && ScalarClock.WALL.compare(event, event.send) < 0;
+  }
+
+  private static double leadNanos(CausalEvent event) {
+    return 1e3 * (double) (event.timestamps.hybrid().micros() - event.timestamps.wallMicros());
+  }
+
+  private static double counter(CausalEvent event) {
+    return (double) event.timestamps.hybrid().counter();
+  }
+
+  /** Charts a figure over time: each interval's mean for a share, and otherwise its maximum. */
+  private Panel chart(
+      Figure figure, List<CausalEvent> events, ToDoubleFunction<CausalEvent> value, long end) {
+    long width = Math.ceilDiv(Math.min(until, end + 1) - from, CHART_INTERVALS);
+    // One more, which stays empty and so ends the line.
+    List<DoubleSummaryStatistics> intervals =
+        Stream.generate(DoubleSummaryStatistics::new).limit(CHART_INTERVALS + 1).toList();
+    for (CausalEvent event : events) {
+      intervals
+          .get((int) ((event.sighting.time() - from) / width))
+          .accept(value.applyAsDouble(event));
+    }
+    List<Panel.Point> points = new ArrayList<>();
+    for (DoubleSummaryStatistics interval : intervals) {
+      double y = figure.unit() == FigureUnit.SHARE ? interval.getAverage() : interval.getMax();
+      points.add(
+          new Panel.Point(
+              (double) (from + points.size() * width), interval.getCount() == 0 ? Double.NaN : y));
+    }
+    return new Panel.TimeSeries(
+        figure.description(), figure.unit(), List.of(new Panel.Line("all servers", points)));
+  }
+}
