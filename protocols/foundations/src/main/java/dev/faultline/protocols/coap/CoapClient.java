@@ -1,0 +1,58 @@
+package dev.faultline.protocols.coap;
+
+import dev.faultline.history.Outcome;
+import dev.faultline.node.Context;
+import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
+import dev.faultline.protocols.coap.CoapMessage.Confirmable;
+import dev.faultline.protocols.coap.ReadingsService.Created;
+import dev.faultline.protocols.coap.ReadingsService.Post;
+import dev.faultline.values.Hash;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Client;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A device. It has one {@link Sender} for each server that it uses, and no durable state. */
+public final class CoapClient implements Client<CoapMessage, Post, Created> {
+  private final List<NodeId> servers;
+  private final Function<NodeId, Sender> newSender;
+  private final Map<NodeId, Sender> senders = new LinkedHashMap<>();
+
+  public CoapClient(
+      Context<CoapMessage> context, List<NodeId> servers, CoapConfig config, CoapRules rules) {
+    this.servers = servers;
+    this.newSender = server -> new Sender(context, server, config.messageIdBits(), rules);
+  }
+
+  @Override
+  public void start() {}
+
+  @Override
+  public void invoke(Post post, Consumer<Outcome<Created>> done) {
+    invoke(post, Long.MAX_VALUE, done);
+  }
+
+  @Override
+  public void invoke(Post post, long timeoutNanos, Consumer<Outcome<Created>> done) {
+    NodeId server = servers.get(Math.floorMod(Hash.of(post.resource()), servers.size()));
+    senders.computeIfAbsent(server, newSender).post(timeoutNanos, done);
+  }
+
+  @Override
+  public void receive(NodeId from, CoapMessage message) {
+    switch (message) {
+      case Acknowledgement ack -> senders.computeIfAbsent(from, newSender).onAcknowledgement(ack);
+      case Confirmable request -> throw new IllegalStateException("a client got " + request);
+    }
+  }
+
+  private record View(List<Sender.View> senders) {}
+
+  @Override
+  public Record view() {
+    return new View(senders.values().stream().map(Sender::view).toList());
+  }
+}

@@ -1,0 +1,55 @@
+package dev.faultline.protocols.coap.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.coap.CoapConfig;
+import dev.faultline.protocols.coap.CoapFact.Acknowledged;
+import dev.faultline.protocols.coap.CoapFact.ExchangeFact;
+import dev.faultline.protocols.coap.CoapFact.RequestFact;
+import dev.faultline.protocols.coap.CoapMessage.Acknowledgement;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/** The base class of CoAP's invariants, whose evidence is about one message of one client. */
+public abstract class CoapInvariant extends NamedInvariant {
+  CoapInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
+    super("coap/" + name, reason, observed);
+  }
+
+  /** Creates all invariants for one run. */
+  public static List<Invariant> all(CoapConfig config) {
+    return List.of(
+        new DuplicateDetection(config),
+        new CorrectOutcomes(),
+        new EveryCopyAcknowledged(),
+        new CongestionControl(config),
+        new MessageIdReuse(config),
+        new SyncBeforeAckInvariant("coap", List.of(Acknowledgement.class)));
+  }
+
+  @Override
+  public final Optional<Claim> claim(Fact fact, NodeId node) {
+    return switch (fact) {
+      case RequestFact copy -> about(copy.client(), copy.messageId(), "reading " + copy.reading());
+      case Acknowledged ack -> about(node, ack.messageId(), "reading " + ack.reading());
+      case ExchangeFact step -> about(node, step.messageId(), "token " + step.token());
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Claim> about(NodeId client, int messageId, String value) {
+    return Optional.of(new Claim("message " + messageId + " of " + client, value));
+  }
+
+  /** Reports a violation: the last fact of the evidence, followed by what is wrong with it. */
+  static void violated(Verdicts verdicts, String problem, Sighting... evidence) {
+    Sighting last = evidence[evidence.length - 1];
+    verdicts.violated(List.of(evidence), "%s %s%s", last.node(), last.fact().inWords(), problem);
+  }
+}

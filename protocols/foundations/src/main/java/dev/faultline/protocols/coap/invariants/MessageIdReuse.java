@@ -1,0 +1,51 @@
+package dev.faultline.protocols.coap.invariants;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.coap.CoapConfig;
+import dev.faultline.protocols.coap.CoapFact.Transmitted;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** §4.4: an incarnation of a client uses an ID with one server once within EXCHANGE_LIFETIME. */
+final class MessageIdReuse extends CoapInvariant {
+  private final long lifetimeNanos;
+  private final int bits;
+
+  /** The latest use of each ID, by client, server and ID. */
+  private final NodeTable<NodeTable<Map<Integer, Sighting>>> clients = new NodeTable<>();
+
+  MessageIdReuse(CoapConfig config) {
+    super(
+        "message-id-reuse",
+        "A server recognises duplicates by their message ID. It does not process a new request whose ID is still in its cache.",
+        List.of(Transmitted.class, Crashed.class));
+    this.lifetimeNanos = config.exchangeLifetime().toNanos();
+    this.bits = config.messageIdBits();
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (!(fact instanceof Transmitted sent)) {
+      clients.remove(node);
+    } else if (sent.messageId() >>> bits != 0) {
+      violated(verdicts, ", but the ID is wider than messageIdBits", verdicts.sighting());
+    } else if (sent.retransmission() == 0) {
+      Sighting earlier =
+          clients
+              .computeIfAbsent(node, unused -> new NodeTable<>())
+              .computeIfAbsent(sent.server(), unused -> new HashMap<>())
+              .put(sent.messageId(), verdicts.sighting());
+      if (earlier != null
+          && sent.nanoTime() - ((Transmitted) earlier.fact()).nanoTime() < lifetimeNanos) {
+        violated(
+            verdicts, ", reusing the ID within EXCHANGE_LIFETIME", earlier, verdicts.sighting());
+      }
+    }
+  }
+}

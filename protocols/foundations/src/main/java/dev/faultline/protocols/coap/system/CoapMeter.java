@@ -1,0 +1,181 @@
+package dev.faultline.protocols.coap.system;
+
+import static dev.faultline.figures.FigureUnit.COUNT;
+import static dev.faultline.figures.FigureUnit.RATIO;
+import static dev.faultline.figures.FigureUnit.SHARE;
+
+import dev.faultline.figures.Figure;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Meter;
+import dev.faultline.figures.Panel;
+import dev.faultline.protocols.coap.CoapConfig;
+import dev.faultline.protocols.coap.CoapFact.Acknowledged;
+import dev.faultline.protocols.coap.CoapFact.DuplicateDetected;
+import dev.faultline.protocols.coap.CoapFact.ExchangeFact;
+import dev.faultline.protocols.coap.CoapFact.GaveUp;
+import dev.faultline.protocols.coap.CoapFact.OutOfMessageIds;
+import dev.faultline.protocols.coap.CoapFact.ReadingStored;
+import dev.faultline.protocols.coap.CoapFact.ServerStarted;
+import dev.faultline.protocols.coap.CoapFact.Transmitted;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Measures retransmissions and duplicates, from the end of the warm-up to the end of the load. */
+final class CoapMeter implements Meter {
+  private static final Figure TRANSMISSIONS =
+      new Figure("transmissionsPerExchange", "transmissions per exchange", RATIO);
+  private static final Figure GIVEN_UP = new Figure("givenUp", "exchanges given up", SHARE);
+  private static final Figure RETRANSMISSIONS =
+      new Figure("retransmissions", "retransmissions", COUNT);
+  private static final Figure DUPLICATES =
+      new Figure("duplicatesDetected", "duplicates detected", COUNT);
+  private static final Figure STORED_AGAIN =
+      new Figure("duplicatesStored", "duplicates stored", COUNT);
+  private static final Figure COLLISIONS =
+      new Figure("messageIdCollisions", "message ID collisions", COUNT);
+  private static final Figure ID_WAITS =
+      new Figure("messageIdWaits", "waits for a message ID", COUNT);
+
+  private final CoapConfig config;
+  private final long from;
+  private final long until;
+
+  /** Later exchanges are not sampled: the end of the load would cut off only the slow ones. */
+  private final long lastSampledStart;
+
+  /** The transmissions so far of each outstanding exchange in the sample, by token. */
+  private final Map<Long, Integer> sampled = new HashMap<>();
+
+  private final Map<NodeId, List<Reading>> readings = new LinkedHashMap<>();
+  private final Map<Integer, Long> acknowledgedAfter = new TreeMap<>();
+  private long exchanges;
+  private long transmissions;
+  private long givenUp;
+  private long retransmissions;
+  private long duplicates;
+  private long collisions;
+  private long idWaits;
+
+  private record Reading(long token, long time) {}
+
+  CoapMeter(CoapConfig config, long from, long until) {
+    this.config = config;
+    this.from = from;
+    this.until = until;
+    this.lastSampledStart = until - config.maxTransmitWait().toNanos();
+  }
+
+  @Override
+  public List<Figure> figures() {
+    return List.of(
+        TRANSMISSIONS, GIVEN_UP, RETRANSMISSIONS, DUPLICATES, STORED_AGAIN, COLLISIONS, ID_WAITS);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    boolean measured = time >= from && time < until;
+    switch (fact) {
+      case Transmitted sent when measured -> onTransmitted(sent, time);
+      case ReadingStored stored -> readingsOf(node).add(new Reading(stored.token(), time));
+      case Acknowledged end -> onEnd(end);
+      case GaveUp end -> onEnd(end);
+      case DuplicateDetected copy when measured -> onDuplicate(copy, readingsOf(node));
+      case OutOfMessageIds wait when measured -> idWaits++;
+      case ServerStarted started -> {
+        List<Reading> known = readingsOf(node);
+        known.subList(Math.min(started.readings(), known.size()), known.size()).clear();
+      }
+      default -> {}
+    }
+  }
+
+  private List<Reading> readingsOf(NodeId server) {
+    return readings.computeIfAbsent(server, unused -> new ArrayList<>());
+  }
+
+  private void onTransmitted(Transmitted sent, long time) {
+    if (sent.retransmission() > 0) {
+      retransmissions++;
+      sampled.replace(sent.token(), sent.retransmission() + 1);
+    } else if (time <= lastSampledStart) {
+      sampled.put(sent.token(), 1);
+    }
+  }
+
+  private void onEnd(ExchangeFact end) {
+    Integer count = sampled.remove(end.token());
+    if (count == null) {
+      return;
+    }
+    exchanges++;
+    transmissions += count;
+    if (end instanceof GaveUp) {
+      givenUp++;
+    } else {
+      acknowledgedAfter.merge(count, 1L, Long::sum);
+    }
+  }
+
+  private void onDuplicate(DuplicateDetected copy, List<Reading> known) {
+    int index = copy.reading() - 1;
+    if (index >= 0 && index < known.size() && known.get(index).token() == copy.token()) {
+      duplicates++;
+    } else {
+      collisions++;
+    }
+  }
+
+  /** Includes the recovery phase, where the retransmissions after a late restart arrive. */
+  private long duplicatesStored() {
+    Set<Long> tokens = new HashSet<>();
+    long count = 0;
+    for (List<Reading> ofServer : readings.values()) {
+      for (Reading reading : ofServer) {
+        if (!tokens.add(reading.token()) && reading.time() >= from) {
+          count++;
+        }
+      }
+    }
+    return count;
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    String noSample = "no finished exchange began MAX_TRANSMIT_WAIT or more before the load ended";
+    return new Measurements(
+        List.of(
+            TRANSMISSIONS.ratio(transmissions, exchanges, noSample),
+            GIVEN_UP.ratio(givenUp, exchanges, noSample),
+            RETRANSMISSIONS.exactly(retransmissions),
+            DUPLICATES.exactly(duplicates),
+            STORED_AGAIN.exactly(duplicatesStored()),
+            COLLISIONS.exactly(collisions),
+            ID_WAITS.exactly(idWaits)),
+        exchanges == 0 ? List.of() : List.of(outcomes()),
+        List.of(
+            "MAX_TRANSMIT_WAIT is "
+                + Durations.format(config.maxTransmitWait())
+                + ", and EXCHANGE_LIFETIME is "
+                + Durations.format(config.exchangeLifetime())
+                + "."));
+  }
+
+  private Panel outcomes() {
+    List<Panel.Bar> bars = new ArrayList<>();
+    for (int count = 1; count <= config.maxRetransmit() + 1; count++) {
+      double share = (double) acknowledgedAfter.getOrDefault(count, 0L) / exchanges;
+      bars.add(new Panel.Bar(Integer.toString(count), share));
+    }
+    bars.add(new Panel.Bar("given up", (double) givenUp / exchanges));
+    return new Panel.Bars("Exchanges by transmissions until the acknowledgement", SHARE, bars);
+  }
+}

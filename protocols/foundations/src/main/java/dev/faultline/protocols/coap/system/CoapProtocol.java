@@ -1,0 +1,135 @@
+package dev.faultline.protocols.coap.system;
+
+import dev.faultline.figures.Meter;
+import dev.faultline.protocols.coap.CoapClient;
+import dev.faultline.protocols.coap.CoapConfig;
+import dev.faultline.protocols.coap.CoapFact.Acknowledged;
+import dev.faultline.protocols.coap.CoapFact.DuplicateDetected;
+import dev.faultline.protocols.coap.CoapFact.GaveUp;
+import dev.faultline.protocols.coap.CoapFact.OutOfMessageIds;
+import dev.faultline.protocols.coap.CoapMessage;
+import dev.faultline.protocols.coap.CoapRules;
+import dev.faultline.protocols.coap.CoapServer;
+import dev.faultline.protocols.coap.ReadingsService;
+import dev.faultline.protocols.coap.invariants.CoapInvariant;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Tier;
+import dev.faultline.simulation.Timeout;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The protocol {@code coap}: devices post readings to independent servers. */
+public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
+  private static final String NAME = "coap";
+  private static final Duration LONGEST_TRANSMIT_WAIT = Duration.ofDays(100);
+
+  public CoapProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Confirmable messages of the Constrained Application Protocol: retransmission with exponential backoff, and deduplication by message ID (RFC 7252).")
+            .services(ReadingsService.NAME)
+            .flaws(CoapFlaw.values(), CoapFlaw::flaw, CoapFlaw::factory));
+  }
+
+  @Override
+  public CoapConfig defaults() {
+    return CoapConfig.DEFAULT;
+  }
+
+  @Override
+  public boolean multiplexes() {
+    return true;
+  }
+
+  @Override
+  public void check(CoapConfig config) {
+    if (config.maxTransmitWait().compareTo(LONGEST_TRANSMIT_WAIT) > 0) {
+      throw new IllegalArgumentException(
+          "MAX_RETRANSMIT: expected a MAX_TRANSMIT_WAIT of at most "
+              + LONGEST_TRANSMIT_WAIT.toDays()
+              + " days; lower it or ACK_TIMEOUT");
+    }
+  }
+
+  @Override
+  public void checkUpgrade(CoapConfig config, CoapConfig upgraded) {
+    if (!config.equals(upgraded)) {
+      throw new IllegalArgumentException(
+          "an upgrade keeps all settings of coap: clients and servers share them");
+    }
+  }
+
+  @Override
+  public Deployment<?> deploy(CoapConfig config, List<NodeId> servers, Optional<String> flaw) {
+    Function<CoapConfig, CoapRules> factory = rules(flaw, () -> CoapRules::new);
+    CoapRules rules = factory.apply(config);
+    String otherwise = "every request times out before its acknowledgement can arrive";
+    return new CoapDeployment(
+        config,
+        new DeploymentSpec<CoapMessage>(NAME)
+            .role(
+                Tier.SERVERS.name(), servers, 0, context -> new CoapServer(context, config, rules))
+            .client(context -> new CoapClient(context, servers, config, rules))
+            .leaders(List.of())
+            .guarantees()
+            .invariants(() -> CoapInvariant.all(config))
+            .mustSee("acknowledged", Acknowledged.class)
+            .maySee("duplicate-detected", DuplicateDetected.class)
+            .maySee("gave-up", GaveUp.class)
+            .maySee("out-of-message-ids", OutOfMessageIds.class)
+            .timeouts(
+                List.of(
+                    new Timeout(
+                        "ACK_TIMEOUT",
+                        config.maxInitialTimeout(),
+                        Timeout.Waiting.CLIENTS,
+                        1,
+                        otherwise)))
+            .recovery(() -> recovery(config, servers.size())));
+  }
+
+  /**
+   * An attempt waits for a message ID and then for its acknowledgement. The bound allows four: the
+   * last one of the load, two whose IDs the server still has in its cache, and one that succeeds.
+   */
+  private static Recovery recovery(CoapConfig config, int servers) {
+    Duration attempt = config.exchangeLifetime().plus(config.maxTransmitWait());
+    Distribution fast = new Distribution.Constant(Duration.ofNanos(100_000));
+    return new Recovery(fast, attempt.multipliedBy(4), servers).withSync(fast);
+  }
+
+  private record CoapDeployment(CoapConfig config, DeploymentSpec<CoapMessage> spec)
+      implements DeclaredDeployment<CoapMessage>, Meter.Provider {
+    @Override
+    public List<Meter> meters(long warmUpNanos, long durationNanos) {
+      return List.of(new CoapMeter(config, warmUpNanos, durationNanos));
+    }
+
+    @Override
+    public List<Misfit> misfits(RunSettings run) {
+      boolean timesOutFirst =
+          run.workload()
+              .filter(load -> load.timeout().compareTo(config.ackTimeout()) <= 0)
+              .isPresent();
+      String problem =
+          "operations time out before their first retransmission; set workload.timeout above MAX_TRANSMIT_WAIT, which is "
+              + Durations.format(config.maxTransmitWait());
+      return timesOutFirst && config.maxRetransmit() > 0
+          ? List.of(new Misfit("ACK_TIMEOUT", problem, false))
+          : List.of();
+    }
+  }
+}
