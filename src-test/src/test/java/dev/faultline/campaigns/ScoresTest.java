@@ -37,6 +37,7 @@ class ScoresTest {
       Map.ofEntries(
           Map.entry("consensus", DEFAULT_CAMPAIGN),
           Map.entry("block-store", DEFAULT_CAMPAIGN),
+          Map.entry("coap", DEFAULT_CAMPAIGN),
           Map.entry("controller", DEFAULT_CAMPAIGN),
           Map.entry("coordination", "--seeds 100 --clean-seeds 40"),
           Map.entry("counter", DEFAULT_CAMPAIGN),

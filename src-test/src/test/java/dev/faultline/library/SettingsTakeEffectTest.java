@@ -78,6 +78,12 @@ class SettingsTakeEffectTest {
                   "system.config.health.check={ interval: 200ms, healthyThreshold: 1 }",
                   "system.config.clients.breaker={ window: 8, openFor: 50ms, trials: 1 }",
                   "system.config.balancers.breaker={ window: 4, openFor: 50ms, trials: 1 }")),
+          Map.entry(
+              "coap",
+              List.of(
+                  "network.loss=20%",
+                  "system.config={ ACK_TIMEOUT: 20ms, MAX_RETRANSMIT: 2, MAX_LATENCY: 100ms, messageIdBits: 2 }",
+                  "faults[0]={ at: 900ms, for: 10ms, crash: { target: all } }")),
           Map.entry("paxos", DECISIONS),
           Map.entry("consensus", DECISIONS),
           Map.entry("redlock", LONG_WORK),
