@@ -8,6 +8,7 @@ public final class FoundationsBenchmark {
   private FoundationsBenchmark() {}
 
   public static void main(String[] arguments) {
+    measure("coap/lossy-link", "duration=12h");
     measure(
         "logical-clocks/calm",
         "duration=200s",

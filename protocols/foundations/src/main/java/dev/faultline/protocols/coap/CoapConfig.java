@@ -89,6 +89,11 @@ public record CoapConfig(
     return ackTimeout.dividedBy(100);
   }
 
+  @Override
+  public double runLengthShare() {
+    return 0.5;
+  }
+
   /** Favours short lifetimes and narrow IDs, so that IDs expire and return within a run. */
   @Override
   public CoapConfig draw(List<NodeId> servers, Luck luck) {

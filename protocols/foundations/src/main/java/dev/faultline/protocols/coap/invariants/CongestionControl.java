@@ -45,8 +45,8 @@ final class CongestionControl extends CoapInvariant {
     }
     Map<Long, Exchange> outstanding =
         clients
-            .computeIfAbsent(node, unused -> new NodeTable<>())
-            .computeIfAbsent(step.server(), unused -> new HashMap<>());
+            .computeIfAbsent(node, id -> new NodeTable<>())
+            .computeIfAbsent(step.server(), id -> new HashMap<>());
     Exchange exchange = outstanding.remove(step.token());
     String problem = null;
     if (step instanceof Transmitted sent && sent.retransmission() == 0) {

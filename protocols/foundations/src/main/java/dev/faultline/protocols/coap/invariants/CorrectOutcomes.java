@@ -38,7 +38,7 @@ final class CorrectOutcomes extends CoapInvariant {
   }
 
   private List<Sighting> readingsOf(NodeId server) {
-    return readings.computeIfAbsent(server, unused -> new ArrayList<>());
+    return readings.computeIfAbsent(server, id -> new ArrayList<>());
   }
 
   private static void onAcknowledged(Acknowledged ack, List<Sighting> known, Verdicts verdicts) {

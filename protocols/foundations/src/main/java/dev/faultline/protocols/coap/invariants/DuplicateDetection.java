@@ -12,9 +12,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * §4.5: a server processes a request once within EXCHANGE_LIFETIME, unless a restart emptied its
@@ -25,12 +23,12 @@ final class DuplicateDetection extends CoapInvariant {
   private final boolean durable;
   private final NodeTable<ServerState> servers = new NodeTable<>();
 
-  private record Reading(ReadingStored fact, Sighting sighting, long uptime) {}
+  private record Reading(ReadingStored fact, long uptime) {}
 
   /** Uptime adds up the server's incarnations, each until its last fact. */
-  private static final class ServerState {
+  private final class ServerState {
     final List<Reading> readings = new ArrayList<>();
-    final Map<Long, Reading> byToken = new HashMap<>();
+    final RecentSightings byToken = new RecentSightings(lifetimeNanos);
     int firstCached = 1;
     long uptime;
     long uptimeAtStart;
@@ -48,7 +46,7 @@ final class DuplicateDetection extends CoapInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    ServerState server = servers.computeIfAbsent(node, unused -> new ServerState());
+    ServerState server = servers.computeIfAbsent(node, id -> new ServerState());
     if (fact instanceof ServerStarted started) {
       onStart(server, started);
       return;
@@ -66,23 +64,21 @@ final class DuplicateDetection extends CoapInvariant {
     while (server.readings.size() > started.readings()) {
       server.byToken.remove(server.readings.removeLast().fact().token());
     }
-    server.firstCached = durable ? 1 : started.readings() + 1;
+    if (!durable) {
+      server.firstCached = started.readings() + 1;
+      server.byToken.clear();
+    }
     server.uptimeAtStart = server.uptime;
     server.nanoTimeAtStart = started.nanoTime();
   }
 
-  private void onStored(ServerState server, ReadingStored stored, Verdicts verdicts) {
-    Reading reading = new Reading(stored, verdicts.sighting(), server.uptime);
-    server.readings.add(reading);
-    Reading earlier = server.byToken.put(stored.token(), reading);
-    if (earlier != null
-        && earlier.fact().reading() >= server.firstCached
-        && server.uptime - earlier.uptime() < lifetimeNanos) {
+  private static void onStored(ServerState server, ReadingStored stored, Verdicts verdicts) {
+    server.readings.add(new Reading(stored, server.uptime));
+    Sighting earlier =
+        server.byToken.putIfAbsent(stored.token(), verdicts.sighting(), server.uptime);
+    if (earlier != null) {
       violated(
-          verdicts,
-          ", its second copy within EXCHANGE_LIFETIME",
-          earlier.sighting(),
-          reading.sighting());
+          verdicts, ", its second copy within EXCHANGE_LIFETIME", earlier, verdicts.sighting());
     }
   }
 

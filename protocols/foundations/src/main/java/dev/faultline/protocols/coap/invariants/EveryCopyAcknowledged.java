@@ -36,7 +36,7 @@ final class EveryCopyAcknowledged extends CoapInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    Deque<Sighting> copies = unacknowledged.computeIfAbsent(node, unused -> new ArrayDeque<>());
+    Deque<Sighting> copies = unacknowledged.computeIfAbsent(node, id -> new ArrayDeque<>());
     if (fact instanceof ServerStarted) {
       copies.clear();
     } else if (!(fact instanceof Emitted<?> emitted)) {

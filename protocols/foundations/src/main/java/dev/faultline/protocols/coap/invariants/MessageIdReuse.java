@@ -8,17 +8,15 @@ import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** §4.4: an incarnation of a client uses an ID with one server once within EXCHANGE_LIFETIME. */
 final class MessageIdReuse extends CoapInvariant {
   private final long lifetimeNanos;
   private final int bits;
 
-  /** The latest use of each ID, by client, server and ID. */
-  private final NodeTable<NodeTable<Map<Integer, Sighting>>> clients = new NodeTable<>();
+  /** The IDs in use, by client and server. */
+  private final NodeTable<NodeTable<RecentSightings>> clients = new NodeTable<>();
 
   MessageIdReuse(CoapConfig config) {
     super(
@@ -38,11 +36,10 @@ final class MessageIdReuse extends CoapInvariant {
     } else if (sent.retransmission() == 0) {
       Sighting earlier =
           clients
-              .computeIfAbsent(node, unused -> new NodeTable<>())
-              .computeIfAbsent(sent.server(), unused -> new HashMap<>())
-              .put(sent.messageId(), verdicts.sighting());
-      if (earlier != null
-          && sent.nanoTime() - ((Transmitted) earlier.fact()).nanoTime() < lifetimeNanos) {
+              .computeIfAbsent(node, id -> new NodeTable<>())
+              .computeIfAbsent(sent.server(), id -> new RecentSightings(lifetimeNanos))
+              .putIfAbsent(sent.messageId(), verdicts.sighting(), sent.nanoTime());
+      if (earlier != null) {
         violated(
             verdicts, ", reusing the ID within EXCHANGE_LIFETIME", earlier, verdicts.sighting());
       }

@@ -22,12 +22,10 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Measures retransmissions and duplicates, from the end of the warm-up to the end of the load. */
 final class CoapMeter implements Meter {
@@ -56,7 +54,10 @@ final class CoapMeter implements Meter {
   private final Map<Long, Integer> sampled = new HashMap<>();
 
   private final Map<NodeId, List<Reading>> readings = new LinkedHashMap<>();
-  private final Map<Integer, Long> acknowledgedAfter = new TreeMap<>();
+
+  /** The number of acknowledged exchanges, by their retransmissions. */
+  private final long[] acknowledged;
+
   private long exchanges;
   private long transmissions;
   private long givenUp;
@@ -71,6 +72,7 @@ final class CoapMeter implements Meter {
     this.config = config;
     this.from = from;
     this.until = until;
+    this.acknowledged = new long[config.maxRetransmit() + 1];
     this.lastSampledStart = until - config.maxTransmitWait().toNanos();
   }
 
@@ -99,7 +101,7 @@ final class CoapMeter implements Meter {
   }
 
   private List<Reading> readingsOf(NodeId server) {
-    return readings.computeIfAbsent(server, unused -> new ArrayList<>());
+    return readings.computeIfAbsent(server, id -> new ArrayList<>());
   }
 
   private void onTransmitted(Transmitted sent, long time) {
@@ -120,8 +122,8 @@ final class CoapMeter implements Meter {
     transmissions += count;
     if (end instanceof GaveUp) {
       givenUp++;
-    } else {
-      acknowledgedAfter.merge(count, 1L, Long::sum);
+    } else if (count <= acknowledged.length) {
+      acknowledged[count - 1]++;
     }
   }
 
@@ -136,16 +138,18 @@ final class CoapMeter implements Meter {
 
   /** Includes the recovery phase, where the retransmissions after a late restart arrive. */
   private long duplicatesStored() {
-    Set<Long> tokens = new HashSet<>();
-    long count = 0;
-    for (List<Reading> ofServer : readings.values()) {
-      for (Reading reading : ofServer) {
-        if (!tokens.add(reading.token()) && reading.time() >= from) {
-          count++;
-        }
-      }
-    }
-    return count;
+    return duplicatesStoredBefore(Long.MAX_VALUE) - duplicatesStoredBefore(from);
+  }
+
+  private long duplicatesStoredBefore(long time) {
+    long[] tokens =
+        readings.values().stream()
+            .flatMap(List::stream)
+            .filter(reading -> reading.time() < time)
+            .mapToLong(Reading::token)
+            .sorted()
+            .toArray();
+    return IntStream.range(1, tokens.length).filter(i -> tokens[i] == tokens[i - 1]).count();
   }
 
   @Override
@@ -171,8 +175,8 @@ final class CoapMeter implements Meter {
 
   private Panel outcomes() {
     List<Panel.Bar> bars = new ArrayList<>();
-    for (int count = 1; count <= config.maxRetransmit() + 1; count++) {
-      double share = (double) acknowledgedAfter.getOrDefault(count, 0L) / exchanges;
+    for (int count = 1; count <= acknowledged.length; count++) {
+      double share = (double) acknowledged[count - 1] / exchanges;
       bars.add(new Panel.Bar(Integer.toString(count), share));
     }
     bars.add(new Panel.Bar("given up", (double) givenUp / exchanges));
