@@ -553,7 +553,9 @@ public final class Network implements Receiver {
   private boolean corruptOrDrop(Event event, Endpoint to) {
     Object message = event.subject;
     Optional<Object> altered = Optional.empty();
-    if (!settings.checksums() && message != null) {
+    if (message instanceof Corruptible frame) {
+      altered = Optional.of(frame.corrupted());
+    } else if (!settings.checksums() && message != null) {
       long who = Hash.combine(event.originKey, to.key()) ^ Decision.CORRUPTION.key();
       long now = engine.now();
       long bits = choices.bits(Decision.CORRUPTION, who, now, ordinals.next(who, now));

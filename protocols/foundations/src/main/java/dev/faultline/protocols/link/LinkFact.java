@@ -1,0 +1,76 @@
+package dev.faultline.protocols.link;
+
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.trace.SilentFact;
+/** The facts of a link. A position counts the messages of a session from 0, and does not wrap. */
+public sealed interface LinkFact extends Fact {
+  record EpochStarted(int epoch) implements LinkFact {
+    @Override
+    public String inWords() {
+      return "started epoch " + epoch;
+    }
+  }
+
+  /**
+   * A message entered the send window.
+   *
+   * @param submission how many messages the application had submitted before it in this epoch
+   */
+  record MessageSent(Session session, long position, long submission, String text) implements LinkFact {
+    @Override
+    public String inWords() {
+      return "sent \"" + text + "\" as message " + position;
+    }
+  }
+
+  /** The receiver passed a message to its application. */
+  record MessageDelivered(NodeId sender, Session session, long position, String text) implements LinkFact {
+    @Override
+    public String inWords() {
+      return "delivered \"" + text + "\" as message " + position + " of " + sender;
+    }
+  }
+
+  /** The sender told its application that a message was delivered. */
+  record MessageConfirmed(Session session, long position) implements LinkFact {
+    @Override
+    public String inWords() {
+      return "confirmed message " + position;
+    }
+  }
+
+  /**
+   * The last bit of a data frame left the sender.
+   *
+   * @param localNanos the reading of the sender's clock
+   */
+  record FrameTransmitted(long position, long localNanos) implements LinkFact, SilentFact {
+    @Override
+    public String inWords() {
+      return "transmitted message " + position;
+    }
+  }
+
+  record FrameTimedOut(long position) implements LinkFact {
+    @Override
+    public String inWords() {
+      return "timed out on message " + position;
+    }
+  }
+
+  record FrameCorrupted(boolean detected) implements LinkFact {
+    @Override
+    public String inWords() {
+      return detected ? "discarded a corrupt frame" : "accepted a corrupt frame";
+    }
+  }
+
+  /** The channel discarded a frame that had expired or had been overtaken. */
+  record FrameLate() implements LinkFact {
+    @Override
+    public String inWords() {
+      return "lost a late frame";
+    }
+  }
+}

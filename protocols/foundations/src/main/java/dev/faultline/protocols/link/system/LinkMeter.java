@@ -1,0 +1,87 @@
+package dev.faultline.protocols.link.system;
+
+import dev.faultline.trace.Fact;
+import dev.faultline.figures.Figure;
+import dev.faultline.figures.FigureUnit;
+import dev.faultline.protocols.link.LinkConfig;
+import java.util.List;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Meter;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.Optional;
+import java.util.stream.Stream;
+import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.protocols.link.LinkFact.MessageDelivered;
+import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
+import dev.faultline.protocols.link.LinkFact.FrameCorrupted;
+import dev.faultline.protocols.link.LinkFact.FrameLate;
+
+/** Measures how links use their time, from the end of the warm-up to the end of the load. */
+final class LinkMeter implements Meter {
+  private static final Figure UTILIZATION = new Figure("utilization", "link utilization", FigureUnit.SHARE);
+  private static final Figure RETRANSMITTED = new Figure("retransmissions", "retransmissions among data frames", FigureUnit.SHARE);
+  private static final Figure LATE = new Figure("lateFrames", "frames discarded as late", FigureUnit.COUNT);
+  private static final Figure CORRUPT = new Figure("corruptFrames", "corrupt frames received", FigureUnit.COUNT);
+  private static final Figure UNDETECTED = new Figure("undetectedErrors", "corrupt frames accepted", FigureUnit.COUNT);
+
+  private final long frameNanos;
+  private final long from;
+  private final long until;
+
+  /** For each sender, whether the frame that it is transmitting is a new one. */
+  private final NodeTable<Boolean> startedNewFrame = new NodeTable<>();
+
+  private long delivered;
+  private long transmitted;
+  private long retransmitted;
+  private long late;
+  private long corrupt;
+  private long undetected;
+
+  LinkMeter(LinkConfig config, long from, long until) {
+    this.frameNanos = config.frameTime().toNanos();
+    this.from = from;
+    this.until = until;
+  }
+
+  @Override
+  public List<Figure> figures() {
+    return List.of(UTILIZATION, RETRANSMITTED, LATE, CORRUPT, UNDETECTED);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    if (time >= until) {
+      return;
+    }
+    int weight = time >= from ? 1 : 0;
+    if (fact instanceof MessageSent) {
+      startedNewFrame.put(node, true);
+    } else if (fact instanceof FrameTransmitted) {
+      transmitted += weight;
+      retransmitted += startedNewFrame.getOrDefault(node, false) ? 0 : weight;
+      startedNewFrame.put(node, false);
+    } else if (fact instanceof MessageDelivered) {
+      delivered += weight;
+    } else if (fact instanceof FrameLate) {
+      late += weight;
+    } else if (fact instanceof FrameCorrupted(boolean detected)) {
+      corrupt += weight;
+      undetected += detected ? 0 : weight;
+    }
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    double linkNanos = (double) (Math.min(end, until) - from) * startedNewFrame.size();
+    String idle = "nothing was sent in the measured time";
+    return new Measurements(
+        List.of(
+            linkNanos > 0 ? UTILIZATION.exactly((double) delivered * frameNanos / linkNanos) : UTILIZATION.unmeasured(idle),
+            RETRANSMITTED.ratio(retransmitted, transmitted, idle),
+            LATE.exactly(late), CORRUPT.exactly(corrupt), UNDETECTED.exactly(undetected)),
+        List.of(), List.of(),
+        Stream.concat(late == 0 ? Stream.of(LATE) : Stream.empty(), corrupt == 0 ? Stream.of(CORRUPT, UNDETECTED) : Stream.empty()).toList());
+  }
+}
