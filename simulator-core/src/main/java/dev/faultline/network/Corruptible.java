@@ -1,8 +1,8 @@
 package dev.faultline.network;
 
 /**
- * A message of a protocol that detects bit errors itself. When it is corrupted, the network delivers
- * it whatever {@link NetworkSettings#checksums} says; only TCP's own checksum comes first.
+ * A message of a protocol that detects bit errors itself. When it is corrupted, the network
+ * delivers it whatever {@link NetworkSettings#checksums} says; only TCP's own checksum comes first.
  */
 public interface Corruptible {
   /** Returns the message of the same class that arrives in its place. */

@@ -16,6 +16,7 @@ public final class FoundationsBenchmark {
         "clocks.offset=10ms",
         "checks=[logical-clocks]",
         LibraryRuns.RAFT_NETWORK);
+    measure("link/sliding-window", "duration=200s");
   }
 
   private static void measure(String scenario, String... overrides) {

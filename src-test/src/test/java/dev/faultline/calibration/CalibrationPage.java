@@ -92,6 +92,12 @@ public final class CalibrationPage {
       triples. These rows measure one placement each, and the interval is that of its estimator. A pipeline of R nodes takes B/T + RL; its rows
       are differences between two runs, which removes the calls to the name node. The last row is a lower bound, and the run approaches it with
       blocks of 400 MB and frequent scheduling.
+
+      ## Reliable links
+
+      %s
+      On a [link](../systems/link.md), a frame takes one unit of time to transmit and a = 5 to travel, and is lost with probability P.
+      Acknowledgements are not lost, and the timeout is one round trip. The window W is 128 unless stated. Each seed lasts 10 000 frame times.
       """;
 
   /** Some systems stand in two tables. */
@@ -122,7 +128,8 @@ public final class CalibrationPage {
         table(FailureFigures.all().stream()),
         table(GossipFigures.all().stream()),
         table(CallGraphFormulas.all().stream()),
-        table(BlockFigures.all().stream()));
+        table(BlockFigures.all().stream()),
+        table(LinkFigures.all().stream()));
   }
 
   private String table(List<Experiment> experiments) {

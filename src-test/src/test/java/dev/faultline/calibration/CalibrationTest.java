@@ -35,7 +35,8 @@ class CalibrationTest {
             FailureFigures.all(),
             GossipFigures.all(),
             CallGraphFormulas.all(),
-            BlockFigures.all())
+            BlockFigures.all(),
+            LinkFigures.all())
         .flatMap(List::stream);
   }
 

@@ -43,6 +43,7 @@ class ScoresTest {
           Map.entry("counter", DEFAULT_CAMPAIGN),
           Map.entry("discovery", DEFAULT_CAMPAIGN),
           Map.entry("file-lock", DEFAULT_CAMPAIGN),
+          Map.entry("link", DEFAULT_CAMPAIGN),
           Map.entry("lock", DEFAULT_CAMPAIGN),
           Map.entry("logical-clocks", DEFAULT_CAMPAIGN),
           // About one seed in 50 loses a job master just after its commit.

@@ -84,6 +84,13 @@ class SettingsTakeEffectTest {
                   "network.loss=20%",
                   "system.config={ ACK_TIMEOUT: 20ms, MAX_RETRANSMIT: 2, MAX_LATENCY: 100ms, messageIdBits: 2 }",
                   "faults[0]={ at: 900ms, for: 10ms, crash: { target: all } }")),
+          Map.entry(
+              "link",
+              List.of(
+                  "system.nodes=2",
+                  "network.corrupt=30%",
+                  "system.config.sequenceBits=3",
+                  "system.config.frameLifetime=100ms")),
           Map.entry("paxos", DECISIONS),
           Map.entry("consensus", DECISIONS),
           Map.entry("redlock", LONG_WORK),
@@ -134,8 +141,8 @@ class SettingsTakeEffectTest {
               "the balancer then waits longer than this run, so it sees no failure",
           "(paxos|consensus|lock|redlock|controller|try-confirm-cancel) compactEvery in .*|counter compactEvery in kind=(g|pn)-counter",
               "a snapshot shares the sync of its record, so only the disk differs; each family tests that",
-          "services traceSampling in .*",
-              "selects the spans that are recorded, and must not change the run",
+          "(services traceSampling|link errorSample) in .*",
+              "selects what is recorded or counted, and must not change the run",
           "saga.* steps\\[0]\\.after in .*",
               "the only valid value for the first step is its default");
 

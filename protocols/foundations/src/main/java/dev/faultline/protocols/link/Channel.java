@@ -1,13 +1,13 @@
 package dev.faultline.protocols.link;
 
 import dev.faultline.node.Context;
-import org.jspecify.annotations.Nullable;
-import java.util.random.RandomGenerator;
 import dev.faultline.node.VirtualTime;
+import dev.faultline.protocols.link.LinkMessage.Transmission;
+import dev.faultline.protocols.link.checksum.Checksum;
 import java.util.HexFormat;
 import java.util.function.LongSupplier;
-import dev.faultline.protocols.link.checksum.Checksum;
-import dev.faultline.protocols.link.LinkMessage.Transmission;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One end of the medium between two nodes. It flips the bits of corrupted frames, and provides what
@@ -31,7 +31,8 @@ final class Channel {
   }
 
   Transmission transmit(Frame frame) {
-    return new Transmission(HEX.formatHex(frame.encode(checksum)), virtualTime.getAsLong(), serial++, false);
+    return new Transmission(
+        HEX.formatHex(frame.encode(checksum)), virtualTime.getAsLong(), serial++, false);
   }
 
   /** Returns null if the frame is late or fails its checksum. */
@@ -46,7 +47,7 @@ final class Channel {
       return Frame.decode(bytes, checksum);
     }
     Frame frame = Frame.decode(flip(bytes, config.bitErrors(), context.random()), checksum);
-    context.report(new LinkFact.FrameCorrupted(frame == null));
+    context.report(new LinkFact.FrameCorrupted(config.bitErrors(), frame == null));
     return frame;
   }
 

@@ -1,9 +1,10 @@
 package dev.faultline.protocols.link;
 
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.nio.ByteBuffer;
+
 import dev.faultline.protocols.link.checksum.Checksum;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The content of a frame. Its bytes are two epochs, a sequence number, the text and a checksum. */
 record Frame(Session session, int sequence, String text) {
@@ -13,7 +14,11 @@ record Frame(Session session, int sequence, String text) {
     byte[] payload = text.getBytes(UTF_8);
     int end = HEADER_BYTES + payload.length;
     byte[] bytes = new byte[end + checksum.width()];
-    ByteBuffer.wrap(bytes).putInt(session.senderEpoch()).putInt(session.receiverEpoch()).putInt(sequence).put(payload);
+    ByteBuffer.wrap(bytes)
+        .putInt(session.senderEpoch())
+        .putInt(session.receiverEpoch())
+        .putInt(sequence)
+        .put(payload);
     int sum = checksum.of(bytes, end);
     for (int i = bytes.length - 1; i >= end; i--, sum >>>= 8) {
       bytes[i] = (byte) sum;
@@ -32,6 +37,9 @@ record Frame(Session session, int sequence, String text) {
       return null;
     }
     ByteBuffer header = ByteBuffer.wrap(bytes);
-    return new Frame(new Session(header.getInt(), header.getInt()), header.getInt(), new String(bytes, HEADER_BYTES, end - HEADER_BYTES, UTF_8));
+    return new Frame(
+        new Session(header.getInt(), header.getInt()),
+        header.getInt(),
+        new String(bytes, HEADER_BYTES, end - HEADER_BYTES, UTF_8));
   }
 }

@@ -1,42 +1,76 @@
 package dev.faultline.protocols.link;
 
-import dev.faultline.values.About;
-import java.time.Duration;
-import dev.faultline.simulation.GeneratedConfig;
-import java.util.List;
-import dev.faultline.random.Luck;
-import dev.faultline.values.NodeId;
-import java.util.Optional;
-import dev.faultline.values.Require;
-import dev.faultline.protocols.client.Waits;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.link.checksum.Checksum;
+import dev.faultline.random.Luck;
+import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Require;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** The configuration of the protocol {@code link}. */
 public record LinkConfig(
-    @About("What is retransmitted after a timeout: the only outstanding frame, all outstanding frames, or just the missing one.") Scheme scheme,
+    @About(
+            "What is retransmitted after a timeout: the only outstanding frame, all outstanding frames, or just the missing one.")
+        Scheme scheme,
     @About("The width of sequence numbers, from 1 to 30 bits.") int sequenceBits,
-    @About("The most outstanding frames, up to 4096. By default, as many as the sequence numbers allow, up to 128.") Optional<Integer> window,
-    @About("The time to transmit one data frame; at least 1us. Acknowledgements take no time to transmit.") Duration frameTime,
-    @About("The retransmission timeout, from the end of a transmission; at least 1ms. On a slow network the default is two round trips.") Duration timeout,
-    @About("Whether the channel keeps order, by losing each frame that another has overtaken. Sequence numbers are then reused at once.") boolean ordered,
-    @About("The age at which a channel that may reorder discards a frame; at least the timeout. Sequence numbers are reused after 2.2 lifetimes.") Duration frameLifetime,
-    @About("The checksum of frames: a sum of bytes modulo a prime, the Internet checksum, or CRC-32C.") ChecksumKind checksum,
+    @About(
+            "The most outstanding frames, up to 4096. By default, as many as the sequence numbers allow, up to 128.")
+        Optional<Integer> window,
+    @About(
+            "The time to transmit one data frame; at least 1us. Acknowledgements take no time to transmit.")
+        Duration frameTime,
+    @About(
+            "The retransmission timeout, from the end of a transmission; at least 1ms. On a slow network the default is two round trips.")
+        Duration timeout,
+    @About(
+            "Whether the channel keeps order, by losing each frame that another has overtaken. Sequence numbers are then reused at once.")
+        boolean ordered,
+    @About(
+            "The age at which a channel that may reorder discards a frame; at least the timeout. Sequence numbers are reused after 2.2 lifetimes.")
+        Duration frameLifetime,
+    @About(
+            "The checksum of frames: a sum of bytes modulo a prime, the Internet checksum, or CRC-32C.")
+        ChecksumKind checksum,
     @About("The modulus of the sum: a prime from 3 to 65521.") int modulus,
     @About("How many bits flip in a frame that the network corrupts, from 1 to 64.") int bitErrors,
-    @About("A text of 1 to 32 bytes, in which the errors of one to three bits that each checksum misses are counted exactly.") Optional<String> errorSample)
+    @About(
+            "A text of 1 to 32 bytes, in which the errors of one to three bits that each checksum misses are counted exactly.")
+        Optional<String> errorSample)
     implements GeneratedConfig {
   public static final int DEFAULT_WINDOW = 128;
 
-  public enum Scheme { STOP_AND_WAIT, GO_BACK_N, SELECTIVE_REPEAT }
+  public enum Scheme {
+    STOP_AND_WAIT,
+    GO_BACK_N,
+    SELECTIVE_REPEAT
+  }
 
-  public enum ChecksumKind { SUM, INTERNET, CRC32C }
+  public enum ChecksumKind {
+    SUM,
+    INTERNET,
+    CRC32C
+  }
 
   /** Returns the defaults for a network with the given round-trip time. */
   public static LinkConfig fitting(Duration roundTrip) {
-    return new LinkConfig(Scheme.SELECTIVE_REPEAT, 16, Optional.empty(), Duration.ofMillis(1),
-        Waits.fitting(Duration.ofMillis(50), 2, roundTrip), false,
-        Waits.fitting(Duration.ofSeconds(1), 4, roundTrip), ChecksumKind.CRC32C, 251, 2, Optional.empty());
+    return new LinkConfig(
+        Scheme.SELECTIVE_REPEAT,
+        16,
+        Optional.empty(),
+        Duration.ofMillis(1),
+        Waits.fitting(Duration.ofMillis(50), 2, roundTrip),
+        false,
+        Waits.fitting(Duration.ofSeconds(1), 4, roundTrip),
+        ChecksumKind.CRC32C,
+        251,
+        2,
+        Optional.empty());
   }
 
   /** Validates everything but the fit of window and sequence numbers, which a flaw changes. */
@@ -50,7 +84,11 @@ public record LinkConfig(
     Require.between("modulus", modulus, 3, 65_521);
     for (int factor = 2; factor * factor <= modulus; factor++) {
       if (modulus % factor == 0) {
-        throw new IllegalArgumentException("modulus: expected a prime such as 251, got " + modulus + ", which is divisible by " + factor);
+        throw new IllegalArgumentException(
+            "modulus: expected a prime such as 251, got "
+                + modulus
+                + ", which is divisible by "
+                + factor);
       }
     }
     int sampleBytes = errorSample.map(text -> text.getBytes(UTF_8).length).orElse(1);
@@ -79,6 +117,12 @@ public record LinkConfig(
   @Override
   public Duration timeScale() {
     return timeout;
+  }
+
+  /** Few sequence numbers wrap early, so short runs suffice. */
+  @Override
+  public double runLengthShare() {
+    return 0.5;
   }
 
   /** One receiver has to keep up with all senders of a campaign, even if they never pause. */

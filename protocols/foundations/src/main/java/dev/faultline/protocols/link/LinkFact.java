@@ -1,8 +1,9 @@
 package dev.faultline.protocols.link;
 
 import dev.faultline.trace.Fact;
-import dev.faultline.values.NodeId;
 import dev.faultline.trace.SilentFact;
+import dev.faultline.values.NodeId;
+
 /** The facts of a link. A position counts the messages of a session from 0, and does not wrap. */
 public sealed interface LinkFact extends Fact {
   record EpochStarted(int epoch) implements LinkFact {
@@ -17,7 +18,8 @@ public sealed interface LinkFact extends Fact {
    *
    * @param submission how many messages the application had submitted before it in this epoch
    */
-  record MessageSent(Session session, long position, long submission, String text) implements LinkFact {
+  record MessageSent(Session session, long position, long submission, String text)
+      implements LinkFact {
     @Override
     public String inWords() {
       return "sent \"" + text + "\" as message " + position;
@@ -25,7 +27,8 @@ public sealed interface LinkFact extends Fact {
   }
 
   /** The receiver passed a message to its application. */
-  record MessageDelivered(NodeId sender, Session session, long position, String text) implements LinkFact {
+  record MessageDelivered(NodeId sender, Session session, long position, String text)
+      implements LinkFact {
     @Override
     public String inWords() {
       return "delivered \"" + text + "\" as message " + position + " of " + sender;
@@ -59,10 +62,13 @@ public sealed interface LinkFact extends Fact {
     }
   }
 
-  record FrameCorrupted(boolean detected) implements LinkFact {
+  record FrameCorrupted(int bitErrors, boolean detected) implements LinkFact {
     @Override
     public String inWords() {
-      return detected ? "discarded a corrupt frame" : "accepted a corrupt frame";
+      return (detected ? "discarded" : "accepted")
+          + " a frame with an error in "
+          + bitErrors
+          + " of its bits";
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.link;
 
 import dev.faultline.network.Corruptible;
+
 /** The kinds of frame. */
 public sealed interface LinkMessage extends Corruptible {
   Transmission transmission();

@@ -2,6 +2,7 @@ package dev.faultline.protocols.link;
 
 import dev.faultline.values.Drift;
 import java.time.Duration;
+
 /** The rules that keep sequence numbers unambiguous. A flaw overrides one of them. */
 public class LinkRules {
   /** The clock drift that {@link #reuseDelay} allows for. */

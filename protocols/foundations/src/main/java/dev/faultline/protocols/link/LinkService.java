@@ -1,11 +1,12 @@
 package dev.faultline.protocols.link;
 
-import dev.faultline.values.About;
-import java.util.List;
 import dev.faultline.check.Model;
-import java.util.Optional;
 import dev.faultline.service.Service;
+import dev.faultline.values.About;
 import dev.faultline.values.Share;
+import java.util.List;
+import java.util.Optional;
+
 /** The service {@code link}: an application that sends messages to one peer. */
 public final class LinkService implements Service {
   public static final String NAME = "link";
@@ -16,7 +17,8 @@ public final class LinkService implements Service {
   /** The result of a send. */
   public record Delivered() {}
 
-  private static final List<Kind> KINDS = List.of(Kind.writing("send", Send.class, new Share(1), choose -> new Send(choose.unique())));
+  private static final List<Kind> KINDS =
+      List.of(Kind.writing("send", Send.class, new Share(1), choose -> new Send(choose.unique())));
 
   @Override
   public String name() {

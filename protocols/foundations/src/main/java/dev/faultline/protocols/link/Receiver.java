@@ -1,10 +1,11 @@
 package dev.faultline.protocols.link;
 
 import dev.faultline.node.Context;
-import java.util.HashMap;
-import java.util.Map;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
+import java.util.HashMap;
+import java.util.Map;
+
 /** The receiving end of the links from any number of senders. */
 public final class Receiver extends Station {
   private final NodeTable<Peer> peers = new NodeTable<>();
@@ -47,8 +48,12 @@ public final class Receiver extends Station {
     }
     accept(from, peer, frame);
     // A duplicate is acknowledged too, because its first acknowledgement may have been lost.
-    int sequence = config.isSelective() ? frame.sequence() : Math.floorMod(peer.expected - 1, config.sequenceSpace());
-    context.send(from, new LinkMessage.Ack(peer.channel.transmit(new Frame(session, sequence, ""))));
+    int sequence =
+        config.isSelective()
+            ? frame.sequence()
+            : Math.floorMod(peer.expected - 1, config.sequenceSpace());
+    context.send(
+        from, new LinkMessage.Ack(peer.channel.transmit(new Frame(session, sequence, ""))));
   }
 
   private void accept(NodeId from, Peer peer, Frame frame) {

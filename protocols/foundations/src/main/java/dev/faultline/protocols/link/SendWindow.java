@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The outstanding frames of one session: whether another may join them, which are acknowledged, and
  * which to retransmit. Stop-and-wait is go-back-N with a window of one.
@@ -13,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the message in a frame
  */
 final class SendWindow<T> {
-  /** The result of {@link #nanosUntilTimeout} and {@link #nanosUntilOpen} if waiting does not help. */
+  /**
+   * The result of {@link #nanosUntilTimeout} and {@link #nanosUntilOpen} if waiting does not help.
+   */
   static final long NEVER = Long.MAX_VALUE;
 
   private final LinkConfig config;
@@ -67,7 +70,9 @@ final class SendWindow<T> {
     if (size() == capacity) {
       return NEVER;
     }
-    return reservedUntil.isEmpty() || size() + reservedUntil.size() < usableNumbers ? 0 : reservedUntil.getFirst() - now;
+    return reservedUntil.isEmpty() || size() + reservedUntil.size() < usableNumbers
+        ? 0
+        : reservedUntil.getFirst() - now;
   }
 
   Slot<T> add(T message) {

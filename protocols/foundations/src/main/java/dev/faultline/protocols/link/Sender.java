@@ -1,19 +1,19 @@
 package dev.faultline.protocols.link;
 
-import java.util.ArrayDeque;
-import dev.faultline.workload.Client;
-import java.util.function.Consumer;
+import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.link.LinkService.Delivered;
+import dev.faultline.protocols.link.LinkService.Send;
+import dev.faultline.protocols.link.SendWindow.Slot;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Client;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import dev.faultline.values.NodeId;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.faultline.history.Outcome;
-import dev.faultline.protocols.link.LinkService.Send;
-import dev.faultline.protocols.link.LinkService.Delivered;
-import dev.faultline.protocols.link.SendWindow.Slot;
-import dev.faultline.node.Timer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The sending end of a link. It transmits one frame at a time, retransmissions first. */
 public final class Sender extends Station implements Client<LinkMessage, Send, Delivered> {
@@ -29,7 +29,8 @@ public final class Sender extends Station implements Client<LinkMessage, Send, D
   private @Nullable Slot<Request> transmitting;
   private long submissions;
 
-  private record Request(long submission, String text, long deadline, Consumer<Outcome<Delivered>> done) {}
+  private record Request(
+      long submission, String text, long deadline, Consumer<Outcome<Delivered>> done) {}
 
   private record View(Session session, int outstanding, int backlog) {}
 
@@ -55,7 +56,8 @@ public final class Sender extends Station implements Client<LinkMessage, Send, D
 
   @Override
   public void invoke(Send send, long timeoutNanos, Consumer<Outcome<Delivered>> done) {
-    backlog.addLast(new Request(submissions++, send.text(), context.nanoTime() + timeoutNanos, done));
+    backlog.addLast(
+        new Request(submissions++, send.text(), context.nanoTime() + timeoutNanos, done));
     transmitNext();
   }
 
@@ -132,7 +134,8 @@ public final class Sender extends Station implements Client<LinkMessage, Send, D
     if (slot == null && !backlog.isEmpty() && window.nanosUntilOpen(now) == 0) {
       Request request = backlog.removeFirst();
       slot = window.add(request);
-      context.report(new LinkFact.MessageSent(session, slot.position, request.submission(), request.text()));
+      context.report(
+          new LinkFact.MessageSent(session, slot.position, request.submission(), request.text()));
     }
     return slot;
   }

@@ -3,7 +3,10 @@ package dev.faultline.protocols.link;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kit.DurableServer;
 import java.util.List;
-/** Either end of a link. Its only durable state is its epoch, which it syncs before it takes part. */
+
+/**
+ * Either end of a link. Its only durable state is its epoch, which it syncs before it takes part.
+ */
 abstract class Station extends DurableServer<LinkMessage, Station.Epoch> {
   static final int FIRST_EPOCH = 1;
   private static final int COMPACT_EVERY = 16;
@@ -26,11 +29,13 @@ abstract class Station extends DurableServer<LinkMessage, Station.Epoch> {
 
   @Override
   protected final void recovered() {
-    log.commit(new Epoch(rules.nextEpoch(epoch)), () -> {
-      isStarted = true;
-      context.report(new LinkFact.EpochStarted(epoch));
-      started();
-    });
+    log.commit(
+        new Epoch(rules.nextEpoch(epoch)),
+        () -> {
+          isStarted = true;
+          context.report(new LinkFact.EpochStarted(epoch));
+          started();
+        });
   }
 
   @Override

@@ -2,7 +2,9 @@ package dev.faultline.protocols.link.checksum;
 
 /** How many error patterns there are, and how many of them leave a checksum unchanged. */
 public record MissedErrors(long missed, long patterns) {
-  /** Tries every way to flip exactly this many bits of the data; the checksum itself stays intact. */
+  /**
+   * Tries every way to flip exactly this many bits of the data; the checksum itself stays intact.
+   */
   public static MissedErrors count(Checksum checksum, byte[] data, int flips) {
     long patterns = 1;
     for (int i = 0; i < flips; i++) {
@@ -12,7 +14,8 @@ public record MissedErrors(long missed, long patterns) {
     return new MissedErrors(enumerate(checksum, intact, data.clone(), 0, flips), patterns);
   }
 
-  private static long enumerate(Checksum checksum, int intact, byte[] data, int firstBit, int flips) {
+  private static long enumerate(
+      Checksum checksum, int intact, byte[] data, int firstBit, int flips) {
     if (flips == 0) {
       return checksum.of(data, data.length) == intact ? 1 : 0;
     }

@@ -1,20 +1,20 @@
 package dev.faultline.protocols.link.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.trace.Fact;
-import java.util.HashMap;
-import dev.faultline.protocols.link.LinkConfig;
-import java.util.List;
-import java.util.Map;
-import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
-import dev.faultline.protocols.link.LinkFact.MessageSent;
-import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
+import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
+import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
+import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Checks, on the sender's clock, the rules that decide throughput and do not affect safety. */
 public final class TransmissionTiming extends RootCauseInvariant {
@@ -30,7 +30,8 @@ public final class TransmissionTiming extends RootCauseInvariant {
   }
 
   public TransmissionTiming(LinkConfig config) {
-    super("link/transmission-timing",
+    super(
+        "link/transmission-timing",
         "A sender that overlaps frames or retransmits the wrong ones still delivers everything, but its throughput is not that of the configured link.",
         List.of(MessageSent.class, FrameTransmitted.class, MessageConfirmed.class));
     this.config = config;
@@ -38,11 +39,16 @@ public final class TransmissionTiming extends RootCauseInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    State state = states.computeIfAbsent(node, unused -> new State());
+    State state = states.computeIfAbsent(node, absent -> new State());
     if (fact instanceof FrameTransmitted frame) {
       String problem = problem(state, frame, state.outstanding.put(frame.position(), frame));
       if (problem != null) {
-        verdicts.violated(List.of(verdicts.sighting()), "%s transmitted message %d %s", node, frame.position(), problem);
+        verdicts.violated(
+            List.of(verdicts.sighting()),
+            "%s transmitted message %d %s",
+            node,
+            frame.position(),
+            problem);
       }
       state.last = frame;
     } else if (fact instanceof MessageConfirmed confirmed) {
@@ -53,7 +59,8 @@ public final class TransmissionTiming extends RootCauseInvariant {
     }
   }
 
-  private @Nullable String problem(State state, FrameTransmitted frame, @Nullable FrameTransmitted earlier) {
+  private @Nullable String problem(
+      State state, FrameTransmitted frame, @Nullable FrameTransmitted earlier) {
     FrameTransmitted last = state.last;
     long start = frame.localNanos() - config.frameTime().toNanos();
     if (frame.position() < state.confirmed) {
@@ -66,11 +73,15 @@ public final class TransmissionTiming extends RootCauseInvariant {
       boolean continues = last != null && frame.position() == last.position() + 1;
       return continues || frame.position() == state.confirmed ? null : "out of sequence";
     }
-    return earlier != null && start - earlier.localNanos() < config.timeout().toNanos() ? "again before its timeout" : null;
+    return earlier != null && start - earlier.localNanos() < config.timeout().toNanos()
+        ? "again before its timeout"
+        : null;
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return fact instanceof FrameTransmitted frame ? ExactlyOnceInOrder.about(node, frame.position(), "transmitted") : Optional.empty();
+    return fact instanceof FrameTransmitted frame
+        ? ExactlyOnceInOrder.about(node, frame.position(), "transmitted")
+        : Optional.empty();
   }
 }

@@ -1,20 +1,20 @@
 package dev.faultline.protocols.link.invariants;
 
-import java.util.ArrayDeque;
 import dev.faultline.check.Claim;
-import java.util.Deque;
-import dev.faultline.trace.Fact;
-import dev.faultline.protocols.link.LinkConfig;
-import java.util.List;
-import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
-import java.util.Optional;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkFact.EpochStarted;
-import dev.faultline.protocols.link.LinkFact.MessageSent;
 import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
+import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 
 /** Checks that no frame could be mistaken for another, whether or not the network then does so. */
 public final class UnambiguousNumbers extends RootCauseInvariant {
@@ -32,14 +32,16 @@ public final class UnambiguousNumbers extends RootCauseInvariant {
   }
 
   public UnambiguousNumbers(LinkConfig config) {
-    super("link/unambiguous-numbers",
+    super(
+        "link/unambiguous-numbers",
         "A receiver tells frames apart only by their numbers. If a number returns too soon, it can take an old frame for a new one, or a new one for a duplicate.",
         List.of(EpochStarted.class, MessageSent.class, MessageConfirmed.class));
-    int largest = switch (config.scheme()) {
-      case STOP_AND_WAIT -> 1;
-      case GO_BACK_N -> config.sequenceSpace() - 1;
-      case SELECTIVE_REPEAT -> config.sequenceSpace() / 2;
-    };
+    int largest =
+        switch (config.scheme()) {
+          case STOP_AND_WAIT -> 1;
+          case GO_BACK_N -> config.sequenceSpace() - 1;
+          case SELECTIVE_REPEAT -> config.sequenceSpace() / 2;
+        };
     this.window = Math.min(largest, config.window().orElse(LinkConfig.DEFAULT_WINDOW));
     this.usableNumbers = config.sequenceSpace() - (config.isSelective() ? window : 1);
     this.reservedNanos = config.ordered() ? 0 : 2 * config.frameLifetime().toNanos();
@@ -47,12 +49,13 @@ public final class UnambiguousNumbers extends RootCauseInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    State state = states.computeIfAbsent(node, unused -> new State());
+    State state = states.computeIfAbsent(node, absent -> new State());
     if (fact instanceof MessageSent sent) {
       onSent(state, sent.position(), verdicts);
     } else if (fact instanceof EpochStarted(int epoch)) {
       if (epoch <= state.epoch) {
-        verdicts.violated(List.of(verdicts.sighting()), "%s reused epoch %d after a restart", node, epoch);
+        verdicts.violated(
+            List.of(verdicts.sighting()), "%s reused epoch %d after a restart", node, epoch);
       }
       state.epoch = epoch;
     } else {
@@ -73,9 +76,17 @@ public final class UnambiguousNumbers extends RootCauseInvariant {
     }
     long outstanding = position + 1 - state.confirmed;
     if (outstanding > window) {
-      verdicts.violated(List.of(sent), "%s has %d frames outstanding, and the limit is %d", sent.node(), outstanding, window);
+      verdicts.violated(
+          List.of(sent),
+          "%s has %d frames outstanding, and the limit is %d",
+          sent.node(),
+          outstanding,
+          window);
     } else if (outstanding + state.recent.size() > usableNumbers) {
-      verdicts.violated(List.of(sent), "%s moved the receiver's window onto a number that an old frame in transit may still carry", sent.node());
+      verdicts.violated(
+          List.of(sent),
+          "%s moved the receiver's window onto a number that an old frame in transit may still carry",
+          sent.node());
     }
   }
 
@@ -83,7 +94,8 @@ public final class UnambiguousNumbers extends RootCauseInvariant {
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case MessageSent sent -> ExactlyOnceInOrder.about(node, sent.position(), sent.text());
-      case EpochStarted(int epoch) -> Optional.of(new Claim("the epoch of " + node, Integer.toString(epoch)));
+      case EpochStarted(int epoch) ->
+          Optional.of(new Claim("the epoch of " + node, Integer.toString(epoch)));
       default -> Optional.empty();
     };
   }

@@ -1,25 +1,27 @@
 package dev.faultline.protocols.link.system;
 
-import java.util.ArrayList;
-import dev.faultline.trace.Fact;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.FigureValue;
-import dev.faultline.protocols.link.LinkConfig;
-import java.util.List;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Meter;
-import dev.faultline.protocols.link.checksum.MissedErrors;
-import dev.faultline.values.NodeId;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.checksum.Checksum;
+import dev.faultline.protocols.link.checksum.MissedErrors;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Enumerates the errors in {@code errorSample}, because a run would never meet the rare ones. */
 record ChecksumMeter(LinkConfig config) implements Meter {
-  private static final List<Figure> MISSED = List.of(
-      new Figure("missedSingleErrors", "1-bit errors missed in the sample", FigureUnit.COUNT),
-      new Figure("missedDoubleErrors", "2-bit errors missed in the sample", FigureUnit.COUNT),
-      new Figure("missedTripleErrors", "3-bit errors missed in the sample", FigureUnit.COUNT));
+  private static final List<Figure> MISSED =
+      List.of(
+          new Figure("missedSingleErrors", "1-bit errors missed in the sample", FigureUnit.COUNT),
+          new Figure("missedDoubleErrors", "2-bit errors missed in the sample", FigureUnit.COUNT),
+          new Figure("missedTripleErrors", "3-bit errors missed in the sample", FigureUnit.COUNT));
 
   @Override
   public List<Figure> figures() {
@@ -32,7 +34,11 @@ record ChecksumMeter(LinkConfig config) implements Meter {
   @Override
   public Measurements measure(long end) {
     if (config.errorSample().isEmpty()) {
-      return new Measurements(MISSED.stream().map(figure -> figure.unmeasured("errorSample is not set")).toList(), List.of(), List.of(), MISSED);
+      return new Measurements(
+          MISSED.stream().map(figure -> figure.unmeasured("errorSample is not set")).toList(),
+          List.of(),
+          List.of(),
+          MISSED);
     }
     byte[] sample = config.errorSample().get().getBytes(UTF_8);
     List<FigureValue> values = new ArrayList<>();
@@ -47,7 +53,8 @@ record ChecksumMeter(LinkConfig config) implements Meter {
           values.add(MISSED.get(flips - 1).exactly(errors.missed()));
         }
       }
-      notes.add("Errors of 1, 2 and 3 bits that the " + checksum.name() + " misses: " + String.join(", ", counts) + ".");
+      notes.add(
+          "Missed 1/2/3-bit errors, " + checksum.name() + ": " + String.join(", ", counts) + ".");
     }
     return new Measurements(values, List.of(), notes);
   }

@@ -1,13 +1,16 @@
 package dev.faultline.protocols.link.system;
 
-import java.time.Duration;
-import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkRules;
+import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.KnownFlaw;
+import java.time.Duration;
+
 /** The injectable bugs of the protocol {@code link}. */
 enum LinkFlaw implements KnownFlaw<LinkRules> {
-  W01("The window is one frame larger than the sequence numbers allow.", "the window limits of textbooks") {
+  W01(
+      "The window is one frame larger than the sequence numbers allow.",
+      "the window limits of textbooks") {
     @Override
     public LinkRules rules() {
       return new LinkRules() {
@@ -18,7 +21,9 @@ enum LinkFlaw implements KnownFlaw<LinkRules> {
       };
     }
   },
-  W02("Sequence numbers are reused at once on a channel that reorders frames.", "the alternating bit protocol of textbooks, which assumes order") {
+  W02(
+      "Sequence numbers are reused at once on a channel that reorders frames.",
+      "the alternating bit protocol of textbooks, which assumes order") {
     @Override
     public LinkRules rules() {
       return new LinkRules() {
@@ -29,7 +34,9 @@ enum LinkFlaw implements KnownFlaw<LinkRules> {
       };
     }
   },
-  W03("A restarted node reuses its sequence numbers without a new epoch.", "RFC 9293, section 3.4.2") {
+  W03(
+      "A restarted node reuses its sequence numbers without a new epoch.",
+      "RFC 9293, section 3.4.2") {
     @Override
     public LinkRules rules() {
       return new LinkRules() {

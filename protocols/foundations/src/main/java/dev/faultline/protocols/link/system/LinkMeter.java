@@ -1,29 +1,33 @@
 package dev.faultline.protocols.link.system;
 
-import dev.faultline.trace.Fact;
 import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
-import dev.faultline.protocols.link.LinkConfig;
-import java.util.List;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Meter;
-import dev.faultline.values.NodeId;
-import dev.faultline.values.NodeTable;
-import java.util.Optional;
-import java.util.stream.Stream;
-import dev.faultline.protocols.link.LinkFact.MessageSent;
-import dev.faultline.protocols.link.LinkFact.MessageDelivered;
-import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
+import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkFact.FrameCorrupted;
 import dev.faultline.protocols.link.LinkFact.FrameLate;
+import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
+import dev.faultline.protocols.link.LinkFact.MessageDelivered;
+import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Measures how links use their time, from the end of the warm-up to the end of the load. */
 final class LinkMeter implements Meter {
-  private static final Figure UTILIZATION = new Figure("utilization", "link utilization", FigureUnit.SHARE);
-  private static final Figure RETRANSMITTED = new Figure("retransmissions", "retransmissions among data frames", FigureUnit.SHARE);
-  private static final Figure LATE = new Figure("lateFrames", "frames discarded as late", FigureUnit.COUNT);
-  private static final Figure CORRUPT = new Figure("corruptFrames", "corrupt frames received", FigureUnit.COUNT);
-  private static final Figure UNDETECTED = new Figure("undetectedErrors", "corrupt frames accepted", FigureUnit.COUNT);
+  private static final Figure UTILIZATION =
+      new Figure("utilization", "link utilization", FigureUnit.SHARE);
+  private static final Figure RETRANSMITTED =
+      new Figure("retransmissions", "retransmissions among data frames", FigureUnit.SHARE);
+  private static final Figure LATE =
+      new Figure("lateFrames", "frames discarded as late", FigureUnit.COUNT);
+  private static final Figure CORRUPT =
+      new Figure("corruptFrames", "corrupt frames received", FigureUnit.COUNT);
+  private static final Figure UNDETECTED =
+      new Figure("undetectedErrors", "corrupt frames accepted", FigureUnit.COUNT);
 
   private final long frameNanos;
   private final long from;
@@ -66,9 +70,9 @@ final class LinkMeter implements Meter {
       delivered += weight;
     } else if (fact instanceof FrameLate) {
       late += weight;
-    } else if (fact instanceof FrameCorrupted(boolean detected)) {
+    } else if (fact instanceof FrameCorrupted frame) {
       corrupt += weight;
-      undetected += detected ? 0 : weight;
+      undetected += frame.detected() ? 0 : weight;
     }
   }
 
@@ -78,10 +82,18 @@ final class LinkMeter implements Meter {
     String idle = "nothing was sent in the measured time";
     return new Measurements(
         List.of(
-            linkNanos > 0 ? UTILIZATION.exactly((double) delivered * frameNanos / linkNanos) : UTILIZATION.unmeasured(idle),
+            linkNanos > 0
+                ? UTILIZATION.exactly((double) delivered * frameNanos / linkNanos)
+                : UTILIZATION.unmeasured(idle),
             RETRANSMITTED.ratio(retransmitted, transmitted, idle),
-            LATE.exactly(late), CORRUPT.exactly(corrupt), UNDETECTED.exactly(undetected)),
-        List.of(), List.of(),
-        Stream.concat(late == 0 ? Stream.of(LATE) : Stream.empty(), corrupt == 0 ? Stream.of(CORRUPT, UNDETECTED) : Stream.empty()).toList());
+            LATE.exactly(late),
+            CORRUPT.exactly(corrupt),
+            UNDETECTED.exactly(undetected)),
+        List.of(),
+        List.of(),
+        Stream.concat(
+                late == 0 ? Stream.of(LATE) : Stream.empty(),
+                corrupt == 0 ? Stream.of(CORRUPT, UNDETECTED) : Stream.empty())
+            .toList());
   }
 }

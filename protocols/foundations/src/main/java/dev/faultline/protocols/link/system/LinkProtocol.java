@@ -1,52 +1,54 @@
 package dev.faultline.protocols.link.system;
 
-import dev.faultline.simulation.ClockAssumption;
-import java.util.Collections;
+import static dev.faultline.simulation.InactiveSetting.unless;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.figures.Meter;
+import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
-import dev.faultline.simulation.Deployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
-import dev.faultline.random.Distribution;
-import java.time.Duration;
-import dev.faultline.fault.Effect;
-import dev.faultline.protocols.link.invariants.ErrorsDetected;
-import dev.faultline.protocols.link.invariants.ExactlyOnceInOrder;
-import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.protocols.link.LinkConfig;
-import dev.faultline.protocols.link.LinkMessage;
-import dev.faultline.protocols.link.Receiver;
-import dev.faultline.protocols.link.LinkRules;
-import dev.faultline.protocols.link.LinkService;
-import java.util.List;
-import dev.faultline.figures.Meter;
-import dev.faultline.values.NodeId;
-import java.util.Optional;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.simulation.Recovery;
-import dev.faultline.simulation.RunSettings;
-import dev.faultline.protocols.link.Sender;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
-import dev.faultline.simulation.Tier;
-import dev.faultline.protocols.link.invariants.TransmissionTiming;
-import dev.faultline.protocols.link.invariants.UnambiguousNumbers;
-import dev.faultline.protocols.client.Waits;
-import static dev.faultline.simulation.InactiveSetting.unless;
-import dev.faultline.protocols.link.LinkConfig.Scheme;
+import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkConfig.ChecksumKind;
+import dev.faultline.protocols.link.LinkConfig.Scheme;
 import dev.faultline.protocols.link.LinkFact.EpochStarted;
-import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
-import dev.faultline.protocols.link.LinkFact.FrameTimedOut;
 import dev.faultline.protocols.link.LinkFact.FrameCorrupted;
 import dev.faultline.protocols.link.LinkFact.FrameLate;
+import dev.faultline.protocols.link.LinkFact.FrameTimedOut;
+import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
+import dev.faultline.protocols.link.LinkMessage;
+import dev.faultline.protocols.link.LinkRules;
+import dev.faultline.protocols.link.LinkService;
+import dev.faultline.protocols.link.Receiver;
+import dev.faultline.protocols.link.Sender;
+import dev.faultline.protocols.link.invariants.ErrorsDetected;
+import dev.faultline.protocols.link.invariants.ExactlyOnceInOrder;
+import dev.faultline.protocols.link.invariants.TransmissionTiming;
+import dev.faultline.protocols.link.invariants.UnambiguousNumbers;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The protocol {@code link}: clients are senders, and servers are receivers. */
 public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   private static final String NAME = "link";
 
-  private record Links(DeploymentSpec<LinkMessage> spec, LinkConfig config) implements DeclaredDeployment<LinkMessage>, Meter.Provider {
+  private record Links(DeploymentSpec<LinkMessage> spec, LinkConfig config)
+      implements DeclaredDeployment<LinkMessage>, Meter.Provider {
     @Override
     public List<Meter> meters(long warmUpNanos, long durationNanos) {
       return List.of(new LinkMeter(config, warmUpNanos, durationNanos), new ChecksumMeter(config));
@@ -54,10 +56,13 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   }
 
   public LinkProtocol() {
-    super(ProtocolSpec.named(NAME, "A reliable link from checksums, acknowledgements and retransmission: stop-and-wait, go-back-N or selective repeat.")
-        .services(LinkService.NAME)
-        .tiers(new Tier("servers", 'n', 1, 1))
-        .flaws(LinkFlaw.values(), LinkFlaw::flaw, LinkFlaw::rules));
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "A reliable link from checksums, acknowledgements and retransmission: stop-and-wait, go-back-N or selective repeat.")
+            .services(LinkService.NAME)
+            .tiers(new Tier("servers", 'n', 1, 1))
+            .flaws(LinkFlaw.values(), LinkFlaw::flaw, LinkFlaw::rules));
   }
 
   @Override
@@ -72,7 +77,8 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
 
   @Override
   public LinkConfig adaptDefaults(LinkConfig config, Set<String> stated) {
-    return Waits.lengthened(config, "frameLifetime", stated, config.timeout(), config.timeout().multipliedBy(2));
+    return Waits.lengthened(
+        config, "frameLifetime", stated, config.timeout(), config.timeout().multipliedBy(2));
   }
 
   @Override
@@ -88,24 +94,32 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   @Override
   public void checkUpgrade(LinkConfig config, LinkConfig upgraded) {
     if (!config.equals(upgraded)) {
-      throw new IllegalArgumentException("an upgrade keeps all settings: both ends of a link need the same");
+      throw new IllegalArgumentException(
+          "an upgrade keeps all settings: both ends of a link need the same");
     }
   }
 
   @Override
   public List<InactiveSetting> inactiveSettings(LinkConfig config, RunSettings run) {
     boolean slides = config.scheme() != Scheme.STOP_AND_WAIT;
-    boolean exceeds = config.window().orElse(LinkConfig.DEFAULT_WINDOW) > new LinkRules().maxWindow(config);
+    boolean exceeds =
+        config.window().orElse(LinkConfig.DEFAULT_WINDOW) > new LinkRules().maxWindow(config);
     boolean corrupts = corrupts(run);
     boolean hasSample = config.errorSample().isPresent();
     String corruption = "network.corrupt, or a fault that corrupts messages";
     return Stream.of(
             unless(slides, "scheme: go-back-n or selective-repeat", "window", "W01"),
-            unless(!slides || exceeds, "sequenceBits of at most 7 and the default window, or a window one above the limit", "W01"),
+            unless(
+                !slides || exceeds,
+                "sequenceBits of at most 7 and the default window, or a window one above the limit",
+                "W01"),
             unless(!config.ordered(), "ordered: false", "frameLifetime", "W02"),
             unless(corrupts, corruption, "bitErrors"),
             unless(corrupts || hasSample, corruption, "checksum"),
-            unless(hasSample || (corrupts && config.checksum() == ChecksumKind.SUM), "checksum: sum and corrupted messages, or errorSample", "modulus"))
+            unless(
+                hasSample || (corrupts && config.checksum() == ChecksumKind.SUM),
+                "checksum: sum and corrupted messages, or errorSample",
+                "modulus"))
         .flatMap(each -> each)
         .toList();
   }
@@ -119,32 +133,59 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
 
   private static boolean corrupts(Effect effect) {
     return (effect instanceof Effect.Noise noise && noise.corrupt().isPresent())
-        || (effect instanceof Effect.MessageFault fault && fault.fate() instanceof Effect.Fate.Corrupt);
+        || (effect instanceof Effect.MessageFault fault
+            && fault.fate() instanceof Effect.Fate.Corrupt);
   }
 
   @Override
   public Deployment<?> deploy(LinkConfig config, List<NodeId> nodes, Optional<String> flaw) {
     LinkRules rules = rules(flaw, LinkRules::new);
     requireWindowFits(config, rules.maxWindow(config));
-    DeploymentSpec<LinkMessage> spec = new DeploymentSpec<LinkMessage>(NAME)
-        .role("receivers", nodes, 0, context -> new Receiver(context, config, rules))
-        .client(context -> new Sender(context, config, rules, receiverOf(context.self(), nodes)))
-        .guarantees()
-        .clocks(config.ordered() ? new ClockAssumption.None() : new ClockAssumption.Rates(LinkRules.MAX_DRIFT))
-        .invariants(() -> List.of(new ExactlyOnceInOrder(), new UnambiguousNumbers(config), new ErrorsDetected(), new TransmissionTiming(config), new SyncBeforeAckInvariant(NAME, List.of(EpochStarted.class))))
-        .mustSee("message-confirmed", MessageConfirmed.class)
-        .maySee("frame-timed-out", FrameTimedOut.class)
-        .maySee("frame-corrupted", FrameCorrupted.class)
-        .maySee("frame-late", FrameLate.class)
-        .timeouts(List.of(new Timeout("timeout", config.timeout(), Timeout.Waiting.CLIENTS, 1, "frames are retransmitted before they can be acknowledged")))
-        .recovery(() -> recovery(config, rules, nodes.size()));
+    DeploymentSpec<LinkMessage> spec =
+        new DeploymentSpec<LinkMessage>(NAME)
+            .role("receivers", nodes, 0, context -> new Receiver(context, config, rules))
+            .client(
+                context -> new Sender(context, config, rules, receiverOf(context.self(), nodes)))
+            .guarantees()
+            .clocks(
+                config.ordered()
+                    ? new ClockAssumption.None()
+                    : new ClockAssumption.Rates(LinkRules.MAX_DRIFT))
+            .invariants(() ->
+                List.of(
+                    new ExactlyOnceInOrder(),
+                    new UnambiguousNumbers(config),
+                    new ErrorsDetected(),
+                    new TransmissionTiming(config),
+                    new SyncBeforeAckInvariant(NAME, List.of(EpochStarted.class))))
+            .mustSee("message-confirmed", MessageConfirmed.class)
+            .maySee("frame-timed-out", FrameTimedOut.class)
+            .maySee("frame-corrupted", FrameCorrupted.class)
+            .maySee("frame-late", FrameLate.class)
+            .timeouts(
+                List.of(
+                    new Timeout(
+                        "timeout",
+                        config.timeout(),
+                        Timeout.Waiting.CLIENTS,
+                        1,
+                        "frames are retransmitted before they can be acknowledged")))
+            .recovery(() -> recovery(config, rules, nodes.size()));
     return new Links(spec, config);
   }
 
   private static void requireWindowFits(LinkConfig config, int maxWindow) {
     int window = config.window().orElse(1);
     if (config.scheme() != Scheme.STOP_AND_WAIT && window > maxWindow) {
-      throw new IllegalArgumentException("window: expected at most " + maxWindow + " for " + (config.isSelective() ? "selective-repeat" : "go-back-n") + " with " + config.sequenceBits() + "-bit sequence numbers, got " + window);
+      throw new IllegalArgumentException(
+          "window: expected at most "
+              + maxWindow
+              + " for "
+              + (config.isSelective() ? "selective-repeat" : "go-back-n")
+              + " with "
+              + config.sequenceBits()
+              + "-bit sequence numbers, got "
+              + window);
     }
   }
 
@@ -155,8 +196,12 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
 
   /** At worst, each message ahead of a probe waits for a number and is retransmitted once. */
   private static Recovery recovery(LinkConfig config, LinkRules rules, int receivers) {
-    Duration latency = Collections.min(List.of(Duration.ofMillis(1), config.timeout().dividedBy(10)));
-    Duration perMessage = config.frameTime().plus(config.timeout()).multipliedBy(2).plus(rules.reuseDelay(config));
-    return new Recovery(new Distribution.Constant(latency), perMessage.multipliedBy(4).plusSeconds(1), receivers).withCatchUp(perMessage);
+    Duration latency =
+        Collections.min(List.of(Duration.ofMillis(1), config.timeout().dividedBy(10)));
+    Duration exchange = config.frameTime().plus(latency).multipliedBy(2);
+    Duration reuse = rules.reuseDelay(config);
+    Duration bound = exchange.plus(config.timeout()).plus(reuse).multipliedBy(4).plusSeconds(1);
+    return new Recovery(new Distribution.Constant(latency), bound, receivers)
+        .withCatchUp(exchange.plus(reuse.dividedBy(config.sequenceSpace() / 2)));
   }
 }

@@ -1,0 +1,97 @@
+package dev.faultline.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.RunResult;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The protocol {@code link} as scenarios use it. */
+class LinkScenariosTest {
+  private static Scenario load(String name, String... overrides) {
+    Path file =
+        Path.of(
+            System.getProperty("faultline.root", "."), "scenarios/library/link", name + ".yaml");
+    return new ScenarioLoader(LibraryTest.PROTOCOLS).load(file, List.of(overrides));
+  }
+
+  private static RunResult run(String name, String... overrides) {
+    return LibraryTest.run(load(name, overrides).prepare(LibraryTest.PROTOCOLS));
+  }
+
+  private static double figure(RunResult result, String key) {
+    return result.measurements().value(key).orElseThrow().knownAmount().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          selective-repeat | window: 5          | expected at most 4 for selective-repeat with 3-bit
+          go-back-n        | window: 8          | expected at most 7 for go-back-n with 3-bit
+          go-back-n        | modulus: 49        | expected a prime such as 251, got 49
+          go-back-n        | bitErrors: 65      | expected 1 to 64
+          go-back-n        | frameLifetime: 1ms | at least 50ms
+          """)
+  void badSettingsAreRefusedWithTheirLine(String scheme, String setting, String message) {
+    String yaml =
+        """
+        system:
+          protocol: link
+          config:
+            scheme: %s
+            sequenceBits: 3
+            %s
+        """
+            .formatted(scheme, setting);
+    assertThatThrownBy(
+            () -> new ScenarioLoader(LibraryTest.PROTOCOLS).parse(yaml, "bad", List.of()))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContainingAll("bad:6:", message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "flaw-w01-window-too-large, window=2",
+    "flaw-w02-alternating-bit, ordered=false",
+    "flaw-w02-alternating-bit, ordered=true",
+    "flaw-w03-restart-reuses-numbers, ordered=false",
+    "weak-checksum, checksum=crc32c"
+  })
+  void theCorrectLinkSurvivesTheSameFaults(String name, String setting) {
+    assertThat(run(name, "system.flaw=null", "expect=pass", "system.config." + setting).verdict())
+        .isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void figuresCountEachFrameAfterTheWarmUp() {
+    RunResult result =
+        run(
+            "calm",
+            "duration=4s",
+            "measure.from=1s",
+            "workload={ clients: 2, rate: 20/s, arrivals: constant }",
+            "faults=[{ at: 0s, corrupt: { message: Data } }, { at: 1500ms, corrupt: { message: Data, count: 3 } }, { at: 2s, delay: { message: Ack, by: 1s } }]");
+    assertThat(figure(result, "corruptFrames")).isEqualTo(3);
+    assertThat(figure(result, "undetectedErrors")).isZero();
+    assertThat(figure(result, "lateFrames")).isOne();
+    assertThat(figure(result, "retransmissions")).isEqualTo(4.0 / 64);
+    assertThat(figure(result, "utilization")).isEqualTo(0.01);
+  }
+
+  @Test
+  void figuresShowWhatTheWeakChecksumMisses() {
+    RunResult result = run("weak-checksum", "system.config.errorSample='12345678'");
+    assertThat(figure(result, "undetectedErrors")).isOne();
+    assertThat(figure(result, "missedDoubleErrors")).isEqualTo(55);
+  }
+}
