@@ -1,0 +1,122 @@
+package dev.faultline.protocols.mqtt;
+
+import dev.faultline.random.Luck;
+import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.values.About;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Require;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** The settings of the broker and of all its clients. */
+public record MqttConfig(
+    @About("The QoS at which devices publish: 0, 1 or 2.") int qos,
+    @About(
+            "The maximum QoS of subscriptions: 0, 1 or 2. Messages are delivered at the lower of this and qos.")
+        int subscriptionQos,
+    @About("Whether a session ends with its connection. Otherwise both ends keep it on disk.")
+        boolean cleanSession,
+    @About(
+            "How many messages of QoS 1 or 2 a sender may have unacknowledged in one session; 1 to 65535.")
+        int maxInflight,
+    @About(
+            "The idle time after which a client pings; 100ms to 65535s. The broker disconnects it after 1.5 times this.")
+        Duration keepAlive,
+    @About("How long a client waits for CONNACK; 10ms to 24h.") Duration connectTimeout,
+    @About(
+            "The first and the longest wait before a client reconnects; 1ms to 24h. Each failed attempt doubles the wait.")
+        DurationRange reconnectBackoff,
+    @About(
+            "The largest share by which a wait before reconnecting is shortened at random; 100% is full jitter.")
+        Share jitter,
+    @About(
+            "The broker's time to accept one connection, as for TLS and authentication; at most 24h. It accepts one at a time.")
+        Duration handshakeTime,
+    @About(
+            "How many connections may wait for their handshake; 0 to 1000000. The broker refuses further ones.")
+        int backlog)
+    implements GeneratedConfig {
+  /** The largest packet identifier, and the longest keep-alive in seconds. */
+  private static final int MAX_16_BITS = 65_535;
+
+  public static final MqttConfig DEFAULT =
+      new MqttConfig(
+          1,
+          2,
+          false,
+          10,
+          Duration.ofSeconds(60),
+          Duration.ofSeconds(30),
+          new DurationRange(Duration.ofSeconds(1), Duration.ofMinutes(2)),
+          Share.NONE,
+          Duration.ZERO,
+          1024);
+
+  public MqttConfig {
+    requireLevel("qos", qos);
+    requireLevel("subscriptionQos", subscriptionQos);
+    Require.between("maxInflight", maxInflight, 1, MAX_16_BITS);
+    if (keepAlive.toMillis() < 100 || keepAlive.compareTo(Duration.ofSeconds(MAX_16_BITS)) > 0) {
+      throw new IllegalArgumentException(
+          "keepAlive: expected 100ms to 65535s, got " + Durations.format(keepAlive));
+    }
+    Require.atLeast(Duration.ofMillis(10), "connectTimeout", connectTimeout);
+    Require.atLeast(Duration.ofMillis(1), "reconnectBackoff", reconnectBackoff.min());
+    Require.withinADay("reconnectBackoff", reconnectBackoff.max());
+    Require.withinADay("handshakeTime", handshakeTime);
+    Require.between("backlog", backlog, 0, 1_000_000);
+  }
+
+  private static void requireLevel(String setting, int level) {
+    if (level < 0 || level > 2) {
+      throw new IllegalArgumentException(
+          setting
+              + ": expected 0 (at most once), 1 (at least once) or 2 (exactly once), got "
+              + level);
+    }
+  }
+
+  /** Returns the QoS that the hop to the subscribers must have. */
+  public int deliveryQos() {
+    return Math.min(qos, subscriptionQos);
+  }
+
+  @Override
+  public Duration timeScale() {
+    return keepAlive;
+  }
+
+  @Override
+  public Duration maxServiceTime() {
+    return Collections.min(List.of(keepAlive.dividedBy(1000), Duration.ofMillis(1)));
+  }
+
+  /** A message takes up to eight packets and as many syncs, and a session has no long history. */
+  @Override
+  public double runLengthShare() {
+    return 0.25;
+  }
+
+  @Override
+  public MqttConfig draw(List<NodeId> servers, Luck luck) {
+    Duration scale = luck.at("keepAlive").multipleOf(Duration.ofSeconds(1), 0.2, 2);
+    Duration backoff = luck.at("backoff").multipleOf(scale, 0.02, 0.5);
+    return new MqttConfig(
+        luck.at("qos").pick(List.of(0, 1, 1, 2, 2, 2)),
+        luck.at("subscriptionQos").pick(List.of(0, 1, 1, 2, 2, 2, 2)),
+        luck.at("cleanSession").chance(0.25),
+        luck.at("maxInflight").pick(List.of(1, 2, 3, 10, 100, MAX_16_BITS)),
+        scale,
+        luck.at("connectTimeout").multipleOf(scale, 0.7, 2),
+        new DurationRange(backoff, luck.at("maxBackoff").multipleOf(backoff, 1, 8)),
+        new Share(luck.at("jitter").pick(List.of(0.0, 0.2, 1.0))),
+        luck.at("handshakes").chance(0.5)
+            ? luck.at("handshakeTime").multipleOf(scale, 0.001, 0.01)
+            : Duration.ZERO,
+        luck.at("backlog").pick(List.of(0, 2, 8, 1024)));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.faultline.protocols.mqtt;
+
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.SilentFact;
+import dev.faultline.values.NodeId;
+
+/** What the nodes report. A {@code localNanos} is the reporter's monotonic time. */
+public sealed interface MqttFact extends Fact {
+  /** Why one end closed a connection or abandoned an attempt to connect. */
+  enum Cause {
+    RESET("it was reset or refused"),
+    KEEP_ALIVE("the keep-alive expired"),
+    CONNECT_TIMEOUT("no CONNACK arrived in time"),
+    TAKEOVER("the client connected again"),
+    PACKET_LOST("a packet was lost");
+
+    private final String words;
+
+    Cause(String words) {
+      this.words = words;
+    }
+  }
+
+  record Published(ApplicationMessage message) implements MqttFact {
+    @Override
+    public String inWords() {
+      return "published " + message.payload();
+    }
+  }
+
+  /** The device got PUBACK or PUBCOMP, or has written a message of QoS 0 to its connection. */
+  record PublishCompleted(ApplicationMessage message) implements MqttFact {
+    @Override
+    public String inWords() {
+      return "completed the publication of " + message.payload();
+    }
+  }
+
+  record Delivered(ApplicationMessage message, int packetId) implements MqttFact {
+    @Override
+    public String inWords() {
+      return "delivered " + message.payload() + " to its application";
+    }
+  }
+
+  record Subscribed() implements MqttFact {
+    @Override
+    public String inWords() {
+      return "subscribed";
+    }
+  }
+
+  record Connecting(long localNanos) implements MqttFact, SilentFact {
+    @Override
+    public String inWords() {
+      return "sent CONNECT";
+    }
+  }
+
+  /** The broker accepted a CONNECT, or a client got its CONNACK. */
+  record Connected(NodeId peer, boolean sessionPresent, long localNanos) implements MqttFact {
+    @Override
+    public String inWords() {
+      return (sessionPresent ? "resumed its session with " : "began a session with ") + peer;
+    }
+  }
+
+  record Closed(NodeId peer, Cause cause, long localNanos) implements MqttFact {
+    @Override
+    public String inWords() {
+      return "closed its connection to " + peer + " because " + cause.words;
+    }
+  }
+
+  record PacketSent(NodeId peer, Packet packet) implements MqttFact, SilentFact {
+    @Override
+    public String inWords() {
+      return "sent " + packet + " to " + peer;
+    }
+  }
+
+  record PacketReceived(NodeId peer, Packet packet, long localNanos)
+      implements MqttFact, SilentFact {
+    @Override
+    public String inWords() {
+      return "received " + packet + " from " + peer;
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package dev.faultline.protocols.mqtt.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.mqtt.ApplicationMessage;
+import dev.faultline.protocols.mqtt.MqttFact.Connected;
+import dev.faultline.protocols.mqtt.MqttFact.PacketReceived;
+import dev.faultline.protocols.mqtt.MqttFact.PacketSent;
+import dev.faultline.protocols.mqtt.MqttFact.PublishCompleted;
+import dev.faultline.protocols.mqtt.MqttSetup;
+import dev.faultline.protocols.mqtt.Packet;
+import dev.faultline.protocols.mqtt.Packet.DeliveryPacket;
+import dev.faultline.protocols.mqtt.Packet.PubAck;
+import dev.faultline.protocols.mqtt.Packet.PubComp;
+import dev.faultline.protocols.mqtt.Packet.PubRec;
+import dev.faultline.protocols.mqtt.Packet.PubRel;
+import dev.faultline.protocols.mqtt.Packet.Publish;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Each end of a session sends only the packets that sections 4.3 and 4.4 call for. */
+public final class PacketFlowInvariant extends NamedInvariant {
+  /** The latest use of one packet identifier by a sender. */
+  private static final class Exchange {
+    final ApplicationMessage message;
+
+    /** The connection on which its last packet was sent. */
+    int connection;
+
+    boolean hasPubRec;
+    boolean isReleased;
+    boolean isAcknowledged;
+
+    Exchange(ApplicationMessage message, int connection) {
+      this.message = message;
+      this.connection = connection;
+    }
+  }
+
+  private static final class End {
+    /** By packet identifier; never iterated. */
+    final Map<Integer, Exchange> exchanges = new HashMap<>();
+
+    /** The acknowledgements that it has to send on this connection, in order (4.6). */
+    final Deque<Packet> due = new ArrayDeque<>();
+
+    @Nullable ApplicationMessage lastAcknowledged;
+    int connection;
+    int inFlight;
+  }
+
+  private final MqttSetup setup;
+  private final ConnectionEnds<End> ends;
+
+  public PacketFlowInvariant(MqttSetup setup) {
+    super(
+        "mqtt/packet-flow",
+        "The receiver knows a message only by its packet identifier. A packet at the wrong step of the exchange can lose or duplicate a message.",
+        List.of(PacketSent.class, PacketReceived.class, PublishCompleted.class, Connected.class));
+    this.setup = setup;
+    this.ends = new ConnectionEnds<>(setup.broker(), client -> new End());
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    String problem = null;
+    switch (fact) {
+      case PacketSent(NodeId peer, Packet packet) ->
+          problem = sent(ends.of(node, peer), packet, node);
+      case PacketReceived received -> received(ends.of(node, received.peer()), received.packet());
+      case PublishCompleted(ApplicationMessage message) -> {
+        if (setup.config().qos() > 0
+            && !message.equals(ends.of(node, setup.broker()).lastAcknowledged)) {
+          problem = "completed a publication before its last acknowledgement";
+        }
+      }
+      case Connected connected ->
+          problem = connected(ends.of(node, connected.peer()), connected.sessionPresent(), node);
+      default -> {}
+    }
+    if (problem != null) {
+      verdicts.violated(List.of(verdicts.sighting()), "%s %s", node, problem);
+    }
+  }
+
+  private @Nullable String connected(End end, boolean sessionPresent, NodeId node) {
+    end.connection++;
+    end.due.clear();
+    if (sessionPresent) {
+      return setup.config().cleanSession() ? "resumed a clean session" : null;
+    }
+    end.exchanges.clear();
+    end.inFlight = 0;
+    // The broker may lose a session in a crash before its CONNACK, so only clients can tell.
+    boolean wasPromised =
+        !setup.config().cleanSession() && end.connection > 1 && !node.equals(setup.broker());
+    return wasPromised ? "found that the broker had lost its persistent session" : null;
+  }
+
+  private @Nullable String sent(End end, Packet packet, NodeId node) {
+    return switch (packet) {
+      case Publish publish -> sentPublish(end, publish, node);
+      case PubRel(int id) -> sentRelease(end, end.exchanges.get(id));
+      case DeliveryPacket acknowledgement ->
+          acknowledgement.equals(end.due.poll())
+              ? null
+              : "sent an acknowledgement that was not the next one due";
+      default -> null;
+    };
+  }
+
+  private @Nullable String sentPublish(End end, Publish publish, NodeId node) {
+    int qos = node.equals(setup.broker()) ? setup.config().deliveryQos() : setup.config().qos();
+    if (publish.qos() != qos) {
+      return "sent PUBLISH at QoS " + publish.qos() + " instead of " + qos;
+    } else if (qos == 0) {
+      return null;
+    }
+    Exchange earlier = end.exchanges.get(publish.packetId());
+    if (earlier != null
+        && earlier.isReleased
+        && earlier.message.equals(publish.message())
+        && !earlier.isAcknowledged) {
+      return "sent PUBLISH again after PUBREL";
+    }
+    end.exchanges.put(publish.packetId(), new Exchange(publish.message(), end.connection));
+    if (earlier == null || earlier.isAcknowledged) {
+      return ++end.inFlight > setup.config().maxInflight() ? "exceeded maxInflight" : null;
+    } else if (!earlier.message.equals(publish.message())) {
+      return "reused the packet identifier of an unacknowledged message";
+    } else if (earlier.connection == end.connection) {
+      return "sent PUBLISH again on the same connection";
+    }
+    return publish.dup() ? null : "sent PUBLISH again without DUP";
+  }
+
+  private static @Nullable String sentRelease(End end, @Nullable Exchange exchange) {
+    if (exchange == null || !exchange.hasPubRec) {
+      return "sent PUBREL before it had PUBREC";
+    }
+    boolean isRepeated = exchange.isReleased && exchange.connection == end.connection;
+    exchange.isReleased = true;
+    exchange.connection = end.connection;
+    return isRepeated ? "sent PUBREL again on the same connection" : null;
+  }
+
+  private static void received(End end, Packet packet) {
+    switch (packet) {
+      case Publish publish -> {
+        if (publish.qos() > 0) {
+          end.due.add(
+              publish.qos() == 1 ? new PubAck(publish.packetId()) : new PubRec(publish.packetId()));
+        }
+      }
+      case PubRel(int id) -> end.due.add(new PubComp(id));
+      case DeliveryPacket acknowledgement -> acknowledged(end, acknowledgement);
+      default -> {}
+    }
+  }
+
+  private static void acknowledged(End end, DeliveryPacket packet) {
+    Exchange exchange = end.exchanges.get(packet.packetId());
+    if (exchange != null && packet instanceof PubRec) {
+      exchange.hasPubRec = true;
+    } else if (exchange != null) {
+      // A crash can make the sender forget PUBCOMP, and then it gets another.
+      end.inFlight -= exchange.isAcknowledged ? 0 : 1;
+      exchange.isAcknowledged = true;
+      end.lastAcknowledged = exchange.message;
+    }
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return observes().contains(fact.getClass())
+        ? Optional.of(new Claim("the packets of " + node, fact.inWords()))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,128 @@
+package dev.faultline.protocols.mqtt.system;
+
+import dev.faultline.check.Sighting;
+import dev.faultline.figures.Figure;
+import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Meter;
+import dev.faultline.protocols.mqtt.ApplicationMessage;
+import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttFact.Closed;
+import dev.faultline.protocols.mqtt.MqttFact.Delivered;
+import dev.faultline.protocols.mqtt.MqttFact.PacketSent;
+import dev.faultline.protocols.mqtt.MqttFact.PublishCompleted;
+import dev.faultline.protocols.mqtt.MqttFact.Published;
+import dev.faultline.protocols.mqtt.MqttFact.Subscribed;
+import dev.faultline.protocols.mqtt.MqttSetup;
+import dev.faultline.protocols.mqtt.Packet.DeliveryPacket;
+import dev.faultline.protocols.mqtt.invariants.DeliveryHistory;
+import dev.faultline.protocols.mqtt.invariants.DeliveryHistory.Delivery;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/** What became of the messages that were published during the load, counted for each subscriber. */
+final class DeliveryMeter implements Meter {
+  private static final Figure DELIVERED =
+      new Figure("delivered", "messages delivered", FigureUnit.COUNT);
+  private static final Figure LOST = new Figure("lost", "messages lost", FigureUnit.COUNT);
+  private static final Figure DUPLICATES = new Figure("duplicates", "duplicates", FigureUnit.COUNT);
+  private static final Figure PACKETS =
+      new Figure("packetsPerMessage", "packets per message", FigureUnit.RATIO);
+  private static final Figure DELAY =
+      new Figure("longestDelivery", "longest delivery", FigureUnit.NANOSECONDS);
+
+  private final MqttConfig config;
+  private final long from;
+  private final long to;
+  private final DeliveryHistory history;
+  private final LongestWait delay;
+
+  // These cover the whole run, because the packets of a backlog come after the load.
+  private long published;
+  private long packets;
+
+  DeliveryMeter(MqttSetup setup, long from, long to) {
+    this.config = setup.config();
+    this.from = from;
+    this.to = to;
+    this.history = new DeliveryHistory(setup);
+    this.delay = new LongestWait(to);
+  }
+
+  @Override
+  public List<Figure> figures() {
+    return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, long time) {
+    switch (fact) {
+      case PacketSent sent -> packets += sent.packet() instanceof DeliveryPacket ? 1 : 0;
+      case Published(ApplicationMessage message) -> {
+        published++;
+        if (time >= from && time < to) {
+          history.published(message, new Sighting(fact, node, time, /* event= */ 0));
+        }
+      }
+      case PublishCompleted(ApplicationMessage message) -> history.completed(message, node);
+      case Delivered delivered -> {
+        Delivery delivery = history.delivered(delivered.message(), node);
+        if (delivery != null && delivery.copies() == 1) {
+          delay.add(delivery.publishedAt(), time);
+        }
+      }
+      case Subscribed() -> history.subscribed(node);
+      case Closed closed -> history.disconnected(node);
+      case Crashed() -> history.disconnected(node);
+      default -> {}
+    }
+  }
+
+  @Override
+  public Measurements measure(long end) {
+    long delivered = 0;
+    long duplicates = 0;
+    long lost = 0;
+    long outstanding = 0;
+    for (Delivery delivery : history.all()) {
+      if (delivery.copies() > 0) {
+        delivered++;
+        duplicates += delivery.copies() - 1;
+      } else if (delivery.isMissing() && delivery.isGuaranteed()) {
+        outstanding++;
+        delay.addUnfinished(delivery.publishedAt(), end);
+      } else if (delivery.isMissing()) {
+        lost++;
+      }
+    }
+    return new Measurements(
+        List.of(
+            DELIVERED.exactly(delivered),
+            outstanding == 0
+                ? LOST.exactly(lost)
+                : LOST.atLeast(lost, outstanding + " more had not arrived when the run ended"),
+            DUPLICATES.exactly(duplicates),
+            PACKETS.ratio(packets, published, "nothing was published"),
+            delay.as(DELAY, "nothing was delivered")),
+        List.of(),
+        notes());
+  }
+
+  private List<String> notes() {
+    String scope =
+        config.qos() == 0
+            ? "at QoS 0 an operation succeeds 1 ms after it is sent, even if it is lost"
+            : "latency, availability and impact are those of the hop from device to broker";
+    long early =
+        history.all().stream()
+            .filter(each -> each.copies() == 0 && each.precedesSubscription())
+            .count();
+    return early == 0
+        ? List.of(scope)
+        : List.of(
+            scope,
+            "published before the first subscription, so neither delivered nor lost: " + early);
+  }
+}

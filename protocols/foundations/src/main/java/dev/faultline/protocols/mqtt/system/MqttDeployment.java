@@ -1,0 +1,155 @@
+package dev.faultline.protocols.mqtt.system;
+
+import dev.faultline.check.Sign;
+import dev.faultline.check.Sometimes;
+import dev.faultline.figures.Meter;
+import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.mqtt.Broker;
+import dev.faultline.protocols.mqtt.Device;
+import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttFact.Cause;
+import dev.faultline.protocols.mqtt.MqttFact.Closed;
+import dev.faultline.protocols.mqtt.MqttFact.Connected;
+import dev.faultline.protocols.mqtt.MqttFact.Delivered;
+import dev.faultline.protocols.mqtt.MqttMessage;
+import dev.faultline.protocols.mqtt.MqttSetup;
+import dev.faultline.protocols.mqtt.Packet;
+import dev.faultline.protocols.mqtt.Subscriber;
+import dev.faultline.protocols.mqtt.invariants.DeliveryInvariants;
+import dev.faultline.protocols.mqtt.invariants.PacketFlowInvariant;
+import dev.faultline.protocols.mqtt.invariants.TimeoutsInvariant;
+import dev.faultline.random.Distribution;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Timeout;
+import dev.faultline.values.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A broker with its subscribers. The workload's clients are the devices. */
+final class MqttDeployment implements DeclaredDeployment<MqttMessage>, Meter.Provider {
+  /** Ample time for the eight packets and syncs of one message on a healthy network. */
+  private static final Duration TIME_PER_MESSAGE = Duration.ofMillis(100);
+
+  /**
+   * How often a client may have to reconnect after the faults, as late packets break connections.
+   */
+  private static final int RECOVERY_ROUNDS = 4;
+
+  private final MqttSetup setup;
+  private final MqttConfig config;
+  private final DeploymentSpec<MqttMessage> spec = new DeploymentSpec<>(MqttProtocol.NAME);
+
+  MqttDeployment(MqttSetup setup) {
+    this.setup = setup;
+    this.config = setup.config();
+    spec.role(
+            MqttProtocol.SUBSCRIBERS.name(),
+            setup.subscribers(),
+            setup.subscribers().size(),
+            context -> new Subscriber(context, setup))
+        .role(
+            MqttProtocol.BROKERS.name(),
+            List.of(setup.broker()),
+            0,
+            context -> new Broker(context, setup))
+        .client(context -> new Device(context, setup))
+        .contended()
+        .guarantees()
+        .invariants(() -> DeliveryInvariants.all(setup))
+        .invariants(() -> List.of(new PacketFlowInvariant(setup), new TimeoutsInvariant(setup)))
+        .mustSee("delivered", Delivered.class)
+        .goal(() ->
+            new Sign<>("mqtt/session-resumed", false, Connected.class, Connected::sessionPresent))
+        .goal(() -> closedBy("mqtt/keep-alive-expired", Cause.KEEP_ALIVE))
+        .goal(() -> closedBy("mqtt/takeover", Cause.TAKEOVER))
+        .timeouts(
+            List.of(
+                new Timeout(
+                    "connectTimeout",
+                    config.connectTimeout(),
+                    Timeout.Waiting.CLIENTS,
+                    1,
+                    "no client can connect"),
+                new Timeout(
+                    "keepAlive",
+                    config.keepAlive(),
+                    Timeout.Waiting.CLIENTS,
+                    1,
+                    "idle connections are closed")));
+    if (!config.cleanSession()) {
+      spec.invariants(
+          () -> List.of(new SyncBeforeAckInvariant(MqttProtocol.NAME, List.of(Packet.class))));
+    }
+  }
+
+  private static Sometimes closedBy(String name, Cause cause) {
+    return new Sign<>(name, false, Closed.class, closed -> closed.cause() == cause);
+  }
+
+  @Override
+  public DeploymentSpec<MqttMessage> spec() {
+    return spec;
+  }
+
+  @Override
+  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    return List.of(
+        new DeliveryMeter(setup, warmUpNanos, durationNanos),
+        new ConnectionMeter(setup.broker(), warmUpNanos, durationNanos));
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    List<Misfit> misfits = new ArrayList<>();
+    boolean mayLosePackets =
+        run.network().isLossy() || !run.actions().isEmpty() || !run.rules().isEmpty();
+    if (mayLosePackets && run.network().tcp().isEmpty()) {
+      misfits.add(
+          new Misfit(
+              "keepAlive",
+              "without network.tcp nothing retransmits a lost packet, so its connection breaks, or stalls until the keep-alive expires; set network.tcp: true",
+              false));
+    }
+    int waiting = Math.min(config.backlog() + 1, run.clients().size() + setup.subscribers().size());
+    Duration wait = config.handshakeTime().multipliedBy(waiting);
+    if (wait.compareTo(config.connectTimeout()) >= 0) {
+      misfits.add(
+          new Misfit(
+              "connectTimeout",
+              "a client can wait "
+                  + Durations.format(wait)
+                  + " for its handshake, so it may time out again and again; lower backlog or handshakeTime",
+              false));
+    }
+    return misfits;
+  }
+
+  /**
+   * A client needs two keep-alives to notice a dead connection. Each round of attempts admits a
+   * full backlog.
+   */
+  @Override
+  public Recovery recovery() {
+    Duration attempt = config.connectTimeout().plus(config.reconnectBackoff().max());
+    Duration turn =
+        config.handshakeTime().isZero()
+            ? Duration.ZERO
+            : config.handshakeTime().plus(attempt.dividedBy(config.backlog() + 1));
+    int subscribers = setup.subscribers().size();
+    Duration bound =
+        config
+            .keepAlive()
+            .multipliedBy(2)
+            .plus(attempt)
+            .multipliedBy(RECOVERY_ROUNDS)
+            .plus(turn.multipliedBy(subscribers));
+    return new Recovery(new Distribution.Constant(Duration.ofMillis(1)), bound, subscribers + 1)
+        .withTurn(turn.plus(TIME_PER_MESSAGE))
+        .withCatchUp(TIME_PER_MESSAGE.multipliedBy(subscribers));
+  }
+}

@@ -1,0 +1,81 @@
+package dev.faultline.protocols.mqtt.system;
+
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttRules;
+import dev.faultline.protocols.mqtt.MqttSetup;
+import dev.faultline.protocols.mqtt.TelemetryService;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Tier;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The protocol {@code mqtt}. */
+public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
+  static final String NAME = "mqtt";
+  static final Tier SUBSCRIBERS = new Tier("subscribers", 's', 1, 1);
+  static final Tier BROKERS = new Tier("brokers", 'b', 1, 1);
+
+  public MqttProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Publish and subscribe through a broker, with QoS 0, 1 and 2, sessions and keep-alive (OASIS MQTT 3.1.1).")
+            .services(TelemetryService.NAME)
+            .tiers(SUBSCRIBERS, BROKERS)
+            .flaws(MqttFlaw.values(), MqttFlaw::flaw, MqttFlaw::rules));
+  }
+
+  @Override
+  public MqttConfig defaults() {
+    return MqttConfig.DEFAULT;
+  }
+
+  @Override
+  public boolean multiplexes() {
+    return true;
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(MqttConfig config, RunSettings run) {
+    boolean resends = !config.cleanSession();
+    return Stream.of(
+            InactiveSetting.unless(
+                config.qos() > 0, "a qos above 0", "subscriptionQos", "maxInflight"),
+            InactiveSetting.unless(
+                config.handshakeTime().isPositive(), "a handshakeTime above 0s", "backlog"),
+            InactiveSetting.unless(
+                resends && config.qos() == 2, "qos: 2 and cleanSession: false", "Q01"),
+            InactiveSetting.unless(
+                resends && (config.qos() == 1 || config.deliveryQos() == 1),
+                "a hop at QoS 1 and cleanSession: false",
+                "Q02"))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  @Override
+  public void checkUpgrade(MqttConfig config, MqttConfig upgraded) {
+    if (!config.equals(upgraded)) {
+      throw new IllegalArgumentException(
+          "an upgrade of mqtt keeps all settings, because the devices share them and are not upgraded");
+    }
+  }
+
+  @Override
+  public Deployment<?> deploy(MqttConfig config, List<NodeId> nodes, Optional<String> flaw) {
+    List<NodeId> brokers = BROKERS.among(nodes);
+    if (brokers.size() != 1) {
+      throw new IllegalArgumentException("mqtt has exactly one broker, got " + brokers.size());
+    }
+    return new MqttDeployment(
+        new MqttSetup(
+            config, rules(flaw, MqttRules::new), brokers.getFirst(), SUBSCRIBERS.among(nodes)));
+  }
+}
