@@ -8,6 +8,7 @@ public final class FoundationsBenchmark {
   private FoundationsBenchmark() {}
 
   public static void main(String[] arguments) {
+    measure("mqtt/calm", "duration=60s", "workload.rate=400/s", LibraryRuns.RAFT_NETWORK);
     measure("coap/lossy-link", "duration=12h");
     measure(
         "logical-clocks/calm",

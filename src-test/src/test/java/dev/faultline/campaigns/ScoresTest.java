@@ -48,6 +48,7 @@ class ScoresTest {
           Map.entry("logical-clocks", DEFAULT_CAMPAIGN),
           // About one seed in 50 loses a job master just after its commit.
           Map.entry("mapreduce", "--default-only --seeds 200"),
+          Map.entry("mqtt", DEFAULT_CAMPAIGN),
           Map.entry("paxos", WITH_CIRCUMSTANCES),
           Map.entry("primary-backup", WITH_CIRCUMSTANCES),
           Map.entry("quorum-store", DEFAULT_CAMPAIGN),

@@ -91,7 +91,7 @@ class SeparateJvmTest {
 
   private static List<String> underFaults(String protocol) {
     String server =
-        Map.of("balancer", "s1", "kafka", "b1", "services", "h1", "stream", "t1")
+        Map.of("balancer", "s1", "kafka", "b1", "mqtt", "b1", "services", "h1", "stream", "t1")
             .getOrDefault(protocol, "n1");
     // Three-phase commit is safe only while messages arrive.
     String loss = protocol.equals("three-phase-commit") ? "0%" : "2%";

@@ -153,6 +153,8 @@ class SettingsTakeEffectTest {
         .filter(name -> !name.equals("kafka"))
         // StreamSettingsTest has the restarts and the back pressure that this run lacks.
         .filter(name -> !name.equals("stream"))
+        // MqttScenariosTest has the broker crash that this run lacks.
+        .filter(name -> !name.equals("mqtt"))
         // BlockSettingsTest has the minutes that it takes to declare a data node dead.
         .filter(name -> !name.equals("block-store"))
         // ShardedSettingsTest has the moves and splits that this run lacks.
