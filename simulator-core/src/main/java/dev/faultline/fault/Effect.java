@@ -543,6 +543,32 @@ public sealed interface Effect {
     }
   }
 
+  /**
+   * Makes servers Byzantine: while the fault lasts, they lie to other nodes. A traitor cannot
+   * disguise that it is the sender.
+   *
+   * @param lies the first that applies to a message is used; without any, the servers only share
+   *     their keys with the other traitors
+   */
+  record Traitor(Target target, List<Lie> lies) implements Effect {
+    private static final int MAX_LIES = 1_000;
+
+    public Traitor {
+      Require.between("lies", lies.size(), 0, MAX_LIES);
+      lies = List.copyOf(lies);
+    }
+
+    @Override
+    public String kind() {
+      return "traitor";
+    }
+
+    @Override
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+      return world.traitors().begin(nodes, lies);
+    }
+  }
+
   /** Degrades links, as with latency or loss; each present value overrides the link's own. */
   record Noise(
       List<NodeId> from,

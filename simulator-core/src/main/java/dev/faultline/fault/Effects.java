@@ -25,6 +25,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that faults perform on the simulated machines, disks and network. Each returns a
@@ -44,6 +45,8 @@ final class Effects {
 
   /** Callbacks that end the crashes and pauses which {@link #keepOutside} prolonged. */
   private final List<Runnable> prolonged = new ArrayList<>();
+
+  private @Nullable Traitors traitors;
 
   Effects(Cluster cluster, Network network, Engine engine) {
     this.engine = engine;
@@ -114,6 +117,18 @@ final class Effects {
         nodes,
         machine -> Objects.requireNonNull(machine.container()).injectErrors(share),
         (machine, cause) -> Objects.requireNonNull(machine.container()).endErrors(share));
+  }
+
+  void supportTraitors(Traitors supported) {
+    traitors = supported;
+  }
+
+  /** Returns the traitors, or throws {@link IllegalArgumentException} if the system has none. */
+  Traitors traitors() {
+    if (traitors == null) {
+      throw new IllegalArgumentException("the system supports no traitors");
+    }
+    return traitors;
   }
 
   /** Issues a command to the operator; {@code begin} returns the action that reverts it. */

@@ -97,6 +97,11 @@ public final class FaultInjector {
     this.end = end;
   }
 
+  /** Enables {@link Effect.Traitor}; call before any fault is scheduled. */
+  public void supportTraitors(Traitors traitors) {
+    effects.supportTraitors(traitors);
+  }
+
   /**
    * Schedules the faults that a scenario lists individually.
    *
@@ -147,6 +152,9 @@ public final class FaultInjector {
     }
     if (effect instanceof Effect.Rollout || effect instanceof Effect.Drain) {
       cluster.operator();
+    }
+    if (effect instanceof Effect.Traitor traitor) {
+      effects.traitors().requireKnown(traitor.lies());
     }
     if (effect instanceof Effect.Upgrade) {
       cluster.servers().forEach(Machine::requireUpgrade);

@@ -1,12 +1,16 @@
 package dev.faultline.node;
 
 import dev.faultline.disk.Disk;
+import dev.faultline.engine.Engine;
 import dev.faultline.engine.Prefetchable;
+import dev.faultline.engine.Receiver;
 import dev.faultline.network.Envelope;
 import dev.faultline.network.Topology;
+import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.trace.Recorder;
+import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link Context} of one incarnation of a node; unusable once that incarnation has ended. */
 final class Incarnation<M> implements Context<M>, Prefetchable {
+  private static final TypeName LATE_SEND = TypeName.of("late send");
+
   private final Machine<M> machine;
   private final World world;
   private final List<NodeTimer> timers = new ArrayList<>(4);
@@ -83,6 +89,33 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
   @Override
   public void send(NodeId to, M message) {
     requireSendable(to, message);
+    SendInterceptor interceptor = world.interceptor();
+    SendInterceptor.Replacement replacement =
+        interceptor == null ? null : interceptor.intercept(machine.id(), to, message);
+    if (replacement == null) {
+      transmit(to, message);
+    } else {
+      sendInstead(to, replacement);
+    }
+  }
+
+  private void sendInstead(NodeId to, SendInterceptor.Replacement replacement) {
+    Runnable send = () -> replacement.messages().forEach(message -> transmit(to, message));
+    if (replacement.delayNanos() == 0) {
+      send.run();
+      return;
+    }
+    Receiver due =
+        event -> {
+          if (machine.isAlive(this)) {
+            machine.call(event, EventKind.TIMER, LATE_SEND, null, send);
+          }
+        };
+    Engine engine = world.engine();
+    engine.schedule(engine.now() + replacement.delayNanos(), due).cause = machine.currentEvent();
+  }
+
+  private void transmit(NodeId to, Object message) {
     showToInvariants(machine.id(), to, message);
     world.network().send(machine, to, message);
   }

@@ -38,6 +38,9 @@ public final class World {
   /** Null in a run without transfers and computations. */
   private @Nullable Flows flows;
 
+  /** Null in a run without traitors. */
+  private @Nullable SendInterceptor interceptor;
+
   private Period measured = Period.NEVER;
   private Semantics semantics = Semantics.CURRENT;
 
@@ -139,6 +142,15 @@ public final class World {
 
   public Semantics semantics() {
     return semantics;
+  }
+
+  /** Passes the messages that nodes send from now on through an interceptor. */
+  public void interceptSends(SendInterceptor with) {
+    interceptor = with;
+  }
+
+  @Nullable SendInterceptor interceptor() {
+    return interceptor;
   }
 
   /** Returns the meter for the CPU time of a container group. */

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,6 +141,13 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
       system = unwrapped(system);
     }
     return Optional.of(system).filter(type::isInstance).map(type::cast);
+  }
+
+  /** Calls a method of an optional interface, under the system's guard if it has one. */
+  static <T> T call(Deployment<?> deployment, String method, Supplier<T> invocation, T fallback) {
+    return initial(deployment) instanceof GuardedDeployment<?> guarded
+        ? guarded.violations.call(guarded.system, method, invocation, fallback)
+        : invocation.get();
   }
 
   /** Returns a service that the system offers, which may be the user's own. */

@@ -10,6 +10,7 @@ import dev.faultline.engine.Engine;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.RuleExpander;
+import dev.faultline.fault.Traitors;
 import dev.faultline.figures.Meter;
 import dev.faultline.metrics.CallGraphMeter;
 import dev.faultline.network.LinkClass;
@@ -141,6 +142,8 @@ final class SimulationAssembler {
       workload.probeLikeLoad();
     }
     requireKnown(settings.network().classes());
+    TraitorSupport.of(deployment)
+        .ifPresent(support -> faults.supportTraitors(new Traitors(world, support.forgeries())));
     faults.plan(settings.actions());
     if (!settings.replayed()) {
       new RuleExpander(faults, engine, choices).plan(settings.rules());

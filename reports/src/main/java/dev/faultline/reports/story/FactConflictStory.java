@@ -150,6 +150,9 @@ final class FactConflictStory {
   }
 
   private Priority priority(FaultSpan fault, List<Reported> about) {
+    if (fault.kind().equals("traitor")) {
+      return Priority.CAUSE;
+    }
     return Restarts.areNeededAfter(fault) && isFollowedByActivity(fault, about)
         ? Priority.SUBJECT
         : Priority.FAULT;

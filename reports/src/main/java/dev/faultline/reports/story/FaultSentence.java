@@ -2,9 +2,12 @@ package dev.faultline.reports.story;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.Lie;
 import dev.faultline.recording.Recording.Stop;
 import dev.faultline.values.Durations;
+import dev.faultline.values.Share;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** Describes a fault in a plain sentence, omitting what follows {@code until} (nanoseconds). */
 record FaultSentence(Account account, FaultSpan fault, long until) {
@@ -20,6 +23,7 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
       case "wipe" ->
           names + verb(" crashes and loses its disk", " crash and lose their disks") + restart();
       case "pause" -> names + verb(" pauses", " pause") + length;
+      case "traitor" -> names + verb(" becomes a traitor", " become traitors") + lies();
       case "upgrade" -> names + verb(" is upgraded", " are upgraded");
       default -> (fault.isOrder() ? "Admin command: " : "A fault: ") + fault.label();
     };
@@ -52,6 +56,25 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
     return label.startsWith("cut ")
         ? "The network cuts" + label.substring("cut".length())
         : "The network splits: " + label;
+  }
+
+  private String lies() {
+    return account.effect(fault).orElse(null) instanceof Effect.Traitor traitor
+            && !traitor.lies().isEmpty()
+        ? traitor.lies().stream()
+            .map(FaultSentence::lie)
+            .collect(Collectors.joining("; ", verb(" and sends ", " and send "), ""))
+        : "";
+  }
+
+  private static String lie(Lie lie) {
+    return (lie.send().equals(Lie.NOTHING) ? "no" : "'" + lie.send() + "'")
+        + " "
+        + lie.message().map(type -> type + " ").orElse("")
+        + "messages"
+        + (lie.to().isEmpty() ? "" : " to " + NodeListText.joined(lie.to()))
+        + (lie.after().isZero() ? "" : ", " + Durations.format(lie.after()) + " late")
+        + (lie.share().equals(Share.ALL) ? "" : ", " + lie.share() + " of the time");
   }
 
   private String lostWrites() {

@@ -76,6 +76,8 @@ final class RelevantFaults {
       case "drop", "corrupt", "duplicate", "delay" ->
           isFirstOfItsKind(fault, meanwhile) && !affected(fault).isEmpty();
       case "clog" -> hasHeld(fault);
+      // A lie can reach the nodes of the explanation through loyal ones.
+      case "traitor" -> true;
       case "wipe" -> affectsStoryNode(fault);
       case "crash", "kill", "stop" ->
           affectsStoryNode(fault) && (fault.from() >= since || hasLostWrites(fault));

@@ -13,6 +13,7 @@ import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultOutlook;
 import dev.faultline.scenario.budget.NetworkOutlook;
 import dev.faultline.scenario.budget.RestartTimingPrecheck;
+import dev.faultline.scenario.budget.TraitorBudget;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.Retention;
 import dev.faultline.values.NodeId;
@@ -63,6 +64,7 @@ public final class ScenarioWarnings {
             historyWarning(scenario, run).stream(),
             restarts.stream(),
             network.stream(),
+            TraitorBudget.warning(run.settings(), protocol, run.deployment()).stream(),
             arrivals.stream(),
             resolution.stream(),
             faults.stream())

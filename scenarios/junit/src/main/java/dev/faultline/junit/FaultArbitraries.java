@@ -4,10 +4,12 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -43,10 +45,32 @@ final class FaultArbitraries {
   }
 
   Arbitrary<Fault> faults() {
+    return scheduled(kinds());
+  }
+
+  /** Generates faults with one traitor each, and no more of them than the system tolerates. */
+  Arbitrary<List<Fault>> traitors(TraitorSupport support) {
+    Arbitrary<Lie> lies =
+        Combinators.combine(
+                Arbitraries.of(support.lieNames()),
+                node(),
+                FaultlineArbitraries.millis(1, MAX_DELAY.toMillis()).optional(0.3))
+            .as((send, to, delay) ->
+                Lie.of(send, to)
+                    .delayed(
+                        send.equals(Lie.NOTHING) ? Duration.ZERO : delay.orElse(Duration.ZERO)));
+    Arbitrary<Kind> kinds =
+        Combinators.combine(node(), lies.list().ofMinSize(1).ofMaxSize(servers.size()))
+            .as((server, rules) ->
+                new Kind("traitor", new Effect.Traitor(new Target.Named(List.of(server)), rules)));
+    return scheduled(kinds).list().uniqueElements(Fault::id).ofMaxSize(support.tolerated());
+  }
+
+  private Arbitrary<Fault> scheduled(Arbitrary<Kind> kinds) {
     long end = length.toMillis() - 1;
     return FaultlineArbitraries.millis(0, end)
         .flatMap(at ->
-            Combinators.combine(FaultlineArbitraries.millis(1, end - at.toMillis() + 1), kinds())
+            Combinators.combine(FaultlineArbitraries.millis(1, end - at.toMillis() + 1), kinds)
                 .as((lasts, kind) -> fault(at, lasts, kind)));
   }
 

@@ -4,8 +4,10 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -112,19 +115,24 @@ public final class FaultlineArbitraries {
   /**
    * Generates explicit faults within the fault phase that the protocol tolerates: crashes, pauses,
    * slow servers, partitions, clogs, and lost, delayed or duplicated messages, unless it assumes
-   * their absence; clock drift and disk damage if it declares them tolerated.
+   * their absence; clock drift, disk damage and traitors if it declares them tolerated.
    */
   public Arbitrary<List<Fault>> faultSchedules() {
     return faultSchedules(base.duration());
   }
 
   private Arbitrary<List<Fault>> faultSchedules(Duration length) {
-    Budgets budgets = Budgets.of(base.prepare(subject.protocols()).deployment());
-    return new FaultArbitraries(base.system().nodes(), budgets, length)
-        .faults()
-        .list()
-        .uniqueElements(Fault::id)
-        .ofMaxSize(MAX_FAULTS);
+    Deployment<?> system = base.prepare(subject.protocols()).deployment();
+    FaultArbitraries generator =
+        new FaultArbitraries(base.system().nodes(), Budgets.of(system), length);
+    Arbitrary<List<Fault>> others =
+        generator.faults().list().uniqueElements(Fault::id).ofMaxSize(MAX_FAULTS);
+    return TraitorSupport.of(system)
+        .filter(support -> support.tolerated() > 0)
+        .map(support ->
+            Combinators.combine(generator.traitors(support), others)
+                .as((first, rest) -> Stream.concat(first.stream(), rest.stream()).toList()))
+        .orElse(others);
   }
 
   /**

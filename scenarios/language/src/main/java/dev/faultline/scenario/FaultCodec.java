@@ -51,9 +51,17 @@ final class FaultCodec implements Form<Fault> {
   private final OneOfForm<Effect> effects;
   private final List<String> known;
 
-  /** Whether a system accepts admin commands, has {@code system.upgrade} and runs containers. */
+  /**
+   * Whether a system accepts admin commands, has {@code system.upgrade} and runs containers.
+   *
+   * @param lieNames what its traitors can send; empty if it supports none
+   */
   record Capabilities(
-      String protocol, boolean adminCommands, boolean upgrade, boolean containers) {}
+      String protocol,
+      boolean adminCommands,
+      boolean upgrade,
+      boolean containers,
+      List<String> lieNames) {}
 
   FaultCodec(Capabilities capabilities, VirtualTimeCodec time, Vocabulary vocabulary, Forms forms) {
     this.capabilities = capabilities;
@@ -61,7 +69,7 @@ final class FaultCodec implements Form<Fault> {
     TriggerCodecs triggers = new TriggerCodecs(vocabulary.factName(), forms);
     this.on = triggers.once();
     this.each = triggers.recurring();
-    this.effects = FaultKind.forms(vocabulary.messages(), forms);
+    this.effects = FaultKind.forms(vocabulary.messages(), capabilities.lieNames(), forms);
     this.known =
         Stream.of(List.of("id"), STARTS, RECURRING_KEYS, List.of("for"), effects.keys())
             .flatMap(List::stream)
@@ -110,6 +118,11 @@ final class FaultCodec implements Form<Fault> {
     if ((effect instanceof Effect.Rollout || effect instanceof Effect.Drain)
         && !capabilities.containers()) {
       throw written.error(capabilities.protocol() + " runs no containers");
+    }
+    if (effect instanceof Effect.Traitor && capabilities.lieNames().isEmpty()) {
+      throw written.error(
+          capabilities.protocol()
+              + " supports no traitors; its deployment does not implement ByzantineFaults");
     }
     if (effect instanceof Effect.Upgrade && !capabilities.upgrade()) {
       throw written.error("system.upgrade does not say what servers are upgraded to");

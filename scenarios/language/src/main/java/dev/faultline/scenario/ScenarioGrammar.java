@@ -18,6 +18,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
+import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
@@ -106,7 +107,8 @@ record ScenarioGrammar(
             protocol.name(),
             deployment.administrator().isPresent(),
             system.upgrade().isPresent(),
-            Orchestration.of(deployment).isPresent()),
+            Orchestration.of(deployment).isPresent(),
+            TraitorSupport.of(deployment).map(TraitorSupport::lieNames).orElse(List.of())),
         new VirtualTimeCodec(end),
         FuzzCodec.of(config, drawn.stream().toList(), MAX_DRIFT, forms));
   }
@@ -124,7 +126,7 @@ record ScenarioGrammar(
         services,
         new Judged("", List.of(), List.of(), true, true),
         Vocabulary.ANY,
-        new FaultCodec.Capabilities("the protocol", true, true, true),
+        new FaultCodec.Capabilities("the protocol", true, true, true, List.of()),
         new VirtualTimeCodec(Optional.empty()),
         FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, forms));
   }

@@ -2,10 +2,12 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.Traits;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +25,7 @@ final class FaultWeakener {
     return ScenarioEdits.withOneFault(
         scenario,
         action ->
-            effects(action.effect())
+            Stream.concat(effects(action.effect()), certainLies(action.effect(), servers))
                 .filter(effect ->
                     servers.containsAll(ScenarioEdits.targets(effect))
                         || !servers.containsAll(ScenarioEdits.targets(action.effect())))
@@ -33,6 +35,17 @@ final class FaultWeakener {
   private static Stream<Effect> effects(Effect effect) {
     return Stream.of(fewerNodes(effect), simplerKinds(effect), Traits.of(effect).milder(effect))
         .flatMap(x -> x);
+  }
+
+  /** Replaces the lies of a traitor by one of them, told every time to a single server. */
+  private static Stream<Effect> certainLies(Effect effect, List<NodeId> servers) {
+    if (!(effect instanceof Effect.Traitor(Target target, List<Lie> lies))) {
+      return Stream.of();
+    }
+    return lies.stream()
+        .filter(lie -> !lie.share().equals(Share.ALL))
+        .flatMap(lie -> servers.stream().map(to -> Lie.of(lie.send(), to).delayed(lie.after())))
+        .map(lie -> new Effect.Traitor(target, List.of(lie)));
   }
 
   private static Stream<Effect> fewerNodes(Effect effect) {

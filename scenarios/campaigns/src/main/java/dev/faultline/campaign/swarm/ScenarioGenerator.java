@@ -32,6 +32,7 @@ import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
@@ -172,9 +173,26 @@ final class ScenarioGenerator {
     }
     SystemSection drawn =
         new SystemConfigGenerator(
-                protocols, fuzz, system -> fitsNetwork(system) && guaranteesKeptChecks(system))
+                protocols,
+                fuzz,
+                system ->
+                    fitsNetwork(system)
+                        && guaranteesKeptChecks(system)
+                        && toleratesKeptTraitors(system))
             .draw(base.system(), pinned.nodes(), luck.at("system"));
     return hasHighContention() ? drawn.withServiceTime(Optional.empty()) : drawn;
+  }
+
+  private boolean keepsTraitors() {
+    return pinned.includes(Kept.FAULTS)
+        && base.faults().stream().anyMatch(fault -> fault.effect() instanceof Effect.Traitor);
+  }
+
+  /** Kept traitors would raise false alarms in a drawn system that tolerates fewer. */
+  private boolean toleratesKeptTraitors(SystemSection system) {
+    return !keepsTraitors()
+        || TraitorSupport.toleratedBy(protocols.deploy(system))
+            >= TraitorSupport.toleratedBy(protocols.deploy(base.system()));
   }
 
   private boolean fitsNetwork(SystemSection system) {
@@ -303,6 +321,13 @@ final class ScenarioGenerator {
     if (kinds.contains(FaultKind.CLOCK)) {
       faults.addAll(worstCaseDrift(draw, deployment.budget().clocks()));
     }
+    if (kinds.contains(FaultKind.TRAITOR) && !keepsTraitors()) {
+      TraitorSupport support = TraitorSupport.of(deployment).orElseThrow();
+      faults.addAll(
+          new TraitorGenerator(scene, support, DefaultFuzzRanges.of(draft.system.config()))
+              .draw(luck.at("traitors")));
+    }
+    kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();
     faults.addAll(drawn(draw, kinds, scene));
     if (draft.system.config() instanceof GeneratedConfig config) {
       Luck own = luck.at("longFaults");

@@ -124,6 +124,7 @@ class SwarmTest {
     TreeSet<String> tolerated = new TreeSet<>(Glossary.faults().keySet());
     // These need containers, which Raft does not run.
     List.of("drain", "errors", "rollout").forEach(tolerated::remove);
+    tolerated.remove("traitor");
     assertThat(kinds(swarmOf(FIVE))).isEqualTo(tolerated);
   }
 

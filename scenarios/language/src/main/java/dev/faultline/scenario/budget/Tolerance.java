@@ -19,9 +19,9 @@ import java.util.function.Predicate;
  * partitioned. The budget limits how many stay down permanently, or stay wiped without an admin
  * command that adds, replaces or removes them. Disks may always lose unsynced writes.
  *
- * <p>The budget decides whether wiped disks, damage to synced data, undetected corruption and clock
- * errors are allowed. It also decides on late or lost messages, partitions and pauses, which most
- * systems tolerate.
+ * <p>The budget decides whether traitors, wiped disks, damage to synced data, undetected corruption
+ * and clock errors are allowed. It also decides on late or lost messages, partitions and pauses,
+ * which most systems tolerate.
  */
 public final class Tolerance {
   private final RunSettings settings;
@@ -41,7 +41,9 @@ public final class Tolerance {
   /** Returns whether the scenario is within the budget, so that a violation would be a bug. */
   public static boolean permits(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
-    return new Tolerance(run.settings(), Budgets.of(run.deployment())).isWithinBudget();
+    return new Tolerance(run.settings(), Budgets.of(run.deployment())).isWithinBudget()
+        && TraitorBudget.warning(run.settings(), scenario.system().protocol(), run.deployment())
+            .isEmpty();
   }
 
   private boolean isWithinBudget() {

@@ -15,14 +15,21 @@ import java.util.function.Function;
  * @param nodes the target of faults that also apply to clients, such as crashes and pauses
  * @param servers the target of faults that apply only to servers
  * @param message the name of a message type
+ * @param lieNames what a traitor can send; empty if unknown
  */
-record FaultForms(Forms all, Form<Target> nodes, Form<Target> servers, Form<String> message) {
-  static FaultForms of(List<String> messages, Forms forms) {
+record FaultForms(
+    Forms all,
+    Form<Target> nodes,
+    Form<Target> servers,
+    Form<String> message,
+    List<String> lieNames) {
+  static FaultForms of(List<String> messages, List<String> lieNames, Forms forms) {
     return new FaultForms(
         forms,
         TargetCodec.nodes(forms),
         TargetCodec.servers(forms),
-        messages.isEmpty() ? Forms.TEXT : EnumForm.of(messages));
+        messages.isEmpty() ? Forms.TEXT : EnumForm.of(messages),
+        lieNames);
   }
 
   /** Returns the codec for an effect whose only key is {@code target}. */

@@ -32,7 +32,8 @@ public enum FaultKind {
   CORRUPT(MessageFaultDescriptor.CORRUPT),
   ROLLOUT(new RolloutDescriptor()),
   DRAIN(new DrainDescriptor()),
-  ERRORS(new ErrorsDescriptor());
+  ERRORS(new ErrorsDescriptor()),
+  TRAITOR(new TraitorDescriptor());
 
   @SuppressWarnings("ImmutableEnumChecker") // Descriptors are stateless records.
   private final Traits<Effect> traits;
@@ -63,7 +64,14 @@ public enum FaultKind {
    * @param messages the names of the protocol's messages; empty to accept any
    */
   public static OneOfForm<Effect> forms(List<String> messages, Forms forms) {
-    FaultForms common = FaultForms.of(messages, forms);
+    return forms(messages, List.of(), forms);
+  }
+
+  /**
+   * Like {@link #forms(List, Forms)}, with the names of the protocol's lies; empty to accept any.
+   */
+  public static OneOfForm<Effect> forms(List<String> messages, List<String> lieNames, Forms forms) {
+    FaultForms common = FaultForms.of(messages, lieNames, forms);
     OneOfForm<Effect> effects = OneOfForm.of("an effect");
     for (FaultKind each : values()) {
       effects =
