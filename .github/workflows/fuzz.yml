@@ -19,7 +19,7 @@ env:
   SEEDS: ${{ inputs.seeds || '50000' }}
   SCENARIOS: >-
     balancer/calm block-store/calm consensus/groups-decide controller/calm coordination/calm counter/calm
-    discovery/calm file-lock/calm kafka/calm lock/calm logical-clocks/calm mapreduce/calm multi-paxos/calm paxos/calm primary-backup/calm
+    discovery/calm file-lock/calm generals/calm kafka/calm lock/calm logical-clocks/calm mapreduce/calm multi-paxos/calm paxos/calm primary-backup/calm
     balancer/calm block-store/calm coap/calm consensus/groups-decide controller/calm coordination/calm counter/calm
     discovery/calm file-lock/calm kafka/calm lock/calm mapreduce/calm multi-paxos/calm paxos/calm primary-backup/calm
     discovery/calm file-lock/calm kafka/calm link/calm lock/calm mapreduce/calm multi-paxos/calm paxos/calm primary-backup/calm

@@ -11,6 +11,11 @@ public final class FoundationsBenchmark {
     measure("mqtt/calm", "duration=60s", "workload.rate=400/s", LibraryRuns.RAFT_NETWORK);
     measure("coap/lossy-link", "duration=12h");
     measure(
+        "generals/two-traitors-of-seven",
+        "duration=100s",
+        "workload.rate=20/s",
+        LibraryRuns.RAFT_NETWORK);
+    measure(
         "logical-clocks/calm",
         "duration=200s",
         "system.nodes=5",

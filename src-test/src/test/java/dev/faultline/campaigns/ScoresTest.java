@@ -44,6 +44,7 @@ class ScoresTest {
           Map.entry("discovery", DEFAULT_CAMPAIGN),
           Map.entry("file-lock", DEFAULT_CAMPAIGN),
           Map.entry("link", DEFAULT_CAMPAIGN),
+          Map.entry("generals", "--default-only --seeds 200"),
           Map.entry("lock", DEFAULT_CAMPAIGN),
           Map.entry("logical-clocks", DEFAULT_CAMPAIGN),
           // About one seed in 50 loses a job master just after its commit.

@@ -93,8 +93,8 @@ class SeparateJvmTest {
     String server =
         Map.of("balancer", "s1", "kafka", "b1", "mqtt", "b1", "services", "h1", "stream", "t1")
             .getOrDefault(protocol, "n1");
-    // Three-phase commit is safe only while messages arrive.
-    String loss = protocol.equals("three-phase-commit") ? "0%" : "2%";
+    // Three-phase commit and the generals are safe only while messages arrive.
+    String loss = Set.of("three-phase-commit", "generals").contains(protocol) ? "0%" : "2%";
     boolean isBatch = protocol.equals("mapreduce");
     return List.of(
         "run",
