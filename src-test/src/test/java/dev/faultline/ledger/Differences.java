@@ -7,6 +7,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.ledger.ImpactReference.Impact;
 import dev.faultline.ledger.Reference.Op;
 import dev.faultline.ledger.Reference.Span;
+import dev.faultline.service.LongRunningService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -63,7 +64,8 @@ final class Differences {
     differences.classes();
     differences.availability();
     differences.latency();
-    if (run.completed().scenario().workload().orElseThrow().service().equals("jobs")) {
+    if (Run.PROTOCOLS.service(run.completed().scenario()).orElseThrow()
+        instanceof LongRunningService) {
       differences.noOutages();
       return differences.found;
     }
