@@ -62,6 +62,11 @@ public record ClocksConfig(
   }
 
   @Override
+  public double runLengthShare() {
+    return 0.25; // A wrong timestamp is detected at once, so many short runs find the most.
+  }
+
+  @Override
   public ClocksConfig draw(List<NodeId> servers, Luck luck) {
     Duration tick = MICROSECOND.multipliedBy(Math.round(luck.at("resolution").magnitude(1, 1e6)));
     // A whole number of ticks, so that some messages are exactly at the limit.
