@@ -39,12 +39,138 @@
       chinese: [时钟漂移, 时钟偏移]
       definition: The clocks of different machines run at different speeds, and wall clocks can jump.
       example: A leader with a slow clock still serves reads after its successor has accepted writes.
-      scenarios: [raft/lease-reads-beyond-assumption, raft/clock-drift, redlock/flaw-l02-clock-jump]
+      scenarios: [raft/lease-reads-beyond-assumption, raft/clock-drift, logical-clocks/drift, redlock/flaw-l02-clock-jump]
     - terms: [failure domain, availability zone, multi-region, correlated failure]
       chinese: [故障域, 可用区, 容灾]
       definition: Nodes that share a rack, zone or region tend to fail together.
       example: Five servers in three zones keep a majority, whichever zone fails.
       scenarios: [raft/zone-dies, raft/three-regions, raft/majority-in-one-rack, kafka/zone-loss, balancer/zone-dies-at-peak]
+
+- title: Reliable links
+  chinese: 可靠传输
+  page: systems/link.md
+  concepts:
+    - terms: [reliable link, ARQ, retransmission, acknowledgement]
+      chinese: [可靠传输, 自动重传请求, 超时重传]
+      definition: The sender numbers its frames, and repeats each until it is acknowledged.
+      example: Every message is delivered once and in order, although a tenth of the frames are lost.
+      scenarios: [link/sliding-window, link/calm, coap/lossy-link]
+    - terms: [stop-and-wait, alternating bit]
+      chinese: [停止等待协议, 交替位协议]
+      definition: Only one frame is outstanding, so one bit can number the frames if the link keeps their order.
+      example: On a link that reorders, a late copy is delivered as a new message.
+      scenarios: [link/flaw-w02-alternating-bit, link/sliding-window]
+    - terms: [sliding window, go-back-N, GBN]
+      chinese: [滑动窗口, 回退 N 帧]
+      definition: Several frames are outstanding at once, and go-back-N repeats all of them after a loss.
+      example: With a round trip of ten frames and 10 % loss, it uses 45 % of the link.
+      scenarios: [link/sliding-window, link/flaw-w01-window-too-large]
+    - terms: [selective repeat, sequence number]
+      chinese: [选择重传, 序列号]
+      definition: Only lost frames are repeated, which needs a window of at most half the sequence numbers.
+      example: With a larger window, the receiver takes a retransmission for a new frame.
+      scenarios: [link/flaw-w01-window-too-large, link/sliding-window, link/flaw-w03-restart-reuses-numbers]
+    - terms: [checksum, CRC, bit flip, error detection]
+      chinese: [校验和, 循环冗余校验, 差错检测]
+      definition: A value computed from a message's bytes lets the receiver detect most corruption.
+      example: Two flipped bits cancel out in a simple sum, and a wrong amount is delivered.
+      scenarios: [link/weak-checksum, link/checksums, raft/corruption-with-checksums, raft/corruption-without-checksums]
+
+- title: MQTT
+  chinese: 消息队列遥测传输
+  page: systems/mqtt.md
+  concepts:
+    - terms: [publish-subscribe, pub-sub, IoT]
+      chinese: [发布订阅, 物联网]
+      definition: Publishers send messages to a broker, which forwards them to subscribers.
+      example: At the highest quality of service, each of the two hops takes four packets.
+      scenarios: [mqtt/calm, mqtt/broken-connections, mqtt/reconnect-storm]
+    - terms: [quality of service, QoS, delivery guarantee]
+      chinese: [服务质量, 投递语义]
+      definition: The levels 0, 1 and 2 deliver a message at most once, at least once and exactly once on each hop.
+      example: At level 1, crashes of the broker lose nothing, but some messages arrive twice.
+      scenarios: [mqtt/broken-connections, mqtt/calm, mqtt/flaw-q01-identifier-forgotten, mqtt/flaw-q02-dup-discarded]
+    - terms: [persistent session, clean session]
+      chinese: [持久会话, 离线消息]
+      definition: The broker keeps a client's subscriptions and undelivered messages between its connections.
+      example: With clean sessions, even level 2 loses what is published while the subscriber is away.
+      scenarios: [mqtt/clean-session, mqtt/broken-connections]
+    - terms: [keep-alive, half-open connection]
+      chinese: [保活, 半开连接]
+      definition: An idle client sends pings, so that each end notices when the other has gone silent.
+      example: The broker is silent for six seconds, so its clients give up their connections and open new ones.
+      scenarios: [mqtt/broken-connections]
+      options: --set 'faults[0].for=6s'
+    - terms: [reconnect storm]
+      chinese: [重连风暴]
+      definition: When a server restarts, all its clients connect at once and exceed its capacity.
+      example: Ten thousand devices spread their attempts with random backoff.
+      scenarios: [mqtt/reconnect-storm]
+
+- title: CoAP
+  chinese: 受限应用协议
+  page: systems/coap.md
+  concepts:
+    - terms: [confirmable message, unknown outcome, two generals]
+      chinese: [可确认消息, 两军问题]
+      definition: A datagram is repeated with a doubling timeout, and a sender that gives up cannot know whether it arrived.
+      example: With 30 % loss each way, a few exchanges in a hundred end that way.
+      scenarios: [coap/lossy-link, coap/calm]
+    - terms: [at most once]
+      chinese: [至多一次, 最多一次]
+      definition: A message never takes effect twice, because it is not repeated or because the receiver remembers its identifier.
+      example: A server forgets the identifiers when it restarts, and processes requests again.
+      scenarios: [coap/server-restart, coap/lossy-link, coap/flaw-u01-short-deduplication]
+
+- title: Logical clocks
+  chinese: 逻辑时钟
+  page: systems/logical-clocks.md
+  concepts:
+    - terms: [happened-before, happens-before, causality]
+      chinese: [先发生关系, 因果关系]
+      definition: One event precedes another if a chain of local steps and messages leads from it to the other.
+      example: Wall clocks put effects before their causes once their skew exceeds the message delay.
+      scenarios: [logical-clocks/drift, logical-clocks/calm]
+    - terms: [Lamport clock, Lamport timestamp, logical clock]
+      chinese: [Lamport 时钟, 逻辑时钟]
+      definition: A counter rises with each event and past each received timestamp, so a cause has a lower number than its effect.
+      example: It also orders most concurrent events, so a lower number proves no causality.
+      scenarios: [logical-clocks/calm, logical-clocks/flaw-v01-no-increment]
+    - terms: [vector clock]
+      chinese: [向量时钟]
+      definition: A timestamp has a counter for each node, and is lower than another exactly if its event happened before.
+      example: Of four kinds of clock, only this one leaves all concurrent events unordered.
+      scenarios: [logical-clocks/calm, logical-clocks/flaw-v02-partial-merge, quorum-store/sloppy-quorum]
+    - terms: [hybrid logical clock, HLC]
+      chinese: [混合逻辑时钟]
+      definition: A timestamp combines the highest wall time seen with a counter, and so respects causality.
+      example: One wall clock jumps an hour ahead, and every hybrid clock follows it.
+      scenarios: [logical-clocks/clock-jump, logical-clocks/max-offset, logical-clocks/flaw-v03-restart-from-wall-clock]
+
+- title: Byzantine faults
+  chinese: 拜占庭故障
+  page: systems/generals.md
+  concepts:
+    - terms: [Byzantine fault, Byzantine, Byzantine generals, Byzantine fault tolerance, BFT, traitor]
+      chinese: [拜占庭故障, 拜占庭将军问题, 拜占庭容错]
+      definition: A faulty node may send anything, and tell different nodes different things.
+      example: The loyal ones among seven generals agree although the commander and a lieutenant lie.
+      scenarios: [generals/two-traitors-of-seven, generals/oral-one-traitor-of-three, generals/signed-two-traitors-of-four, generals/calm]
+    - terms: [oral messages, 3f+1]
+      chinese: [口头消息]
+      definition: Without signatures, agreement despite m traitors needs at least 3m + 1 nodes.
+      example: Among three generals, the loyal lieutenant cannot tell which of the others lies.
+      scenarios: [generals/oral-one-traitor-of-three, generals/two-traitors-of-seven, generals/calm]
+    - terms: [signed messages, digital signature]
+      chinese: [签名消息, 数字签名]
+      definition: With unforgeable signatures, m + 1 rounds tolerate m traitors among any number of nodes.
+      example: Two traitors defeat a run that has only enough rounds for one.
+      scenarios: [generals/signed-two-traitors-of-four, generals/flaw-y02-replayed-signature]
+    - terms: [synchronous rounds, synchronous model]
+      chinese: [同步轮次, 同步模型]
+      definition: Every message arrives within a known time, so its absence can be detected.
+      example: Four generals agree in two rounds and nine messages.
+      scenarios: [generals/calm, generals/flaw-y01-late-order]
 
 - title: Consensus
   chinese: 共识
@@ -462,12 +588,12 @@
       chinese: [至少一次, 重复消费]
       definition: Whatever is not acknowledged is delivered again, so nothing is lost but duplicates occur.
       example: The records since a killed consumer's last commit are processed again.
-      scenarios: [kafka/consumer-killed, kafka/retries-duplicate, stream/no-alignment]
+      scenarios: [kafka/consumer-killed, kafka/retries-duplicate, mqtt/broken-connections, stream/no-alignment]
     - terms: [exactly once, exactly-once semantics, EOS]
       chinese: [精确一次, 恰好一次]
       definition: Retries with deduplication or transactions make each message take effect once.
       example: A killed processor reads records again, but each has one committed output.
-      scenarios: [kafka/exactly-once, stream/task-manager-crash, stream/transaction-timeout]
+      scenarios: [kafka/exactly-once, stream/task-manager-crash, stream/transaction-timeout, mqtt/calm, link/calm]
 
 - title: Block storage
   chinese: 数据块存储
@@ -699,4 +825,4 @@
       chinese: [惊群效应, 指数退避, 抖动]
       definition: Many clients act at the same moment, and backoff without jitter keeps them synchronised.
       example: All pods restart together and overload one database again and again.
-      scenarios: [services/restart-herd, services/restart-herd-cured, sharded-store/cache-stampede]
+      scenarios: [services/restart-herd, services/restart-herd-cured, mqtt/reconnect-storm, sharded-store/cache-stampede]
