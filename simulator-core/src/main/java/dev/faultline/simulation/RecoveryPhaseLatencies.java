@@ -45,13 +45,19 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
         : declared;
   }
 
-  /** Applies these settings to the network and the servers' disks. */
+  /** Applies these settings to the network and the disks. */
   void begin(Simulation simulation) {
     simulation.network().addNoise(noise());
     Sampler syncs = sync.sampler();
     for (Machine<?> machine : simulation.cluster().servers()) {
       machine.disk().syncsTake(syncs);
       machine.hasten();
+    }
+    if (simulation.settings().semantics().isAtLeast(Semantics.V4)) {
+      simulation
+          .settings()
+          .clients()
+          .forEach(client -> simulation.cluster().get(client).disk().syncsTake(syncs));
     }
   }
 

@@ -90,6 +90,16 @@ class MqttScenariosTest {
   }
 
   @Test
+  void theBacklogOfADeviceWithASlowDiskDrainsInTheRecovery() {
+    passing(
+        scenario(
+            "maxInflight: 1, keepAlive: 2s, connectTimeout: 2s, reconnectBackoff: 100ms",
+            "faults=[]",
+            "disk.sync=400ms",
+            "workload.clients=1"));
+  }
+
+  @Test
   void everySettingChangesTheRun() {
     String config = "keepAlive: 500ms, handshakeTime: 50ms";
     long baseline = passing(scenario(config)).fingerprint();

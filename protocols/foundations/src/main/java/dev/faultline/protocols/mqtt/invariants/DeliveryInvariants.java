@@ -105,16 +105,16 @@ public final class DeliveryInvariants implements SharedChecker {
           mayRepeat.set(delivery.position);
         }
       }
-    } else if (sent.packet() instanceof PubRec(int id)
-        && subscribers.get(node) instanceof SubscriberState subscriber) {
-      subscriber.unacknowledged.remove(id);
+    } else if (sent.packet() instanceof PubRec(int id) && sent.peer().equals(setup.broker())) {
+      subscriber(node).unacknowledged.remove(id);
     }
   }
 
   /** A subscriber cannot call its application and store the packet identifier atomically. */
   private void crashed(NodeId node) {
     history.disconnected(node);
-    if (subscribers.get(node) instanceof SubscriberState subscriber) {
+    SubscriberState subscriber = subscribers.get(node);
+    if (subscriber != null) {
       subscriber.unacknowledged.values().forEach(delivery -> mayRepeat.set(delivery.position));
       subscriber.unacknowledged.clear();
     }
@@ -128,7 +128,7 @@ public final class DeliveryInvariants implements SharedChecker {
       return inOrder.fail(
           node + " delivered " + payload + ", which nobody published", verdicts.sighting());
     }
-    SubscriberState subscriber = subscribers.computeIfAbsent(node, any -> new SubscriberState());
+    SubscriberState subscriber = subscriber(node);
     if (setup.config().deliveryQos() == 2) {
       subscriber.unacknowledged.put(fact.packetId(), delivery);
     }
@@ -157,6 +157,10 @@ public final class DeliveryInvariants implements SharedChecker {
                 + ", which was published later",
             delivery.published,
             verdicts.sighting());
+  }
+
+  private SubscriberState subscriber(NodeId node) {
+    return subscribers.computeIfAbsent(node, any -> new SubscriberState());
   }
 
   private static ApplicationMessage messageOf(Delivery delivery) {
