@@ -18,14 +18,11 @@ concurrency:
 env:
   SEEDS: ${{ inputs.seeds || '50000' }}
   SCENARIOS: >-
-    balancer/calm block-store/calm consensus/groups-decide controller/calm coordination/calm counter/calm
-    discovery/calm file-lock/calm generals/calm kafka/calm lock/calm logical-clocks/calm mapreduce/calm multi-paxos/calm paxos/calm primary-backup/calm
     balancer/calm block-store/calm coap/calm consensus/groups-decide controller/calm coordination/calm counter/calm
-    discovery/calm file-lock/calm kafka/calm lock/calm mapreduce/calm multi-paxos/calm paxos/calm primary-backup/calm
-    discovery/calm file-lock/calm kafka/calm link/calm lock/calm mapreduce/calm multi-paxos/calm paxos/calm primary-backup/calm
-    mqtt/calm
-    quorum-store/calm raft/calm raft/register redlock/calm saga/calm saga-by-events/calm services/calm
-    sharded-store/calm stream/calm three-phase-commit/calm try-confirm-cancel/calm two-phase-commit/calm
+    discovery/calm file-lock/calm generals/calm kafka/calm link/calm lock/calm logical-clocks/calm mapreduce/calm
+    mqtt/calm multi-paxos/calm paxos/calm primary-backup/calm quorum-store/calm raft/calm raft/register
+    redlock/calm saga-by-events/calm saga/calm services/calm sharded-store/calm stream/calm three-phase-commit/calm
+    try-confirm-cancel/calm two-phase-commit/calm
 
 jobs:
   shard:
