@@ -3,13 +3,23 @@
 import { pathToFileURL } from 'node:url';
 import { DESK, launch, open } from './browser.ts';
 
+const WIDTH = 1200;
+const MARGIN = 12;
+
 const [report, part, path] = process.argv.slice(2);
 const height = Number(part);
 const browser = await launch();
 const { page, errors } = await open(browser, pathToFileURL(report).href, {
-  width: 1200,
+  width: WIDTH,
   height: height || DESK.height,
 });
-await (height ? page : page.locator(part)).screenshot({ path });
+if (height) {
+  await page.screenshot({ path });
+} else {
+  const box = await page.locator(part).boundingBox();
+  if (!box) throw new Error(`${part} is not visible`);
+  const clip = { x: 0, y: box.y - MARGIN, width: WIDTH, height: box.height + 2 * MARGIN };
+  await page.screenshot({ path, clip, fullPage: true });
+}
 await browser.close();
 if (errors.length > 0) throw new Error(errors.join('\n'));
