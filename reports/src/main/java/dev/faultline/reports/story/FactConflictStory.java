@@ -162,10 +162,13 @@ final class FactConflictStory {
     if (subject.isEvidence(fact)) {
       return Priority.CULPRIT;
     }
-    return subject.hasUndisputedValue(fact)
-            || (isRestart(fact) && !actsAfter(fact.node(), fact.time(), about))
-        ? Priority.CONTEXT
-        : Priority.SUBJECT;
+    // The state that a node recovers explains its next action, even if no other fact has that
+    // value.
+    boolean matters =
+        isRestart(fact)
+            ? actsAfter(fact.node(), fact.time(), about)
+            : !subject.hasUndisputedValue(fact);
+    return matters ? Priority.SUBJECT : Priority.CONTEXT;
   }
 
   private boolean isRestart(Reported fact) {
