@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
+import dev.faultline.random.Luck;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.RenamedKeys;
@@ -10,6 +11,7 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.TreePrinter;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
@@ -25,10 +27,13 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Lists the faults, checks and settings that scenarios can use, with their descriptions. */
 public final class Glossary {
   private static final int DEFAULT_SERVERS = 5;
+  private static final int DRAWN_CONFIGS = 8;
 
   private Glossary() {}
 
@@ -111,7 +116,7 @@ public final class Glossary {
     List<NodeId> servers = new ServerTiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
     C usual = NetworkDefaults.defaults(protocol, Optional.empty());
     SequencedSet<String> rules = new LinkedHashSet<>(rules(protocol, usual, servers));
-    variants(usual, servers).stream()
+    Stream.concat(variants(usual, servers).stream(), drawn(usual, servers))
         .flatMap(config -> rulesIfPossible(protocol, config, servers).stream())
         .filter(rule -> rule.startsWith(protocol.name() + "/"))
         .forEach(rules::add);
@@ -156,6 +161,14 @@ public final class Glossary {
     return changed.stream()
         .map(setting -> setting.name() + ": " + setting.usual().orElse(""))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Returns some configurations of a campaign, for the invariants that need several settings. */
+  private static Stream<Record> drawn(Record config, List<NodeId> servers) {
+    return config instanceof GeneratedConfig generator
+        ? IntStream.range(0, DRAWN_CONFIGS)
+            .mapToObj(seed -> generator.draw(servers, Luck.of("glossary", seed)))
+        : Stream.of();
   }
 
   /** Returns the configurations that differ from this one in a single setting. */
