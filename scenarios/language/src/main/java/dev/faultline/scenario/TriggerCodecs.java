@@ -32,7 +32,6 @@ record TriggerCodecs(Form<String> factName, Forms forms) {
     Form<Anchor> disk =
         forms
             .record(OnDisk.class)
-            .with("node", forms.server())
             .with("nth", NTH)
             .orElse("nth", 1)
             .as(OnDisk::anchor, anchor -> OnDisk.of((Anchor.OnDisk) anchor));
@@ -58,7 +57,6 @@ record TriggerCodecs(Form<String> factName, Forms forms) {
     Form<RecurringTrigger> disk =
         forms
             .record(EachDisk.class)
-            .with("node", forms.server())
             .orElse("chance", Share.ALL)
             .as(
                 EachDisk::recurringTrigger,

@@ -36,7 +36,7 @@ final class TriggerKeys {
       @About(
               "The trigger point: before a sync completes, or after it completes but before the server is notified.")
           DiskPoint disk,
-      @About("Matches only syncs on this server.") Optional<NodeId> node,
+      @About("Matches only syncs on this server or client.") Optional<NodeId> node,
       @About("The occurrence that triggers the fault, counted from 1.") int nth) {
     static OnDisk of(Anchor.OnDisk anchor) {
       return new OnDisk(anchor.point(), anchor.node(), anchor.nth());
@@ -68,7 +68,7 @@ final class TriggerKeys {
       @About(
               "The trigger point: before a sync completes, or after it completes but before the server is notified.")
           DiskPoint disk,
-      @About("Matches only syncs on this server.") Optional<NodeId> node,
+      @About("Matches only syncs on this server or client.") Optional<NodeId> node,
       @About("The probability that each occurrence triggers the fault.") Share chance) {
     static EachDisk of(DiskReached trigger, Share chance) {
       return new EachDisk(trigger.point(), trigger.node(), chance);
