@@ -12,10 +12,8 @@ import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.kit.FoundDamage;
 import dev.faultline.values.NodeId;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /** A server. It stores a reading for each new request, and acknowledges every copy (§4.5). */
 public final class CoapServer implements Node<CoapMessage> {
@@ -24,10 +22,9 @@ public final class CoapServer implements Node<CoapMessage> {
   private final CoapRules rules;
   private final WriteAheadLog<Change> log;
 
-  /** The deduplication cache; never iterated. */
-  private final Map<MessageKey, Acknowledgement> cache = new HashMap<>();
+  /** The deduplication cache, oldest entry first. */
+  private final SequencedMap<MessageKey, CacheEntry> cache = new LinkedHashMap<>();
 
-  private final Deque<CacheEntry> oldestFirst = new ArrayDeque<>();
   private int readings;
   private boolean damaged;
 
@@ -36,11 +33,11 @@ public final class CoapServer implements Node<CoapMessage> {
   /** The reading and its cache entry are one record, so a crash keeps both or neither. */
   private record Store(MessageKey key, Acknowledgement response) implements Change {}
 
-  private record EvictOldest(int entries) implements Change {}
+  private record Evict(MessageKey key) implements Change {}
 
   private record MessageKey(NodeId client, int messageId) {}
 
-  private record CacheEntry(MessageKey key, long since) {}
+  private record CacheEntry(Acknowledgement response, long since) {}
 
   public CoapServer(Context<CoapMessage> context, CoapConfig config, CoapRules rules) {
     this.context = context;
@@ -55,8 +52,8 @@ public final class CoapServer implements Node<CoapMessage> {
       // The monotonic clock does not span restarts, so recovered entries start a new lifetime.
       log.recover(this::apply);
       context.report(new ServerStarted(readings, context.nanoTime()));
-      if (deduplication == Deduplication.VOLATILE && !cache.isEmpty()) {
-        append(new EvictOldest(cache.size()));
+      if (deduplication == Deduplication.VOLATILE) {
+        cache.clear();
       }
     } catch (LostWriteException lost) {
       damaged = true;
@@ -83,11 +80,12 @@ public final class CoapServer implements Node<CoapMessage> {
     evictExpired(now);
     int messageId = request.messageId();
     MessageKey key = new MessageKey(client, messageId);
-    Acknowledgement cached = cache.get(key);
+    CacheEntry cached = cache.get(key);
     if (cached != null) {
       context.report(
-          new DuplicateDetected(client, messageId, request.token(), cached.reading(), now));
-      return cached;
+          new DuplicateDetected(
+              client, messageId, request.token(), cached.response().reading(), now));
+      return cached.response();
     }
     Acknowledgement response = new Acknowledgement(messageId, request.token(), readings + 1);
     append(new Store(key, response));
@@ -96,9 +94,9 @@ public final class CoapServer implements Node<CoapMessage> {
   }
 
   private void evictExpired(long now) {
-    while (!oldestFirst.isEmpty()
-        && now - oldestFirst.getFirst().since() >= rules.cacheLifetimeNanos()) {
-      append(new EvictOldest(1));
+    while (!cache.isEmpty()
+        && now - cache.firstEntry().getValue().since() >= rules.cacheLifetimeNanos()) {
+      append(new Evict(cache.firstEntry().getKey()));
     }
   }
 
@@ -111,14 +109,9 @@ public final class CoapServer implements Node<CoapMessage> {
     switch (change) {
       case Store(MessageKey key, Acknowledgement response) -> {
         readings++;
-        cache.put(key, response);
-        oldestFirst.addLast(new CacheEntry(key, context.nanoTime()));
+        cache.put(key, new CacheEntry(response, context.nanoTime()));
       }
-      case EvictOldest(int entries) -> {
-        for (int i = 0; i < entries; i++) {
-          cache.remove(oldestFirst.removeFirst().key());
-        }
-      }
+      case Evict(MessageKey key) -> cache.remove(key);
     }
   }
 

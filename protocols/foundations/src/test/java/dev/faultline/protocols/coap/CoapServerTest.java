@@ -71,4 +71,15 @@ class CoapServerTest {
 
     assertThat(post(started(Deduplication.DURABLE), "c1", 5)).isEqualTo(3);
   }
+
+  @Test
+  void anIdFromBeforeARestartGetsAFullLifetime() {
+    post(started(Deduplication.VOLATILE), "c1", 5);
+    CoapServer restarted = started(Deduplication.VOLATILE);
+    context.pass(Duration.ofSeconds(246));
+    post(restarted, "c1", 5);
+    context.pass(Duration.ofSeconds(246));
+
+    assertThat(post(restarted, "c1", 5)).isEqualTo(2);
+  }
 }
