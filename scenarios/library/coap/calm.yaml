@@ -4,7 +4,7 @@ about: What does a confirmable request cost without faults? One request and one 
 seed: 1
 duration: 3m
 system: { protocol: coap, nodes: 3 }
-workload: { service: readings, clients: 10, rate: 5/s, timeout: 2m }
+workload: { service: readings, clients: 10, rate: 5/s }
 checks:
   - coap
   - availability: { atLeast: 99% }

@@ -4,7 +4,7 @@ about: What if a server keeps message IDs only for ACK_TIMEOUT? One lost acknowl
 seed: 1
 duration: 10s
 system: { protocol: coap, nodes: 1, flaw: U01 }
-workload: { service: readings, clients: 1, timeout: 2m }
+workload: { service: readings, clients: 1 }
 operations:
   - { at: 1s, client: c1, post: { resource: temperature } }
 faults:

@@ -4,6 +4,6 @@ about: What if message IDs wrap around without waiting? With 2-bit IDs, the fift
 seed: 1
 duration: 10s
 system: { protocol: coap, nodes: 1, flaw: U02, config: { messageIdBits: 2 } }
-workload: { service: readings, clients: 1, rate: 1/s, arrivals: constant, timeout: 2m }
+workload: { service: readings, clients: 1, rate: 1/s, arrivals: constant }
 checks: [coap]
 expect: { violation: coap/message-id-reuse }

@@ -5,7 +5,7 @@ seed: 1
 duration: 3h
 system: { protocol: coap, nodes: 1 }
 network: { latency: 20ms..80ms, loss: 30% }
-workload: { service: readings, clients: 100, rate: 1/s, arrivals: constant, timeout: 2m }
+workload: { service: readings, clients: 100, rate: 1/s, arrivals: constant }
 checks:
   - coap
   - figure: { givenUp: { atLeast: 2.9%, atMost: 4% } }

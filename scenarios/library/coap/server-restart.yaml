@@ -5,7 +5,7 @@ seed: 1
 duration: 3m
 system: { protocol: coap, nodes: 1, config: { deduplication: volatile } }
 network: { latency: 20ms..80ms, loss: 10% }
-workload: { service: readings, clients: 500, rate: 50/s, arrivals: constant, timeout: 2m }
+workload: { service: readings, clients: 500, rate: 50/s, arrivals: constant }
 faults:
   - { at: 30s, for: 1s, crash: { target: n1 } }
 checks:

@@ -1,12 +1,7 @@
 package dev.faultline.service;
 
-import java.time.Duration;
-
 /**
  * A {@link Service} whose operations take much longer than a request. A time without a success says
  * nothing about its health, so its runs have no outages and no recovery times.
  */
-public interface LongRunningService {
-  /** Returns the default of {@code workload.timeout}. */
-  Duration defaultTimeout();
-}
+public interface LongRunningService extends DefaultTimeout {}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
@@ -95,6 +96,18 @@ class CoapFiguresTest {
 
     assertThat(figure(result, "messageIdCollisions")).isEqualTo(1);
     assertThat(figure(result, "messageIdWaits")).isEqualTo(2);
+  }
+
+  @Test
+  void byDefaultAnOperationOutlastsItsExchange() {
+    assertThat(
+            load("calm", "workload={ clients: 1 }")
+                .prepare(LibraryTest.PROTOCOLS)
+                .settings()
+                .workload()
+                .orElseThrow()
+                .timeout())
+        .isGreaterThan(CoapConfig.DEFAULT.maxTransmitWait());
   }
 
   @Test

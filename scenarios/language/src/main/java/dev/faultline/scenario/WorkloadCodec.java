@@ -7,7 +7,7 @@ import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.service.LongRunningService;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.WorkloadSettings;
@@ -97,6 +97,6 @@ record WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, S
   }
 
   private static Duration defaultTimeout(Service service) {
-    return service instanceof LongRunningService slow ? slow.defaultTimeout() : TIMEOUT;
+    return service instanceof DefaultTimeout slow ? slow.defaultTimeout() : TIMEOUT;
   }
 }

@@ -35,7 +35,7 @@ record WorkloadSection(
     @About("The share of each kind of operation; the shares sum to 100%.")
         SortedMap<String, Share> mix,
     @About(
-            "The time after which a client abandons an operation, whose outcome is then unknown. For the service jobs, the default is a day.")
+            "The time after which a client abandons an operation, whose outcome is then unknown. The services agreement, readings and jobs have longer defaults.")
         Duration timeout) {
   record Keys(
       @About("The number of keys, named k1 onwards.") int count,

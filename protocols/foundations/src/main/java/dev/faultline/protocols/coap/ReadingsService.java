@@ -1,15 +1,17 @@
 package dev.faultline.protocols.coap;
 
 import dev.faultline.check.Model;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Key;
 import dev.faultline.service.Service;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The service {@code readings}, whose one operation is not idempotent. */
-public final class ReadingsService implements Service {
+public final class ReadingsService implements Service, DefaultTimeout {
   public static final String NAME = "readings";
 
   private static final List<Service.Kind> KINDS =
@@ -40,5 +42,11 @@ public final class ReadingsService implements Service {
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();
+  }
+
+  /** Exceeds the default MAX_TRANSMIT_WAIT of 93 s. */
+  @Override
+  public Duration defaultTimeout() {
+    return Duration.ofMinutes(2);
   }
 }

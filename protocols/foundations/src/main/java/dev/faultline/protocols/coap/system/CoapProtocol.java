@@ -108,7 +108,8 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
   private static Recovery recovery(CoapConfig config, int servers) {
     Duration attempt = config.exchangeLifetime().plus(config.maxTransmitWait());
     Distribution fast = new Distribution.Constant(Duration.ofNanos(100_000));
-    return new Recovery(fast, attempt.multipliedBy(4), servers).withSync(fast);
+    return new Recovery(fast, Duration.ofSeconds(attempt.multipliedBy(4).toSeconds() + 1), servers)
+        .withSync(fast);
   }
 
   private record CoapDeployment(CoapConfig config, DeploymentSpec<CoapMessage> spec)
