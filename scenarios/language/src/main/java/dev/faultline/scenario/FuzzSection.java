@@ -26,7 +26,8 @@ public record FuzzSection(
         Optional<Possible<Duration>> latency,
     @About("Share of messages lost.") Optional<Possible<Share>> loss,
     @About("Share of messages delivered twice.") Optional<Possible<Share>> duplicate,
-    @About("Share of messages corrupted in transit; they are detected and dropped.")
+    @About(
+            "Share of messages corrupted in transit; the network drops them, except that the protocol link checks its own frames.")
         Optional<Possible<Share>> corrupt,
     @About("Whether there is also burst loss.") Optional<Possible<Boolean>> burst,
     @About("Whether links preserve order and drop in-flight messages when either end crashes.")

@@ -35,7 +35,8 @@ public record NetworkSection(
     @About("Burst loss, in addition to loss.") Optional<BurstLoss> burst,
     @About("Whether links preserve order and drop in-flight messages when either end crashes.")
         boolean fifo,
-    @About("Whether corrupted messages are detected and dropped; if false, they are delivered.")
+    @About(
+            "Whether corrupted messages are detected and dropped; if false, they are delivered. The protocol link checks its own frames.")
         boolean checksums,
     @About("Per-link overrides; the first matching entry applies.") List<Link> links,
     @About("The bandwidth of each link in each direction; applies to transfers and sized messages.")
