@@ -13,8 +13,10 @@ import dev.faultline.fault.RuleExpander;
 import dev.faultline.fault.Traitors;
 import dev.faultline.figures.Meter;
 import dev.faultline.metrics.CallGraphMeter;
+import dev.faultline.network.FifoLinks;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
+import dev.faultline.network.NetworkSettings;
 import dev.faultline.node.Context;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
@@ -109,8 +111,11 @@ final class SimulationAssembler {
             .choices()
             .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration()));
     Ordinals ordinals = new Ordinals();
-    this.network =
-        new Network(engine, recorder, choices, ordinals, settings.network(), settings.placement());
+    NetworkSettings links =
+        GuardedDeployment.as(FifoLinks.class, deployment)
+            .map(system -> system.applyTo(settings.network()))
+            .orElse(settings.network());
+    this.network = new Network(engine, recorder, choices, ordinals, links, settings.placement());
     World world =
         new World(
             engine,

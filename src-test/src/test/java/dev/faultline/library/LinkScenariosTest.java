@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocol {@code link} as scenarios use it. */
 class LinkScenariosTest {
@@ -86,6 +87,38 @@ class LinkScenariosTest {
     assertThat(figure(result, "lateFrames")).isOne();
     assertThat(figure(result, "retransmissions")).isEqualTo(4.0 / 64);
     assertThat(figure(result, "utilization")).isEqualTo(0.01);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "[{ from: c1, loss: 0% }]"})
+  void jitterCausesNoLossOnAnOrderedLink(String links) {
+    RunResult result =
+        run(
+            "sliding-window",
+            "duration=1s",
+            "network={ latency: 1ms..4ms, links: " + links + " }",
+            "system.config.ordered=true");
+    assertThat(figure(result, "retransmissions")).isZero();
+    assertThat(figure(result, "utilization")).isGreaterThan(0.99);
+  }
+
+  @Test
+  void aNoteSaysWhenSequenceNumbersLimitThroughput() {
+    assertThat(run("calm", "duration=1s").measurements().notes()).isEmpty();
+    assertThat(run("calm", "duration=1s", "system.config.sequenceBits=3").measurements().notes())
+        .singleElement()
+        .asString()
+        .contains("messages of a link to 4 per 2.2s");
+  }
+
+  @Test
+  void aSyncOfASenderCanTriggerAFault() {
+    RunResult result =
+        run(
+            "calm",
+            "duration=1s",
+            "faults=[{ on: { disk: after-sync, node: c1 }, corrupt: { message: Data } }]");
+    assertThat(figure(result, "corruptFrames")).isOne();
   }
 
   @Test

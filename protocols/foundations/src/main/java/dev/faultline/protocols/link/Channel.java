@@ -10,8 +10,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of the medium between two nodes. It flips the bits of corrupted frames, and provides what
- * finite sequence numbers need and the simulated network lacks: order, or a bound on a frame's age.
+ * One end of the medium between two nodes. It flips the bits of corrupted frames, and discards
+ * expired ones: without order, finite sequence numbers need a bound on a frame's age.
  */
 final class Channel {
   private static final HexFormat HEX = HexFormat.of();
@@ -20,8 +20,6 @@ final class Channel {
   private final LinkConfig config;
   private final Checksum checksum;
   private final LongSupplier virtualTime;
-  private long serial;
-  private @Nullable Transmission latest;
 
   Channel(Context<LinkMessage> context, LinkConfig config) {
     this.context = context;
@@ -31,8 +29,7 @@ final class Channel {
   }
 
   Transmission transmit(Frame frame) {
-    return new Transmission(
-        HEX.formatHex(frame.encode(checksum)), virtualTime.getAsLong(), serial++, false);
+    return new Transmission(HEX.formatHex(frame.encode(checksum)), virtualTime.getAsLong(), false);
   }
 
   /** Returns null if the frame is late or fails its checksum. */
@@ -41,7 +38,6 @@ final class Channel {
       context.report(new LinkFact.FrameLate());
       return null;
     }
-    latest = arrived;
     byte[] bytes = HEX.parseHex(arrived.hex());
     if (!arrived.corrupt()) {
       return Frame.decode(bytes, checksum);
@@ -52,9 +48,8 @@ final class Channel {
   }
 
   private boolean isLate(Transmission arrived) {
-    return config.ordered()
-        ? latest != null && arrived.precedes(latest)
-        : virtualTime.getAsLong() - arrived.sentAt() >= config.frameLifetime().toNanos();
+    return !config.ordered()
+        && virtualTime.getAsLong() - arrived.sentAt() >= config.frameLifetime().toNanos();
   }
 
   /** Returns a copy that differs in exactly this many bits. */

@@ -29,7 +29,7 @@ public record LinkConfig(
             "The retransmission timeout, from the end of a transmission; at least 1ms. On a slow network the default is two round trips.")
         Duration timeout,
     @About(
-            "Whether the channel keeps order, by losing each frame that another has overtaken. Sequence numbers are then reused at once.")
+            "Whether the channel keeps order, as with network.fifo on every link. Sequence numbers are then reused at once.")
         boolean ordered,
     @About(
             "The age at which a channel that may reorder discards a frame; at least the timeout. Sequence numbers are reused after 2.2 lifetimes.")

@@ -55,7 +55,15 @@ public sealed interface LinkFact extends Fact {
     }
   }
 
-  record FrameTimedOut(long position) implements LinkFact {
+  /** The sender waits for acknowledgements, for at most {@code waitNanos}. */
+  record SenderIdle(long localNanos, long waitNanos) implements LinkFact, SilentFact {
+    @Override
+    public String inWords() {
+      return "became idle";
+    }
+  }
+
+  record FrameTimedOut(long position, long localNanos) implements LinkFact {
     @Override
     public String inWords() {
       return "timed out on message " + position;
@@ -72,7 +80,7 @@ public sealed interface LinkFact extends Fact {
     }
   }
 
-  /** The channel discarded a frame that had expired or had been overtaken. */
+  /** The channel discarded a frame that had reached its lifetime. */
   record FrameLate() implements LinkFact {
     @Override
     public String inWords() {

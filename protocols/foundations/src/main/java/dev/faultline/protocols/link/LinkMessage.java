@@ -11,16 +11,11 @@ public sealed interface LinkMessage extends Corruptible {
    *
    * @param hex the bytes, as they were sent
    * @param sentAt in virtual nanoseconds
-   * @param serial orders the transmissions of one instant
    * @param corrupt whether bits flip before it is received
    */
-  record Transmission(String hex, long sentAt, long serial, boolean corrupt) {
+  record Transmission(String hex, long sentAt, boolean corrupt) {
     Transmission corrupted() {
-      return new Transmission(hex, sentAt, serial, true);
-    }
-
-    boolean precedes(Transmission other) {
-      return sentAt != other.sentAt ? sentAt < other.sentAt : serial < other.serial;
+      return new Transmission(hex, sentAt, true);
     }
   }
 

@@ -38,6 +38,11 @@ public class LinkRules {
         : config.window().orElse(Math.min(maxWindow(config), LinkConfig.DEFAULT_WINDOW));
   }
 
+  /** The receiver's window lies beyond the newest frame, and must not reach a reserved number. */
+  public final int usableNumbers(LinkConfig config) {
+    return config.sequenceSpace() - receiveWindow(config);
+  }
+
   final int receiveWindow(LinkConfig config) {
     return config.isSelective() ? sendWindow(config) : 1;
   }

@@ -53,8 +53,7 @@ final class SendWindow<T> {
   SendWindow(LinkConfig config, LinkRules rules) {
     this.config = config;
     this.capacity = rules.sendWindow(config);
-    // The receiver's window lies beyond the newest frame, and must not reach a reserved number.
-    this.usableNumbers = config.sequenceSpace() - rules.receiveWindow(config);
+    this.usableNumbers = rules.usableNumbers(config);
     this.reuseDelayNanos = rules.reuseDelay(config).toNanos();
   }
 

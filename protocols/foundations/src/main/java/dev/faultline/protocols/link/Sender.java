@@ -115,6 +115,9 @@ public final class Sender extends Station implements Client<LinkMessage, Send, D
     }
     long untilNewFrame = backlog.isEmpty() ? SendWindow.NEVER : window.nanosUntilOpen(now);
     long idle = Math.min(untilNewFrame, window.nanosUntilTimeout(now));
+    if (window.size() > 0) {
+      context.report(new LinkFact.SenderIdle(now, idle));
+    }
     if (idle == SendWindow.NEVER) {
       wakeUp.cancel();
     } else {
@@ -128,7 +131,7 @@ public final class Sender extends Station implements Client<LinkMessage, Send, D
       backlog.removeFirst();
     }
     if (window.nanosUntilTimeout(now) == 0) {
-      context.report(new LinkFact.FrameTimedOut(window.timeOut()));
+      context.report(new LinkFact.FrameTimedOut(window.timeOut(), now));
     }
     Slot<Request> slot = window.nextRetransmission();
     if (slot == null && !backlog.isEmpty() && window.nanosUntilOpen(now) == 0) {

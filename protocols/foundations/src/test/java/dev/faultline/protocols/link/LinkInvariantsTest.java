@@ -3,10 +3,12 @@ package dev.faultline.protocols.link;
 import dev.faultline.protocols.link.LinkConfig.Scheme;
 import dev.faultline.protocols.link.LinkFact.EpochStarted;
 import dev.faultline.protocols.link.LinkFact.FrameCorrupted;
+import dev.faultline.protocols.link.LinkFact.FrameTimedOut;
 import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
 import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
 import dev.faultline.protocols.link.LinkFact.MessageDelivered;
 import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.protocols.link.LinkFact.SenderIdle;
 import dev.faultline.protocols.link.invariants.ErrorsDetected;
 import dev.faultline.protocols.link.invariants.ExactlyOnceInOrder;
 import dev.faultline.protocols.link.invariants.TransmissionTiming;
@@ -88,5 +90,20 @@ class LinkInvariantsTest {
     new InvariantHarness(new TransmissionTiming(LinkTest.config(scheme, 3, true)))
         .sees("c1", A, CONFIRMED, new FrameTransmitted(1, 0), wrong)
         .finds("c1 transmitted message " + position + " " + problem, wrong);
+  }
+
+  private static InvariantHarness afterOneFrame(Fact... then) {
+    return new InvariantHarness(new TransmissionTiming(LinkTest.config(Scheme.GO_BACK_N, 3, true)))
+        .sees("c1", A, new FrameTransmitted(0, 0))
+        .sees("c1", then);
+  }
+
+  @Test
+  void aTimeoutIsNeitherEarlyNorLate() {
+    afterOneFrame(new SenderIdle(1, 9_999_999), new FrameTimedOut(0, 10_000_000)).findsNothing();
+    Fact early = new FrameTimedOut(0, 9_999_999);
+    afterOneFrame(early).finds("c1 timed out early on message 0", early);
+    Fact late = new SenderIdle(1, 10_000_000);
+    afterOneFrame(late).finds("c1 stays idle beyond the timeout of message 0", late);
   }
 }

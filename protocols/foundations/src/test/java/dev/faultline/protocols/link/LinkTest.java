@@ -84,10 +84,10 @@ class LinkTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void theChannelDiscardsACopyThatWouldBeAmbiguous(boolean ordered) {
+  void aSlowFrameDelaysLaterOnesOrExpires(boolean ordered) {
     Script link = new Script(Scheme.STOP_AND_WAIT, 1, ordered).send(5, "a", "b").begin();
     link.delay(500, Data.class, "c1", "n1").delivers("a", "b");
-    assertThat(link.facts(FrameLate.class)).hasSize(1);
+    assertThat(link.facts(FrameLate.class)).hasSize(ordered ? 0 : 1);
   }
 
   @Test

@@ -4,9 +4,11 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.link.LinkConfig;
+import dev.faultline.protocols.link.LinkFact.FrameTimedOut;
 import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
 import dev.faultline.protocols.link.LinkFact.MessageConfirmed;
 import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.protocols.link.LinkFact.SenderIdle;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
@@ -32,8 +34,13 @@ public final class TransmissionTiming extends RootCauseInvariant {
   public TransmissionTiming(LinkConfig config) {
     super(
         "link/transmission-timing",
-        "A sender that overlaps frames or retransmits the wrong ones still delivers everything, but its throughput is not that of the configured link.",
-        List.of(MessageSent.class, FrameTransmitted.class, MessageConfirmed.class));
+        "A sender that overlaps frames, or retransmits too early or too late, still delivers everything, but its throughput is not that of the configured link.",
+        List.of(
+            MessageSent.class,
+            FrameTransmitted.class,
+            FrameTimedOut.class,
+            SenderIdle.class,
+            MessageConfirmed.class));
     this.config = config;
   }
 
@@ -51,12 +58,32 @@ public final class TransmissionTiming extends RootCauseInvariant {
             problem);
       }
       state.last = frame;
+    } else if (fact instanceof FrameTimedOut(long position, long now)) {
+      FrameTransmitted frame = state.outstanding.get(position);
+      if (frame == null || nanosUntilTimeout(frame, now) > 0) {
+        verdicts.violated(
+            List.of(verdicts.sighting()), "%s timed out early on message %d", node, position);
+      }
+    } else if (fact instanceof SenderIdle(long now, long waitNanos)) {
+      // The planned wait is checked, because a pause may lengthen the actual one.
+      FrameTransmitted oldest = state.outstanding.get(state.confirmed);
+      if (oldest != null && waitNanos > nanosUntilTimeout(oldest, now)) {
+        verdicts.violated(
+            List.of(verdicts.sighting()),
+            "%s stays idle beyond the timeout of message %d",
+            node,
+            oldest.position());
+      }
     } else if (fact instanceof MessageConfirmed confirmed) {
       state.outstanding.remove(confirmed.position());
       state.confirmed++;
     } else if (((MessageSent) fact).position() == 0) {
       states.put(node, new State());
     }
+  }
+
+  private long nanosUntilTimeout(FrameTransmitted frame, long now) {
+    return frame.localNanos() + config.timeout().toNanos() - now;
   }
 
   private @Nullable String problem(
@@ -73,15 +100,19 @@ public final class TransmissionTiming extends RootCauseInvariant {
       boolean continues = last != null && frame.position() == last.position() + 1;
       return continues || frame.position() == state.confirmed ? null : "out of sequence";
     }
-    return earlier != null && start - earlier.localNanos() < config.timeout().toNanos()
+    return earlier != null && nanosUntilTimeout(earlier, start) > 0
         ? "again before its timeout"
         : null;
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return fact instanceof FrameTransmitted frame
-        ? ExactlyOnceInOrder.about(node, frame.position(), "transmitted")
-        : Optional.empty();
+    return switch (fact) {
+      case FrameTransmitted frame ->
+          ExactlyOnceInOrder.about(node, frame.position(), "transmitted");
+      case FrameTimedOut frame -> ExactlyOnceInOrder.about(node, frame.position(), "timed out");
+      case SenderIdle idle -> Optional.of(new Claim("the link of " + node, "idle"));
+      default -> Optional.empty();
+    };
   }
 }

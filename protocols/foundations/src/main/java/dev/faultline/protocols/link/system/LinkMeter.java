@@ -10,9 +10,12 @@ import dev.faultline.protocols.link.LinkFact.FrameLate;
 import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
 import dev.faultline.protocols.link.LinkFact.MessageDelivered;
 import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.protocols.link.LinkRules;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,7 +32,8 @@ final class LinkMeter implements Meter {
   private static final Figure UNDETECTED =
       new Figure("undetectedErrors", "corrupt frames accepted", FigureUnit.COUNT);
 
-  private final long frameNanos;
+  private final LinkConfig config;
+  private final LinkRules rules;
   private final long from;
   private final long until;
 
@@ -43,8 +47,9 @@ final class LinkMeter implements Meter {
   private long corrupt;
   private long undetected;
 
-  LinkMeter(LinkConfig config, long from, long until) {
-    this.frameNanos = config.frameTime().toNanos();
+  LinkMeter(LinkConfig config, LinkRules rules, long from, long until) {
+    this.config = config;
+    this.rules = rules;
     this.from = from;
     this.until = until;
   }
@@ -83,17 +88,30 @@ final class LinkMeter implements Meter {
     return new Measurements(
         List.of(
             linkNanos > 0
-                ? UTILIZATION.exactly((double) delivered * frameNanos / linkNanos)
+                ? UTILIZATION.exactly((double) delivered * config.frameTime().toNanos() / linkNanos)
                 : UTILIZATION.unmeasured(idle),
             RETRANSMITTED.ratio(retransmitted, transmitted, idle),
             LATE.exactly(late),
             CORRUPT.exactly(corrupt),
             UNDETECTED.exactly(undetected)),
         List.of(),
-        List.of(),
+        notes(),
         Stream.concat(
                 late == 0 ? Stream.of(LATE) : Stream.empty(),
                 corrupt == 0 ? Stream.of(CORRUPT, UNDETECTED) : Stream.empty())
             .toList());
+  }
+
+  private List<String> notes() {
+    int numbers = rules.usableNumbers(config);
+    Duration reserved = rules.reuseDelay(config);
+    return config.frameTime().multipliedBy(numbers).compareTo(reserved) >= 0
+        ? List.of()
+        : List.of(
+            "Reserved sequence numbers limit the messages of a link to "
+                + numbers
+                + " per "
+                + Durations.format(reserved)
+                + "; see sequenceBits, frameLifetime and ordered.");
   }
 }

@@ -4,6 +4,7 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.figures.Meter;
+import dev.faultline.network.FifoLinks;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -47,11 +48,17 @@ import java.util.stream.Stream;
 public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   private static final String NAME = "link";
 
-  private record Links(DeploymentSpec<LinkMessage> spec, LinkConfig config)
-      implements DeclaredDeployment<LinkMessage>, Meter.Provider {
+  private record Links(DeploymentSpec<LinkMessage> spec, LinkConfig config, LinkRules rules)
+      implements DeclaredDeployment<LinkMessage>, Meter.Provider, FifoLinks {
+    @Override
+    public boolean needsFifo() {
+      return config.ordered();
+    }
+
     @Override
     public List<Meter> meters(long warmUpNanos, long durationNanos) {
-      return List.of(new LinkMeter(config, warmUpNanos, durationNanos), new ChecksumMeter(config));
+      return List.of(
+          new LinkMeter(config, rules, warmUpNanos, durationNanos), new ChecksumMeter(config));
     }
   }
 
@@ -171,7 +178,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
                         1,
                         "frames are retransmitted before they can be acknowledged")))
             .recovery(() -> recovery(config, rules, nodes.size()));
-    return new Links(spec, config);
+    return new Links(spec, config, rules);
   }
 
   private static void requireWindowFits(LinkConfig config, int maxWindow) {
