@@ -11,9 +11,9 @@
       example: The majority of a Raft cluster keeps serving, and the minority catches up afterwards.
       scenarios: [raft/minority-partition, raft/majority-lost, two-phase-commit/partition, counter/partition]
     - terms: [partial partition, asymmetric partition, one-way link]
-      chinese: [部分分区, 非对称分区]
+      chinese: [局部网络分区, 非对称分区]
       definition: Only some links fail, or only in one direction, so nodes disagree about who is reachable.
-      example: Two halves of a cluster share one server, and still have a majority.
+      example: Two sides reach only one server in common, and each forms a majority with it.
       scenarios: [raft/bridge, raft/one-way-link, raft/partial-connection, raft/flapping-link]
     - terms: [message loss, packet loss, duplication, reordering]
       chinese: [消息丢失, 丢包, 乱序]
@@ -21,13 +21,13 @@
       example: Raft stays correct while a fifth of its messages are lost and a fifth arrive twice.
       scenarios: [raft/chaotic-network, raft/burst-loss, paxos/chaotic]
     - terms: [crash recovery, write-ahead log, WAL, fsync, durability, torn write]
-      chinese: [崩溃恢复, 预写日志, 持久性]
+      chinese: [崩溃恢复, 预写日志, 持久性, 不完整写入]
       definition: After a power loss, a node can rely only on what it had synced to disk.
       example: All servers lose power at once, and every acknowledged write survives.
       scenarios: [raft/lost-unsynced-writes, raft/crash-at-sync, raft/flaw-r35-answer-before-sync, kafka/power-loss]
     - terms: [process pause, GC pause, stop the world]
       chinese: [进程暂停, GC 停顿]
-      definition: A process stops for a while, and resumes without knowing that time has passed.
+      definition: A process stops for a while, and resumes without noticing that time has passed.
       example: Paused leaders resume after they have been replaced.
       scenarios: [raft/pause, lock/paused-holder, redlock/paused-holder]
     - terms: [gray failure, fail-slow]
@@ -80,11 +80,16 @@
   chinese: 消息队列遥测传输
   page: systems/mqtt.md
   concepts:
-    - terms: [publish-subscribe, pub-sub, IoT]
-      chinese: [发布订阅, 物联网]
+    - terms: [publish-subscribe, pub-sub]
+      chinese: [发布订阅]
       definition: Publishers send messages to a broker, which forwards them to subscribers.
       example: At the highest quality of service, each of the two hops takes four packets.
       scenarios: [mqtt/calm, mqtt/broken-connections, mqtt/reconnect-storm]
+    - terms: [device protocol, IoT, sensor network, cellular]
+      chinese: [物联网, 设备协议]
+      definition: Small devices on unreliable networks need delivery guarantees at little cost in packets and state.
+      example: MQTT resends over a new connection, where CoAP would retransmit single datagrams.
+      scenarios: [mqtt/broken-connections, coap/lossy-link, mqtt/reconnect-storm]
     - terms: [quality of service, QoS, delivery guarantee]
       chinese: [服务质量, 投递语义]
       definition: The levels 0, 1 and 2 deliver a message at most once, at least once and exactly once on each hop.
@@ -127,18 +132,18 @@
   page: systems/logical-clocks.md
   concepts:
     - terms: [happened-before, happens-before, causality]
-      chinese: [先发生关系, 因果关系]
+      chinese: [先行发生关系, 因果关系]
       definition: One event precedes another if a chain of local steps and messages leads from it to the other.
       example: Wall clocks put effects before their causes once their skew exceeds the message delay.
       scenarios: [logical-clocks/drift, logical-clocks/calm]
     - terms: [Lamport clock, Lamport timestamp, logical clock]
       chinese: [Lamport 时钟, 逻辑时钟]
       definition: A counter rises with each event and past each received timestamp, so a cause has a lower number than its effect.
-      example: It also orders most concurrent events, so a lower number proves no causality.
+      example: It also orders most concurrent events, so a lower number does not prove causality.
       scenarios: [logical-clocks/calm, logical-clocks/flaw-v01-no-increment]
     - terms: [vector clock]
       chinese: [向量时钟]
-      definition: A timestamp has a counter for each node, and is lower than another exactly if its event happened before.
+      definition: A timestamp has a counter for each node, and is lower than another if and only if its event happened before the other's.
       example: Of four kinds of clock, only this one leaves all concurrent events unordered.
       scenarios: [logical-clocks/calm, logical-clocks/flaw-v02-partial-merge, quorum-store/sloppy-quorum]
     - terms: [hybrid logical clock, HLC]
@@ -232,7 +237,7 @@
       example: Leaders answer reads without asking their followers, and no read is stale.
       scenarios: [raft/lease-reads, raft/lease-reads-calm, lock/holder-dies]
     - terms: [follower read, ReadIndex]
-      chinese: [跟随者读]
+      chinese: [Follower 读]
       definition: A follower asks the leader for the commit index, and answers once it has applied that much.
       example: Clients read from any server during partitions, and no read is stale.
       scenarios: [raft/follower-reads, raft/follower-reads-calm, raft/index-reads-calm]
@@ -306,11 +311,11 @@
     - terms: [deadlock, wait-die, two-phase locking, 2PL]
       chinese: [死锁, 两阶段锁]
       definition: Transactions that wait for each other's locks never finish.
-      example: Only older transactions wait for younger ones, so no cycle can form.
+      example: With wait-die, only older transactions wait for younger ones, so no cycle can form.
       scenarios: [two-phase-commit/contended-keys]
     - terms: [serializability, isolation level, ACID]
       chinese: [可串行化, 隔离级别]
-      definition: Concurrent transactions have the same effect as some serial order of them.
+      definition: Committed transactions have the same effect as some serial order of them.
       example: Twenty clients append to a few lists, and their dependencies have no cycle.
       scenarios: [two-phase-commit/list-append, two-phase-commit/many-clients, two-phase-commit/write-skew, two-phase-commit/read-skew, two-phase-commit/lost-update]
     - terms: [snapshot isolation, write skew, MVCC]
@@ -389,7 +394,7 @@
       example: The holder pauses, and without a fencing token a write is lost.
       scenarios: [redlock/paused-holder, redlock/calm, redlock/flaw-l02-clock-jump]
     - terms: [lock file]
-      chinese: [文件锁]
+      chinese: [锁文件, 文件锁]
       definition: A shared file with an owner and a timestamp serves as a lock.
       example: A late release that does not check the owner deletes the next holder's file.
       scenarios: [file-lock/flaw-l05-no-owner-check, file-lock/calm]
@@ -541,7 +546,7 @@
       scenarios: [sharded-store/cache-stampede, sharded-store/cache-early-recomputation, sharded-store/cache-leases]
     - terms: [cache failure, cache avalanche]
       chinese: [缓存雪崩]
-      definition: A database that is sized for cache misses cannot serve all reads.
+      definition: When the cache fails, all reads reach a database that is sized only for misses.
       example: Three of four cache nodes stop, and the database is overloaded.
       scenarios: [sharded-store/cache-nodes-lost, balancer/keys-move]
     - terms: [cache invalidation, cache-aside, stale set]
@@ -576,7 +581,7 @@
       scenarios: [kafka/unclean-election, kafka/flaw-a08-out-of-sync-leader]
     - terms: [consumer group, rebalance]
       chinese: [消费者组, 再均衡, 重平衡]
-      definition: Consumers divide the partitions among them, and again whenever the group changes.
+      definition: Consumers divide the partitions among themselves, and again whenever the group changes.
       example: A consumer joins, and partitions pause while they are reassigned.
       scenarios: [kafka/consumer-joins, kafka/static-membership, kafka/slow-batch]
     - terms: [consumer lag, retention]
@@ -586,7 +591,7 @@
       scenarios: [kafka/retention-overtakes, kafka/consumer-killed, kafka/open-transaction]
     - terms: [at least once]
       chinese: [至少一次, 重复消费]
-      definition: Whatever is not acknowledged is delivered again, so nothing is lost but duplicates occur.
+      definition: Whatever is not acknowledged is delivered again, so nothing is lost but duplicates can occur.
       example: The records since a killed consumer's last commit are processed again.
       scenarios: [kafka/consumer-killed, kafka/retries-duplicate, mqtt/broken-connections, stream/no-alignment]
     - terms: [exactly once, exactly-once semantics, EOS]
@@ -727,7 +732,7 @@
       example: A dead server is removed within a second.
       scenarios: [balancer/health-checks, balancer/passive-checks, discovery/sick-instance]
     - terms: [outlier detection, ejection]
-      chinese: [异常检测, 异常实例摘除]
+      chinese: [离群检测, 异常实例摘除]
       definition: A server is ejected for a while when its real requests fail.
       example: This removes a broken server that passes its health checks.
       scenarios: [balancer/outlier-ejection, balancer/fast-failures]
@@ -777,7 +782,7 @@
       example: All servers slow down, and no backlog outlasts the fault.
       scenarios: [balancer/circuit-breaker]
     - terms: [load shedding, admission control]
-      chinese: [过载保护, 限流, 降级]
+      chinese: [过载保护, 限流, 负载丢弃]
       definition: An overloaded server rejects some requests in order to serve the rest in time.
       example: At 150 % load, it sheds background requests and serves every critical one.
       scenarios: [balancer/load-shedding, balancer/retry-storm-queue-cap]
