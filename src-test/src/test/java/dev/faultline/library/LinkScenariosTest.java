@@ -122,6 +122,25 @@ class LinkScenariosTest {
   }
 
   @Test
+  void sendsBeyondTheCapacityOfALinkAreDropped() {
+    RunResult result =
+        run(
+            "calm",
+            "duration=2s",
+            "measure.from=1s",
+            "system.config.frameTime=10ms",
+            "workload={ clients: 1, rate: 250/s, arrivals: constant, timeout: 100ms }");
+    assertThat(figure(result, "droppedSends")).isEqualTo(150);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50ms, 1", "200ms, 0"})
+  void warnsIfOperationsTimeOutBeforeFrames(String timeout, int warnings) {
+    var run = load("calm", "workload.timeout=" + timeout).prepare(LibraryTest.PROTOCOLS);
+    assertThat(run.deployment().misfits(run.settings())).hasSize(warnings);
+  }
+
+  @Test
   void figuresShowWhatTheWeakChecksumMisses() {
     RunResult result = run("weak-checksum", "system.config.errorSample='12345678'");
     assertThat(figure(result, "undetectedErrors")).isOne();

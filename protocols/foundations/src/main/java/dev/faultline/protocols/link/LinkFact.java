@@ -26,6 +26,14 @@ public sealed interface LinkFact extends Fact {
     }
   }
 
+  /** A send timed out while it waited for the link, and is never transmitted. */
+  record SendDropped() implements LinkFact {
+    @Override
+    public String inWords() {
+      return "dropped a send that had timed out in its queue";
+    }
+  }
+
   /** The receiver passed a message to its application. */
   record MessageDelivered(NodeId sender, Session session, long position, String text)
       implements LinkFact {

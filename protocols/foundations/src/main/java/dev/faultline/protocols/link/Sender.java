@@ -129,6 +129,7 @@ public final class Sender extends Station implements Client<LinkMessage, Send, D
     // The application has stopped waiting for these, and they have no number that would be missed.
     while (!backlog.isEmpty() && backlog.getFirst().deadline() - now <= 0) {
       backlog.removeFirst();
+      context.report(new LinkFact.SendDropped());
     }
     if (window.nanosUntilTimeout(now) == 0) {
       context.report(new LinkFact.FrameTimedOut(window.timeOut(), now));

@@ -116,8 +116,8 @@
   chinese: 受限应用协议
   page: systems/coap.md
   concepts:
-    - terms: [confirmable message, unknown outcome, two generals]
-      chinese: [可确认消息, 两军问题]
+    - terms: [confirmable message, unknown outcome, two generals, IoT device]
+      chinese: [可确认消息, 两军问题, 物联网设备]
       definition: A datagram is repeated with a doubling timeout, and a sender that gives up cannot know whether it arrived.
       example: With 30 % loss each way, a few exchanges in a hundred end that way.
       scenarios: [coap/lossy-link, coap/calm]

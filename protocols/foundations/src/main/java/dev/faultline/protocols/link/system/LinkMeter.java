@@ -10,14 +10,15 @@ import dev.faultline.protocols.link.LinkFact.FrameLate;
 import dev.faultline.protocols.link.LinkFact.FrameTransmitted;
 import dev.faultline.protocols.link.LinkFact.MessageDelivered;
 import dev.faultline.protocols.link.LinkFact.MessageSent;
+import dev.faultline.protocols.link.LinkFact.SendDropped;
 import dev.faultline.protocols.link.LinkRules;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Measures how links use their time, from the end of the warm-up to the end of the load. */
 final class LinkMeter implements Meter {
@@ -25,6 +26,8 @@ final class LinkMeter implements Meter {
       new Figure("utilization", "link utilization", FigureUnit.SHARE);
   private static final Figure RETRANSMITTED =
       new Figure("retransmissions", "retransmissions among data frames", FigureUnit.SHARE);
+  private static final Figure DROPPED =
+      new Figure("droppedSends", "sends timed out while waiting for the link", FigureUnit.COUNT);
   private static final Figure LATE =
       new Figure("lateFrames", "frames discarded as late", FigureUnit.COUNT);
   private static final Figure CORRUPT =
@@ -43,6 +46,7 @@ final class LinkMeter implements Meter {
   private long delivered;
   private long transmitted;
   private long retransmitted;
+  private long dropped;
   private long late;
   private long corrupt;
   private long undetected;
@@ -56,7 +60,7 @@ final class LinkMeter implements Meter {
 
   @Override
   public List<Figure> figures() {
-    return List.of(UTILIZATION, RETRANSMITTED, LATE, CORRUPT, UNDETECTED);
+    return List.of(UTILIZATION, RETRANSMITTED, DROPPED, LATE, CORRUPT, UNDETECTED);
   }
 
   @Override
@@ -73,6 +77,8 @@ final class LinkMeter implements Meter {
       startedNewFrame.put(node, false);
     } else if (fact instanceof MessageDelivered) {
       delivered += weight;
+    } else if (fact instanceof SendDropped) {
+      dropped += weight;
     } else if (fact instanceof FrameLate) {
       late += weight;
     } else if (fact instanceof FrameCorrupted frame) {
@@ -85,21 +91,26 @@ final class LinkMeter implements Meter {
   public Measurements measure(long end) {
     double linkNanos = (double) (Math.min(end, until) - from) * startedNewFrame.size();
     String idle = "nothing was sent in the measured time";
+    List<Figure> hidden = new ArrayList<>(corrupt == 0 ? List.of(CORRUPT, UNDETECTED) : List.of());
+    if (late == 0) {
+      hidden.add(LATE);
+    }
+    if (dropped == 0) {
+      hidden.add(DROPPED);
+    }
     return new Measurements(
         List.of(
             linkNanos > 0
                 ? UTILIZATION.exactly((double) delivered * config.frameTime().toNanos() / linkNanos)
                 : UTILIZATION.unmeasured(idle),
             RETRANSMITTED.ratio(retransmitted, transmitted, idle),
+            DROPPED.exactly(dropped),
             LATE.exactly(late),
             CORRUPT.exactly(corrupt),
             UNDETECTED.exactly(undetected)),
         List.of(),
         notes(),
-        Stream.concat(
-                late == 0 ? Stream.of(LATE) : Stream.empty(),
-                corrupt == 0 ? Stream.of(CORRUPT, UNDETECTED) : Stream.empty())
-            .toList());
+        hidden);
   }
 
   private List<String> notes() {

@@ -32,10 +32,12 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.Collections;
@@ -59,6 +61,17 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
     public List<Meter> meters(long warmUpNanos, long durationNanos) {
       return List.of(
           new LinkMeter(config, rules, warmUpNanos, durationNanos), new ChecksumMeter(config));
+    }
+
+    @Override
+    public List<Misfit> misfits(RunSettings run) {
+      String problem =
+          "operations time out before their first retransmission; set workload.timeout to several times "
+              + Durations.format(config.timeout());
+      return run.workload().stream()
+          .filter(load -> load.timeout().compareTo(config.timeout()) <= 0)
+          .map(load -> new Misfit("timeout", problem, false))
+          .toList();
     }
   }
 
