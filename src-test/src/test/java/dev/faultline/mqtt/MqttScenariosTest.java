@@ -167,4 +167,28 @@ class MqttScenariosTest {
         .hasMessageContaining(message)
         .hasMessageNotContaining("\n");
   }
+
+  @Test
+  void aSecondBrokerIsRefusedAtItsCount() {
+    assertThatThrownBy(() -> scenario("qos: 1", "system.nodes={ brokers: 2 }"))
+        .hasMessageEndingWith("system.nodes.brokers: expected 1, got 2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, atLeast: 1", "false, atMost: 0"})
+  void aCleanSessionDiscardsUnacknowledgedMessages(boolean clean, String bound) {
+    passing(
+        scenario(
+            "keepAlive: 1s, cleanSession: " + clean,
+            "checks=[{ figure: { unacknowledged: { " + bound + " } } }]"));
+  }
+
+  @Test
+  void theQueueOfAnAbsentSubscriberGrowsAtTheRateOfPublication() {
+    passing(
+        scenario(
+            "qos: 1",
+            "faults=[{ at: 2s, for: 5s, kill: { target: s1 } }]",
+            "checks=[{ figure: { longestQueue: { atLeast: 170, atMost: 240 } } }]"));
+  }
 }

@@ -7,6 +7,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
+import dev.faultline.protocols.mqtt.MqttFact.Enqueued;
 import dev.faultline.protocols.mqtt.MqttMessage.Connect;
 import dev.faultline.protocols.mqtt.MqttMessage.Reset;
 import dev.faultline.protocols.mqtt.MqttMessage.Segment;
@@ -92,6 +93,9 @@ public final class Broker
       subscriber.publish(
           publish.message(),
           setup.rules().deliveryQos(publish.qos(), subscriber.state.grantedQos.orElseThrow()));
+      if (!subscriber.state.queue.isEmpty()) {
+        context.report(new Enqueued(subscriber.state.queue.size()));
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
+import dev.faultline.protocols.mqtt.MqttFact.BackingOff;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
@@ -176,7 +177,9 @@ abstract class MqttClient
     connectTimeout.cancel();
     keepAlive.cancel();
     double shortening = config.jitter().value() * context.random().nextDouble();
-    reconnect.restart(backoffNanos - (long) (shortening * (double) backoffNanos));
+    long waitNanos = backoffNanos - (long) (shortening * (double) backoffNanos);
+    context.report(new BackingOff(waitNanos));
+    reconnect.restart(waitNanos);
     backoffNanos = Math.min(2 * backoffNanos, config.reconnectBackoff().max().toNanos());
   }
 

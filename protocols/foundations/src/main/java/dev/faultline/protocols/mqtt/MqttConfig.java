@@ -60,6 +60,10 @@ public record MqttConfig(
     requireLevel("qos", qos);
     requireLevel("subscriptionQos", subscriptionQos);
     Require.between("maxInflight", maxInflight, 1, MAX_16_BITS);
+    if (keepAlive.isZero()) {
+      throw new IllegalArgumentException(
+          "keepAlive: expected 100ms to 65535s; it cannot be disabled, because an idle subscriber would never notice a broken connection");
+    }
     if (keepAlive.toMillis() < 100 || keepAlive.compareTo(Duration.ofSeconds(MAX_16_BITS)) > 0) {
       throw new IllegalArgumentException(
           "keepAlive: expected 100ms to 65535s, got " + Durations.format(keepAlive));

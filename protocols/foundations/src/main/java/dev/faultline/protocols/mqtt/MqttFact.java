@@ -2,6 +2,7 @@ package dev.faultline.protocols.mqtt;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.SilentFact;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 
 /** What the nodes report. A {@code localNanos} is the reporter's monotonic time. */
@@ -71,6 +72,17 @@ public sealed interface MqttFact extends Fact {
       return "closed its connection to " + peer + " because " + cause.words;
     }
   }
+
+  /** A client has chosen its wait before the next CONNECT. */
+  record BackingOff(long waitNanos) implements MqttFact, SilentFact {
+    @Override
+    public String inWords() {
+      return "chose to reconnect in " + Durations.format(waitNanos);
+    }
+  }
+
+  /** A message waits at the broker, as the last of {@code length} in a subscriber's queue. */
+  record Enqueued(int length) implements MqttFact, SilentFact {}
 
   record PacketSent(NodeId peer, Packet packet) implements MqttFact, SilentFact {
     @Override

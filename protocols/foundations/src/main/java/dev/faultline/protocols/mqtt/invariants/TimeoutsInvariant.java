@@ -5,6 +5,7 @@ import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttFact.BackingOff;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
@@ -21,7 +22,7 @@ import java.util.Optional;
 
 /**
  * No keep-alive, connect timeout or backoff ends early on its node's clock. A late one is no
- * violation, because any node may be paused.
+ * violation, because any node may be paused, but a client must not choose too long a backoff.
  */
 public final class TimeoutsInvariant extends NamedInvariant {
   private static final class End {
@@ -38,9 +39,14 @@ public final class TimeoutsInvariant extends NamedInvariant {
   public TimeoutsInvariant(MqttSetup setup) {
     super(
         "mqtt/timeouts",
-        "A timeout that ends early breaks healthy connections, and a backoff that ends early adds load to a broker that is recovering.",
+        "A timeout that ends early breaks healthy connections. Too short a backoff adds load to a recovering broker, and too long a one prolongs the outage.",
         List.of(
-            PacketReceived.class, Connecting.class, Connected.class, Closed.class, Crashed.class));
+            PacketReceived.class,
+            BackingOff.class,
+            Connecting.class,
+            Connected.class,
+            Closed.class,
+            Crashed.class));
     this.config = setup.config();
     this.broker = setup.broker();
     this.ends = new ConnectionEnds<>(broker, client -> new End());
@@ -51,6 +57,7 @@ public final class TimeoutsInvariant extends NamedInvariant {
     switch (fact) {
       case PacketReceived received ->
           ends.of(node, received.peer()).lastReceived = received.localNanos();
+      case BackingOff(long wait) -> backingOff(ends.of(node, broker), wait, verdicts);
       case Connecting(long now) -> connecting(ends.of(node, broker), now, verdicts);
       case Connected connected -> {
         End end = ends.of(node, connected.peer());
@@ -63,14 +70,30 @@ public final class TimeoutsInvariant extends NamedInvariant {
     }
   }
 
+  private double backoffNanos(End end) {
+    DurationRange range = config.reconnectBackoff();
+    return Math.min(
+        Math.scalb((double) range.min().toNanos(), end.failures - 1),
+        (double) range.max().toNanos());
+  }
+
+  private void backingOff(End end, long wait, Verdicts verdicts) {
+    long most = (long) backoffNanos(end);
+    if (wait > most) {
+      Sighting seen = verdicts.sighting();
+      verdicts.violated(
+          List.of(seen),
+          "%s chose a backoff of %s instead of at most %s",
+          seen.node(),
+          Durations.format(wait),
+          Durations.format(most));
+    }
+  }
+
   private void connecting(End end, long now, Verdicts verdicts) {
     end.connectingSince = now;
     if (end.failures > 0) {
-      DurationRange range = config.reconnectBackoff();
-      double backoff =
-          Math.min(
-              Math.scalb((double) range.min().toNanos(), end.failures - 1),
-              (double) range.max().toNanos());
+      double backoff = backoffNanos(end);
       require(
           "backoff",
           now - end.closedAt,
@@ -113,7 +136,7 @@ public final class TimeoutsInvariant extends NamedInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return fact instanceof Connecting || fact instanceof Closed
+    return fact instanceof Connecting || fact instanceof BackingOff || fact instanceof Closed
         ? Optional.of(new Claim("the connections of " + node, fact.inWords()))
         : Optional.empty();
   }

@@ -9,6 +9,7 @@ import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Delivered;
+import dev.faultline.protocols.mqtt.MqttFact.Enqueued;
 import dev.faultline.protocols.mqtt.MqttFact.PacketSent;
 import dev.faultline.protocols.mqtt.MqttFact.PublishCompleted;
 import dev.faultline.protocols.mqtt.MqttFact.Published;
@@ -32,12 +33,17 @@ final class DeliveryMeter implements Meter {
       new Figure("packetsPerMessage", "packets per message", FigureUnit.RATIO);
   private static final Figure DELAY =
       new Figure("longestDelivery", "longest delivery", FigureUnit.NANOSECONDS);
+  private static final Figure UNACKNOWLEDGED =
+      new Figure("unacknowledged", "neither acknowledged nor delivered", FigureUnit.COUNT);
+  private static final Figure QUEUE =
+      new Figure("longestQueue", "longest subscriber queue", FigureUnit.COUNT);
 
   private final MqttConfig config;
   private final long from;
   private final long to;
   private final DeliveryHistory history;
   private final LongestWait delay;
+  private int longestQueue;
 
   // These cover the whole run, because the packets of a backlog come after the load.
   private long published;
@@ -53,7 +59,7 @@ final class DeliveryMeter implements Meter {
 
   @Override
   public List<Figure> figures() {
-    return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY);
+    return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY, UNACKNOWLEDGED, QUEUE);
   }
 
   @Override
@@ -73,6 +79,8 @@ final class DeliveryMeter implements Meter {
           delay.add(delivery.publishedAt(), time);
         }
       }
+      case Enqueued(int length) when time >= from && time < to ->
+          longestQueue = Math.max(longestQueue, length);
       case Subscribed() -> history.subscribed(node);
       case Closed closed -> history.disconnected(node);
       case Crashed() -> history.disconnected(node);
@@ -86,6 +94,7 @@ final class DeliveryMeter implements Meter {
     long duplicates = 0;
     long lost = 0;
     long outstanding = 0;
+    long unacknowledged = 0;
     for (Delivery delivery : history.all()) {
       if (delivery.copies() > 0) {
         delivered++;
@@ -95,6 +104,8 @@ final class DeliveryMeter implements Meter {
         delay.addUnfinished(delivery.publishedAt(), end);
       } else if (delivery.isMissing()) {
         lost++;
+      } else if (!delivery.precedesSubscription()) {
+        unacknowledged++;
       }
     }
     return new Measurements(
@@ -105,7 +116,9 @@ final class DeliveryMeter implements Meter {
                 : LOST.atLeast(lost, outstanding + " more had not arrived when the run ended"),
             DUPLICATES.exactly(duplicates),
             PACKETS.ratio(packets, published, "nothing was published"),
-            delay.as(DELAY, "nothing was delivered")),
+            delay.as(DELAY, "nothing was delivered"),
+            UNACKNOWLEDGED.exactly(unacknowledged),
+            QUEUE.exactly(longestQueue)),
         List.of(),
         notes());
   }

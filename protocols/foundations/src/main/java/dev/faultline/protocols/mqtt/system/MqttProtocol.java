@@ -72,7 +72,7 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
   public Deployment<?> deploy(MqttConfig config, List<NodeId> nodes, Optional<String> flaw) {
     List<NodeId> brokers = BROKERS.among(nodes);
     if (brokers.size() != 1) {
-      throw new IllegalArgumentException("mqtt has exactly one broker, got " + brokers.size());
+      throw new IllegalArgumentException("nodes.brokers: expected 1, got " + brokers.size());
     }
     return new MqttDeployment(
         new MqttSetup(

@@ -2,10 +2,13 @@ package dev.faultline.protocols.mqtt.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.CheckResult;
 import dev.faultline.check.Judges;
+import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttFact.BackingOff;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
@@ -215,5 +218,23 @@ class InvariantsTest {
     new Run("durable-first", 1)
         .at(BROKER, new Emitted<>(new PubAck(1), Optional.of(DEVICE), List.of("wal")))
         .finds("before its writes were synced");
+  }
+
+  @Test
+  void theBackoffRestartsAtConnAck() {
+    Fact doubled = new BackingOff(2 * SECOND);
+    new Run("timeouts", 1).at(DEVICE, BROKEN, BROKEN, doubled).passes();
+    new Run("timeouts", 1)
+        .at(DEVICE, BROKEN, RESUMED, BROKEN, doubled)
+        .finds("2s instead of at most 1s");
+  }
+
+  @Test
+  void lossIsFoundAlthoughNothingWasEverDelivered() {
+    Run run = new Run("no-loss", 1).at(DEVICE, new PublishCompleted(A));
+    run.finds("never got a");
+    assertThat(run.judges.results())
+        .extracting(CheckResult::verdict)
+        .containsExactly(Verdict.VIOLATION);
   }
 }
