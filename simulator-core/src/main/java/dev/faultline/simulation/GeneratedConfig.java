@@ -53,4 +53,11 @@ public interface GeneratedConfig {
   default double runLengthShare() {
     return 1;
   }
+
+  /**
+   * Returns whether an operation takes about the whole time scale, so that runs need few of them.
+   */
+  default boolean hasLongOperations() {
+    return false;
+  }
 }

@@ -34,11 +34,9 @@ class MetamorphicTest {
             Stream.iterate(1, seed -> seed + 1).limit(SEEDS).map(seed -> Arguments.of(name, seed)));
   }
 
-  /** Jobs and agreements, as long operations, have no recovery time. */
+  /** Jobs have no recovery time. */
   static Stream<Arguments> protocolsWithRecoveryTimes() {
-    return protocolsAndSeeds()
-        .filter(each -> !each.get()[0].equals("mapreduce"))
-        .filter(each -> !each.get()[0].equals("generals"));
+    return protocolsAndSeeds().filter(each -> !each.get()[0].equals("mapreduce"));
   }
 
   /** The load is light, so that the system and not a queue at the clients decides the figures. */

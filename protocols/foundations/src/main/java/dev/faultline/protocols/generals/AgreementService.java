@@ -1,7 +1,7 @@
 package dev.faultline.protocols.generals;
 
 import dev.faultline.check.Model;
-import dev.faultline.service.LongRunningService;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The service {@code agreement}. Each operation is a separate agreement. */
-public final class AgreementService implements Service, LongRunningService {
+public final class AgreementService implements Service, DefaultTimeout {
   public static final String NAME = "agreement";
 
   private static final List<Kind> KINDS =

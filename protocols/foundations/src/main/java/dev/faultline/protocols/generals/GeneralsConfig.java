@@ -70,6 +70,11 @@ public record GeneralsConfig(
   }
 
   @Override
+  public boolean hasLongOperations() {
+    return true;
+  }
+
+  @Override
   public Duration maxServiceTime() {
     return Duration.ZERO;
   }

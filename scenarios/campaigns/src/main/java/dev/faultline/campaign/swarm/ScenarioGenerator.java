@@ -142,7 +142,9 @@ final class ScenarioGenerator {
   private DefaultFuzzRanges ranges(Record config) {
     return DefaultFuzzRanges.of(config)
         .withHighContention(hasHighContention())
-        .withLongOperations(service().filter(LongRunningService.class::isInstance).isPresent());
+        .withLongOperations(
+            service().filter(LongRunningService.class::isInstance).isPresent()
+                || (config instanceof GeneratedConfig generated && generated.hasLongOperations()));
   }
 
   /** Such a seed has no service time, with which its many clients would overload the servers. */

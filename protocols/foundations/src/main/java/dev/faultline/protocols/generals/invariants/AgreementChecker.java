@@ -56,6 +56,8 @@ public final class AgreementChecker implements SharedChecker {
   private final long[] upSince;
 
   private int traitors;
+  private long withDecision;
+  private long waived;
   private boolean isViolated;
 
   private static final class Execution {
@@ -66,6 +68,7 @@ public final class AgreementChecker implements SharedChecker {
     private int decided;
     private int attackers;
     private boolean isLearned;
+    private boolean isWaived;
 
     Execution(Order proposed, Sighting proposal, int generals) {
       this.proposed = proposed;
@@ -155,13 +158,14 @@ public final class AgreementChecker implements SharedChecker {
     if (execution == null) {
       return;
     }
+    withDecision += execution.decided == 0 ? 1 : 0;
     execution.decisions[general] = seen;
     execution.decided |= 1 << general;
     execution.attackers |= decided.order() == Order.ATTACK ? 1 << general : 0;
     int faulty = faulty(execution);
     if (faulty != traitors && isBeyondBound(faulty)) {
-      agreement.waive();
-      validity.waive();
+      waived += execution.isWaived ? 0 : 1;
+      execution.isWaived = true;
     } else if ((faulty & (1 << general)) == 0) {
       checkConsistency(execution, decided.order(), faulty, seen);
     }
@@ -175,7 +179,7 @@ public final class AgreementChecker implements SharedChecker {
       violated(
           validity, List.of(execution.proposal, seen), "against the order of the loyal commander");
     }
-    if (agreement.failsUnless(opponents == 0 || seen.node().equals(generals.getFirst()))) {
+    if (!seen.node().equals(generals.getFirst()) && agreement.failsUnless(opponents == 0)) {
       Sighting other = execution.decisions[Integer.numberOfTrailingZeros(opponents)];
       violated(
           agreement,
@@ -239,6 +243,18 @@ public final class AgreementChecker implements SharedChecker {
     invariant.found(
         evidence,
         decision.node() + " decided agreement " + ((Decided) decision.fact()).id() + " " + how);
+  }
+
+  /** Says for how many agreements IC1 and IC2 were waived, if for any. */
+  Optional<String> waiver() {
+    return waived == 0
+        ? Optional.empty()
+        : Optional.of(
+            "in "
+                + waived
+                + " of "
+                + withDecision
+                + " agreements, more generals were absent or traitors than are tolerated");
   }
 
   Optional<Sighting> firstUndecided() {

@@ -24,7 +24,6 @@ final class GeneralsInvariant extends NamedInvariant implements SharedInvariant 
   private final Property property;
   private final AgreementChecker checker;
   private long evaluations;
-  private boolean isWaived;
   private @Nullable Consumer<Verdicts> finding;
 
   GeneralsInvariant(Property property, AgreementChecker checker) {
@@ -41,10 +40,6 @@ final class GeneralsInvariant extends NamedInvariant implements SharedInvariant 
 
   void found(List<Sighting> evidence, String message) {
     finding = verdicts -> verdicts.violated(evidence, "%s", message);
-  }
-
-  void waive() {
-    isWaived = true;
   }
 
   @Override
@@ -85,9 +80,8 @@ final class GeneralsInvariant extends NamedInvariant implements SharedInvariant 
 
   @Override
   public Optional<String> waiver() {
-    return isWaived
-        ? Optional.of(
-            "in some agreements, more generals were absent or traitors than are tolerated")
+    return property == Property.AGREEMENT || property == Property.VALIDITY
+        ? checker.waiver()
         : Optional.empty();
   }
 

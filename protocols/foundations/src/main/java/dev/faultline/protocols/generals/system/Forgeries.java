@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** What the traitors of one run can send. They can sign for each other, and for nobody else. */
 final class Forgeries {
@@ -79,10 +80,12 @@ final class Forgeries {
   }
 
   /**
-   * Returns the opposite order with its sender named twice, as if it belonged to the next round.
+   * Returns the opposite order as if it belonged to a later round: the path goes on through the
+   * other traitors, and back to the sender.
    */
   private Relay padded(Relay relay, List<NodeId> traitors) {
-    return oppositeVia(RelayPaths.extended(relay.path(), relay.path().getLast()), relay, traitors);
+    List<NodeId> path = Stream.concat(relay.path().stream(), traitors.stream()).distinct().toList();
+    return oppositeVia(RelayPaths.extended(path, relay.path().getLast()), relay, traitors);
   }
 
   /** Traitors in the path sign again; in place of a loyal general's signature the old one stays. */

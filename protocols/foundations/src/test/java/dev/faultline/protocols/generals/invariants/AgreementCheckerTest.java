@@ -78,10 +78,7 @@ class AgreementCheckerTest {
     report(new Started(), "n4");
     report(RETREATS, "n2");
     assertViolated();
-    assertThat(judges.results())
-        .filteredOn(result -> result.name().equals("generals/agreement"))
-        .extracting(CheckResult::verdict)
-        .containsExactly(Verdict.UNDECIDED);
+    assertThat(agreement().verdict()).isEqualTo(Verdict.UNDECIDED);
   }
 
   @Test
@@ -112,5 +109,26 @@ class AgreementCheckerTest {
   void aRelayIsMissing() {
     report(new Decided(ID, Order.ATTACK, 1), "n2");
     assertViolated("generals/message-count");
+  }
+
+  @Test
+  void theCommanderAloneShowsNoAgreement() {
+    report(new Decided(ID, Order.ATTACK, 3), "n1");
+    assertThat(agreement().verdict()).isEqualTo(Verdict.UNDECIDED);
+  }
+
+  @Test
+  void aWaiverCountsEachAgreementOnce() {
+    report(ATTACKS, "n2");
+    report(new Crashed(), "n1", "n2");
+    report(RETREATS, "n3", "n4");
+    assertThat(agreement()).asString().contains("in 1 of 1 agreements");
+  }
+
+  private CheckResult agreement() {
+    return judges.results().stream()
+        .filter(result -> result.name().equals("generals/agreement"))
+        .findFirst()
+        .orElseThrow();
   }
 }

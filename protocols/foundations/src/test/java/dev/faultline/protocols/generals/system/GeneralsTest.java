@@ -14,11 +14,13 @@ import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.AgreementService;
 import dev.faultline.protocols.generals.AgreementService.Attack;
 import dev.faultline.protocols.generals.AgreementService.Retreat;
+import dev.faultline.protocols.generals.General;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsConfig.Algorithm;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
+import dev.faultline.protocols.generals.GeneralsMessage;
 import dev.faultline.protocols.generals.GeneralsMessage.Relay;
 import dev.faultline.protocols.generals.GeneralsRules;
 import dev.faultline.protocols.generals.Order;
@@ -27,6 +29,7 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.Tier;
+import dev.faultline.testkit.FakeContext;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -177,6 +180,35 @@ class GeneralsTest {
     assertThat(run(Algorithm.SIGNED, 3, 1, new Attack(), padded).decisions())
         .extracting(Decided::order)
         .containsOnly(Order.ATTACK);
+  }
+
+  @Test
+  void signingAgainAfterAnotherTraitorGainsNoTime() {
+    Effect padded = traitor(1, List.of(Lie.of("padded", general(3))));
+    assertThat(run(Algorithm.SIGNED, 4, 2, new Attack(), padded, traitor(2, List.of())).decisions())
+        .extracting(Decided::order)
+        .containsOnly(Order.ATTACK);
+  }
+
+  @Test
+  void anOrderThatWasOvertakenByItsRelayIsStillRelayedInTheSecondRound() {
+    Signatures signatures = new Signatures(new GeneralsRules());
+    AgreementId id = new AgreementId(NodeId.of("c1"), 0, 1);
+    Relay command = signatures.sign(new Relay(id, Order.ATTACK, List.of(), List.of()), general(1));
+    FakeContext<GeneralsMessage> context = new FakeContext<>("n2");
+    General lieutenant =
+        new General(
+            context,
+            new GeneralsConfig(Algorithm.SIGNED, 1, ROUND),
+            Tier.SERVERS.numbered(4),
+            signatures.rules());
+    lieutenant.receive(id.client(), new GeneralsMessage.Begin(id));
+    lieutenant.receive(general(3), signatures.sign(command, general(3)));
+    lieutenant.receive(general(1), command);
+    context.runFor(ROUND);
+    assertThat(context.takeSent())
+        .extracting(FakeContext.Sent::message)
+        .containsOnly(signatures.sign(command, general(2)));
   }
 
   @Test
