@@ -191,4 +191,13 @@ class MqttScenariosTest {
             "faults=[{ at: 2s, for: 5s, kill: { target: s1 } }]",
             "checks=[{ figure: { longestQueue: { atLeast: 170, atMost: 240 } } }]"));
   }
+
+  @Test
+  void messagesBeforeTheFirstSubscriptionLowerTheShareDelivered() {
+    passing(
+        scenario(
+            "qos: 1",
+            "faults=[{ at: 0s, for: 4s, crash: { target: s1 } }]",
+            "checks=[{ figure: { deliveredShare: { atLeast: 40%, atMost: 60% } } }]"));
+  }
 }

@@ -21,6 +21,7 @@ import dev.faultline.protocols.mqtt.invariants.DeliveryHistory.Delivery;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What became of the messages that were published during the load, counted for each subscriber. */
@@ -35,6 +36,8 @@ final class DeliveryMeter implements Meter {
       new Figure("longestDelivery", "longest delivery", FigureUnit.NANOSECONDS);
   private static final Figure UNACKNOWLEDGED =
       new Figure("unacknowledged", "neither acknowledged nor delivered", FigureUnit.COUNT);
+  private static final Figure SHARE =
+      new Figure("deliveredShare", "share delivered", FigureUnit.SHARE);
   private static final Figure QUEUE =
       new Figure("longestQueue", "longest subscriber queue", FigureUnit.COUNT);
 
@@ -59,7 +62,7 @@ final class DeliveryMeter implements Meter {
 
   @Override
   public List<Figure> figures() {
-    return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY, UNACKNOWLEDGED, QUEUE);
+    return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY, UNACKNOWLEDGED, SHARE, QUEUE);
   }
 
   @Override
@@ -118,6 +121,7 @@ final class DeliveryMeter implements Meter {
             PACKETS.ratio(packets, published, "nothing was published"),
             delay.as(DELAY, "nothing was delivered"),
             UNACKNOWLEDGED.exactly(unacknowledged),
+            SHARE.ratio(delivered, history.all().size(), "nothing was published"),
             QUEUE.exactly(longestQueue)),
         List.of(),
         notes());
@@ -132,10 +136,14 @@ final class DeliveryMeter implements Meter {
         history.all().stream()
             .filter(each -> each.copies() == 0 && each.precedesSubscription())
             .count();
-    return early == 0
-        ? List.of(scope)
-        : List.of(
-            scope,
-            "published before the first subscription, so neither delivered nor lost: " + early);
+    List<String> notes = new ArrayList<>(List.of(scope));
+    if (early > 0) {
+      notes.add("published before the first subscription, so neither delivered nor lost: " + early);
+    }
+    if (longestQueue > config.maxInflight()) {
+      notes.add(
+          "messages queued at the broker: a subscriber was away, or maxInflight limited its rate");
+    }
+    return notes;
   }
 }
