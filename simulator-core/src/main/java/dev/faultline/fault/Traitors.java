@@ -1,8 +1,10 @@
 package dev.faultline.fault;
 
+import dev.faultline.network.Envelope;
 import dev.faultline.node.SendInterceptor;
 import dev.faultline.node.World;
 import dev.faultline.trace.BecameTraitor;
+import dev.faultline.trace.Lied;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,8 +82,12 @@ public final class Traitors implements SendInterceptor {
           fault.nodes.contains(from) && !from.equals(to) ? select(fault.lies, to, message) : null;
       if (lie != null) {
         List<Object> forged = List.copyOf(forgery(lie).forge(message, from, to, traitors));
-        fault.changedMessage =
-            fault.changedMessage || !lie.after().isZero() || !forged.equals(List.of(message));
+        boolean isLate = !lie.after().isZero();
+        if (isLate || !forged.equals(List.of(message))) {
+          fault.changedMessage = true;
+          String type = Envelope.typeOf(message).getSimpleName();
+          world.recorder().report(from, new Lied(to, type, lie.send(), isLate));
+        }
         return new Replacement(forged, lie.after().toNanos());
       }
     }

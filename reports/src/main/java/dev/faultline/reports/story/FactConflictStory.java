@@ -9,6 +9,7 @@ import dev.faultline.reports.story.Sentence.Priority;
 import dev.faultline.reports.story.Story.Picture;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Leadership;
+import dev.faultline.trace.Lied;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
@@ -103,6 +104,10 @@ final class FactConflictStory {
     about.forEach(
         fact -> builder.fact(fact, subject.value(fact).orElse(""), priority(fact, about)));
     leaders(about).forEach(fact -> builder.fact(fact, Priority.LEADER));
+    violation.evidence().stream()
+        .flatMap(seen -> lieBefore(seen).stream())
+        .distinct()
+        .forEach(fact -> builder.fact(fact, Priority.SUBJECT));
     Set<FaultSpan> causes = new HashSet<>();
     unsynced.ifPresent(reply -> {
       causes.add(reply.crash());
@@ -197,5 +202,16 @@ final class FactConflictStory {
                 && chain.contains(fact.event())
                 && !included.contains(fact))
         .toList();
+  }
+
+  /** Returns the last lie to a fact's node within the story, preferring one in a shown event. */
+  private Optional<Reported> lieBefore(Sighting seen) {
+    long first = events.isEmpty() ? seen.event() : events.first();
+    return recording.facts().stream()
+        .filter(fact -> fact.fact() instanceof Lied lied && lied.to().equals(seen.node()))
+        .filter(fact -> fact.event() >= first && fact.event() < seen.event())
+        .max(
+            Comparator.comparing((Reported fact) -> events.contains(fact.event()))
+                .thenComparingLong(Reported::event));
   }
 }

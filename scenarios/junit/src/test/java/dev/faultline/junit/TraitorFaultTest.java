@@ -168,4 +168,19 @@ class TraitorFaultTest {
               assertThat(traitor.lies()).containsExactly(Lie.of("negated"));
             });
   }
+
+  @Test
+  @Tag("system")
+  void shrinkingDropsAReceiverThatIsTheTraitor() {
+    Scenario minimal =
+        new Shrinker(PROTOCOLS, "test", new Effort(1_500, Duration.ofMinutes(10)))
+            .shrink(
+                load(
+                    "{ at: 0s, traitor: { target: n1, lies: [{ send: negated, to: [n2, n1] }] } }"))
+            .orElseThrow()
+            .scenario();
+    assertThat(((Effect.Traitor) minimal.faults().getFirst().effect()).lies())
+        .singleElement()
+        .satisfies(lie -> assertThat(lie.to()).hasSizeLessThan(2));
+  }
 }

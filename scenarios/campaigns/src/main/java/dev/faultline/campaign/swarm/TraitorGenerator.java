@@ -35,13 +35,13 @@ record TraitorGenerator(Scene scene, TraitorSupport support, DefaultFuzzRanges u
         luck.at("all").chance(0.75)
             ? support.tolerated()
             : luck.at("count").whole(1, support.tolerated());
-    return servers(count, luck.at("who")).stream()
+    return someOf(scene.members(), count, luck.at("who")).stream()
         .map(server -> fault(server, luck.at("traitor").at(server.name())))
         .toList();
   }
 
-  private List<NodeId> servers(int count, Luck luck) {
-    return scene.members().stream()
+  private static List<NodeId> someOf(List<NodeId> servers, int count, Luck luck) {
+    return servers.stream()
         .sorted(Comparator.comparingDouble(server -> luck.at(server.name()).unit()))
         .limit(count)
         .sorted()
@@ -53,25 +53,26 @@ record TraitorGenerator(Scene scene, TraitorSupport support, DefaultFuzzRanges u
         luck.at("later").chance(0.3)
             ? ValueRangeSampler.duration(luck.at("at").unit() * scene.duration().toNanos() / 2)
             : Duration.ZERO;
+    List<NodeId> others = scene.members().stream().filter(each -> !each.equals(server)).toList();
     List<Lie> lies =
         IntStream.range(0, luck.at("lies").whole(1, MAX_LIES))
-            .mapToObj(i -> lie(luck.at("lie", i)))
+            .mapToObj(i -> lie(others, luck.at("lie", i)))
             .toList();
     Effect effect = new Effect.Traitor(new Target.Named(List.of(server)), lies);
     return new Fault.Once(
         new FaultAction("traitor-" + server, new Anchor.At(start), Optional.empty(), effect));
   }
 
-  private Lie lie(Luck luck) {
+  private Lie lie(List<NodeId> others, Luck luck) {
     String send = luck.at("send").pick(support.lieNames());
     boolean isLate =
         send.equals(Lie.ORIGINAL) || (!send.equals(Lie.NOTHING) && luck.at("late").chance(0.3));
     boolean anyMessage = scene.messages().isEmpty() || luck.at("anyMessage").chance(0.8);
     // No receiver stands for all, clients included.
-    int receivers = luck.at("receivers").whole(0, scene.members().size() - 1);
+    int receivers = luck.at("receivers").whole(0, others.size());
     return new Lie(
         send,
-        servers(receivers, luck.at("to")),
+        someOf(others, receivers, luck.at("to")),
         anyMessage ? Optional.empty() : Optional.of(luck.at("message").pick(scene.messages())),
         luck.at("share").pick(SHARES),
         isLate ? usual.drawn(0.1, 1.5, luck.at("after")) : Duration.ZERO);

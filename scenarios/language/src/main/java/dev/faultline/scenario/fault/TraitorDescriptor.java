@@ -94,6 +94,7 @@ record TraitorDescriptor() implements Traits<Effect.Traitor> {
     boolean isForged = !lie.send().equals(Lie.NOTHING) && !lie.send().equals(Lie.ORIGINAL);
     return 20L
         + (isForged ? 10 : 0)
+        + Math.max(0, lie.to().size() - 1)
         + (lie.share().equals(Share.ALL) ? 0 : 40)
         + (lie.after().isZero() ? 0 : 10)
         + (lie.message().isPresent() ? 2 : 0);
@@ -122,7 +123,11 @@ record TraitorDescriptor() implements Traits<Effect.Traitor> {
             new Lie(lie.send(), lie.to(), lie.message(), Share.ALL, lie.after()),
             new Lie(lie.send(), lie.to(), Optional.empty(), lie.share(), lie.after()),
             lie.delayed(Duration.ZERO));
+    Stream<Lie> oneReceiver =
+        lie.to().stream()
+            .map(to -> new Lie(lie.send(), List.of(to), lie.message(), lie.share(), lie.after()));
     return Stream.concat(
-        Stream.of(List.of()), simpler.filter(each -> cost(each) < cost(lie)).map(List::of));
+        Stream.of(List.of()),
+        Stream.concat(simpler, oneReceiver).filter(each -> cost(each) < cost(lie)).map(List::of));
   }
 }

@@ -30,6 +30,7 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.Tier;
 import dev.faultline.testkit.FakeContext;
+import dev.faultline.trace.Lied;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -59,7 +60,7 @@ class GeneralsTest {
           to -> Lie.of(Lie.ORIGINAL, to).delayed(ROUND.plusMillis(20)),
           to -> Lie.of("opposite", to).delayed(ROUND.plusMillis(20)));
 
-  private record Run(List<String> violated, List<Decided> decisions) {}
+  private record Run(List<String> violated, List<Decided> decisions, List<Lied> lies) {}
 
   private static NodeId general(int number) {
     return NodeId.of("n" + number);
@@ -87,6 +88,7 @@ class GeneralsTest {
             .withOperations(
                 List.of(new PlannedOperation(Duration.ofMillis(1), NodeId.of("c1"), proposal)));
     List<Decided> decisions = new ArrayList<>();
+    List<Lied> lies = new ArrayList<>();
     Simulation simulation =
         new Simulation(
             new GeneralsProtocol()
@@ -97,6 +99,8 @@ class GeneralsTest {
                 .observing((fact, node, time, event) -> {
                   if (fact instanceof Decided decided) {
                     decisions.add(decided);
+                  } else if (fact instanceof Lied lied) {
+                    lies.add(lied);
                   }
                 }));
     for (Effect fault : faults) {
@@ -105,7 +109,8 @@ class GeneralsTest {
     }
     simulation.runUntil(length.minusMillis(1));
     assertThat(decisions).hasSize(generals);
-    return new Run(simulation.violations().stream().map(Violation::check).toList(), decisions);
+    return new Run(
+        simulation.violations().stream().map(Violation::check).toList(), decisions, lies);
   }
 
   /** Returns every combination of behaviours towards the other lieutenants. */
@@ -264,5 +269,12 @@ class GeneralsTest {
     assertThat(meter.measure(6).values())
         .containsExactly(
             figures.get(0).exactly(3), figures.get(1).exactly(5), figures.get(2).exactly(0.25));
+  }
+
+  @Test
+  void onlyLiesThatChangeAMessageAreReported() {
+    Effect fault = traitor(1, List.of(Lie.of("opposite", general(2)), Lie.of(Lie.ORIGINAL)));
+    assertThat(run(Algorithm.ORAL, 4, 1, new Attack(), fault).lies())
+        .containsExactly(new Lied(general(2), "Relay", "opposite", false));
   }
 }
