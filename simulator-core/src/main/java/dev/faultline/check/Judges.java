@@ -167,6 +167,11 @@ public final class Judges implements Verdicts {
     return Violation.thrown(what, thrown, time, event);
   }
 
+  /** Tells every {@link SharedChecker} that the recovery phase starts. */
+  public void onRecoveryStart() {
+    shared.keySet().forEach(SharedChecker::onRecoveryStart);
+  }
+
   /** Returns whether any invariant checks the quiescent state. */
   public boolean wantRest() {
     return !shared.isEmpty() || states.stream().anyMatch(state -> state.judgesRest);

@@ -21,6 +21,9 @@ public interface SharedChecker {
    */
   boolean isQuiescent();
 
+  /** Called before the recovery phase starts any operation, if the run has that phase. */
+  default void onRecoveryStart() {}
+
   /**
    * Returns the members of the observed fact families that no trace of this system contains. They
    * are no fault triggers, and no gaps in a campaign's coverage.

@@ -34,6 +34,7 @@ final class RecoveryPhase {
 
   /** Heals the faults, runs the phase and returns the results of its checks. */
   List<CheckResult> run(Workload workload) {
+    judges.onRecoveryStart();
     Recovery recovery = simulation.deployment().recovery(simulation.settings().semantics());
     Optional<ConvergenceValidation> eventual =
         simulation.options().validations().stream()

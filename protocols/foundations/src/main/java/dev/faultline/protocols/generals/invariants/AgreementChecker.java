@@ -56,11 +56,19 @@ public final class AgreementChecker implements SharedChecker {
   private final long[] upSince;
 
   private int traitors;
-  private long withDecision;
-  private long waived;
+  private final Counts load = new Counts();
+  private final Counts recovery = new Counts();
+  private Counts currentPhase = load;
   private boolean isViolated;
 
+  /** Counts the agreements that were proposed in one phase of the run. */
+  private static final class Counts {
+    private long withDecision;
+    private long waived;
+  }
+
   private static final class Execution {
+    private final Counts phase;
     private final Order proposed;
     private final Sighting proposal;
     private final Sighting[] decisions;
@@ -70,7 +78,8 @@ public final class AgreementChecker implements SharedChecker {
     private boolean isLearned;
     private boolean isWaived;
 
-    Execution(Order proposed, Sighting proposal, int generals) {
+    Execution(Counts phase, Order proposed, Sighting proposal, int generals) {
+      this.phase = phase;
       this.proposed = proposed;
       this.proposal = proposal;
       this.decisions = new Sighting[generals];
@@ -121,7 +130,8 @@ public final class AgreementChecker implements SharedChecker {
       case Joined joined -> onJoined(joined.id(), general, seen);
       case Decided decided -> onDecided(decided, general, seen);
       case Proposed proposed ->
-          executions.put(proposed.id(), new Execution(proposed.order(), seen, generals.size()));
+          executions.put(
+              proposed.id(), new Execution(currentPhase, proposed.order(), seen, generals.size()));
       case Learned learned -> onLearned(learned, seen);
       case Started started -> upSince[general] = seen.event();
       case BecameTraitor became -> traitors |= 1 << general;
@@ -158,13 +168,13 @@ public final class AgreementChecker implements SharedChecker {
     if (execution == null) {
       return;
     }
-    withDecision += execution.decided == 0 ? 1 : 0;
+    execution.phase.withDecision += execution.decided == 0 ? 1 : 0;
     execution.decisions[general] = seen;
     execution.decided |= 1 << general;
     execution.attackers |= decided.order() == Order.ATTACK ? 1 << general : 0;
     int faulty = faulty(execution);
     if (faulty != traitors && isBeyondBound(faulty)) {
-      waived += execution.isWaived ? 0 : 1;
+      execution.phase.waived += execution.isWaived ? 0 : 1;
       execution.isWaived = true;
     } else if ((faulty & (1 << general)) == 0) {
       checkConsistency(execution, decided.order(), faulty, seen);
@@ -247,14 +257,28 @@ public final class AgreementChecker implements SharedChecker {
 
   /** Says for how many agreements IC1 and IC2 were waived, if for any. */
   Optional<String> waiver() {
+    long waived = load.waived + recovery.waived;
     return waived == 0
         ? Optional.empty()
         : Optional.of(
             "in "
                 + waived
                 + " of "
-                + withDecision
+                + (load.withDecision + recovery.withDecision)
                 + " agreements, more generals were absent or traitors than are tolerated");
+  }
+
+  /** The agreements of the recovery phase alone say nothing about the scenario's faults. */
+  Optional<String> whyNotEnforced() {
+    return load.waived > 0 && load.waived == load.withDecision
+        ? Optional.of(
+            "in every agreement of the load, more generals were absent or traitors than are tolerated")
+        : Optional.empty();
+  }
+
+  @Override
+  public void onRecoveryStart() {
+    currentPhase = recovery;
   }
 
   Optional<Sighting> firstUndecided() {

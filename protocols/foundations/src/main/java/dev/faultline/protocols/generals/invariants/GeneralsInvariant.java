@@ -80,9 +80,16 @@ final class GeneralsInvariant extends NamedInvariant implements SharedInvariant 
 
   @Override
   public Optional<String> waiver() {
-    return property == Property.AGREEMENT || property == Property.VALIDITY
-        ? checker.waiver()
-        : Optional.empty();
+    return isWaivable() ? checker.waiver() : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> whyNotEnforced() {
+    return isWaivable() ? checker.whyNotEnforced() : Optional.empty();
+  }
+
+  private boolean isWaivable() {
+    return property == Property.AGREEMENT || property == Property.VALIDITY;
   }
 
   @Override

@@ -119,10 +119,14 @@ class AgreementCheckerTest {
 
   @Test
   void aWaiverCountsEachAgreementOnce() {
+    AgreementId second = new AgreementId(ID.client(), 0, 2);
+    report(new Proposed(second, Order.ATTACK), "c1");
+    report(new Joined(second), "n1", "n2", "n3", "n4");
+    report(new Decided(second, Order.ATTACK, 2), "n2");
     report(ATTACKS, "n2");
     report(new Crashed(), "n1", "n2");
     report(RETREATS, "n3", "n4");
-    assertThat(agreement()).asString().contains("in 1 of 1 agreements");
+    assertThat(agreement()).asString().contains("in 1 of 2 agreements");
   }
 
   private CheckResult agreement() {
