@@ -107,7 +107,7 @@ final class FactConflictStory {
     violation.evidence().stream()
         .flatMap(seen -> lieBefore(seen).stream())
         .distinct()
-        .forEach(fact -> builder.fact(fact, Priority.SUBJECT));
+        .forEach(fact -> builder.fact(fact, Priority.CAUSE));
     Set<FaultSpan> causes = new HashSet<>();
     unsynced.ifPresent(reply -> {
       causes.add(reply.crash());
