@@ -89,5 +89,8 @@ class ScoresTest {
   private static void assertPassed(String command, Done done) {
     assertThat(done.exit()).as("./faultline %s%n%s", command, done.output()).isZero();
     assertThat(done.output()).contains(" 0 false alarms");
+    if (command.startsWith("score link ")) {
+      assertThat(done.output()).as("link cannot tell where a flaw matters").contains("| W01 | - |");
+    }
   }
 }

@@ -62,7 +62,8 @@ final class DefaultFuzzScoreTable {
         "correct one, or acts. *Caught*: the share that fails in a sample of those runs. Then seeds",
         "until the first failure. *CPU*: the median CPU time to generate and run these seeds, without",
         "garbage collection and JIT compilation. All seeds are generated; none runs the scenario as",
-        "written. Of two middle values, a median is the lower.");
+        "written. Of two middle values, a median is the lower.",
+        "A dash under *matters* means that every seed counts, as it does if the protocol cannot tell.");
     text.row("flaw", "matters", "caught", "median", "least", "most", "missed", "CPU", "found by");
     text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "--:", "---");
     score.tallies().forEach(this::flaw);
@@ -75,9 +76,10 @@ final class DefaultFuzzScoreTable {
     Tally hunts = flaw.hunts();
     int missed = hunts.hunts().size() - hunts.caught();
     OptionalLong cpu = flaw.cpuNanos();
+    double matters = flaw.differs(score.correct().total());
     text.row(
         flaw.flaw().id(),
-        percent(flaw.differs(score.correct().total())),
+        matters == 1 ? "-" : percent(matters),
         percent(flaw.fails()),
         seeds(hunts.seedsAt(0.5)),
         seeds(hunts.seedsAt(0)),
