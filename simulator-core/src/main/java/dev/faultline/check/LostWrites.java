@@ -14,7 +14,10 @@ public interface LostWrites {
   /** Returns how many acknowledged writes this fact shows to be lost; usually 0. */
   long on(Fact fact, NodeId node);
 
-  /** How many acknowledged writes are still on their way to the servers that own them. */
+  /**
+   * How many acknowledged writes are still on their way to the servers that own them. The wait for
+   * quiescence is repeated as long as this number falls.
+   */
   default long unsettled() {
     return 0;
   }

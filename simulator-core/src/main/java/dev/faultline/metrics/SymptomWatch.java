@@ -149,12 +149,17 @@ public final class SymptomWatch implements FactObserver {
     return Math.max(measured - measured % slot, faults.changeUpTo(measured));
   }
 
+  /** Returns how many acknowledged writes have not yet reached the servers that own them. */
+  public long unsettledWrites() {
+    return lostWrites.map(LostWrites::unsettled).orElse(0L);
+  }
+
   public Symptoms symptoms() {
     return new Symptoms(
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
         Optional.ofNullable(executed).map(keys -> new Symptoms.Counts(keys.counts())),
         lostWrites.map(counted -> new Symptoms.Counts(writesLost)),
-        lostWrites.map(LostWrites::unsettled).orElse(0L),
+        unsettledWrites(),
         escalations);
   }
 }

@@ -4,9 +4,11 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Judges;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.metrics.SymptomWatch;
 import dev.faultline.node.Machine;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,14 +118,28 @@ final class RecoveryPhase {
 
   /** Lets the system become quiescent without faults or load, then checks its final state. */
   private void checkQuiescentState(Workload workload, Recovery recovery) {
-    awaitQuiescence(beginRest(workload, recovery));
+    repeatWhileWritesDrain(() -> awaitQuiescence(beginRest(workload, recovery)));
     if (!simulation.isStopped()) {
-
       judges.atRest(
           simulation.engine().now(),
           simulation.recorder().events(),
           OverloadDiagnosis.suffixAtQuiescence(simulation));
     }
+  }
+
+  /**
+   * Repeats a wait until the number of undelivered writes, such as hints, no longer falls. A
+   * protocol cannot declare how long they take, because that depends on the scenario's service
+   * time.
+   */
+  private void repeatWhileWritesDrain(Runnable wait) {
+    boolean repeats = simulation.settings().semantics().isAtLeast(Semantics.V5);
+    SymptomWatch watch = simulation.metrics().watch();
+    long before;
+    do {
+      before = watch.unsettledWrites();
+      wait.run();
+    } while (repeats && !simulation.isStopped() && watch.unsettledWrites() < before);
   }
 
   /**
@@ -144,13 +160,14 @@ final class RecoveryPhase {
       ConvergenceValidation check, Workload workload, Recovery recovery) {
     workload.end();
     simulation.recorder().sealFingerprint();
+    Runnable wait = () -> simulation.runFor(Duration.ofNanos(beginRest(workload, recovery)));
     if (!judges.wantRest()) {
-      simulation.runFor(Duration.ofNanos(beginRest(workload, recovery)));
+      repeatWhileWritesDrain(wait);
     }
     return readFinalState(check, workload)
         .filter(first -> first.verdict() == Verdict.PASS)
         .or(() -> {
-          simulation.runFor(Duration.ofNanos(beginRest(workload, recovery)));
+          wait.run();
           return readFinalState(check, workload);
         });
   }

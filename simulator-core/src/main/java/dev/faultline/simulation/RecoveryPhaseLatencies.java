@@ -53,7 +53,7 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
       machine.disk().syncsTake(syncs);
       machine.hasten();
     }
-    if (simulation.settings().semantics().isAtLeast(Semantics.V4)) {
+    if (simulation.settings().semantics().isAtLeast(Semantics.V5)) {
       simulation
           .settings()
           .clients()

@@ -1,7 +1,6 @@
 package dev.faultline.simulation;
 
 import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.check.FactObserver;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
@@ -125,7 +124,7 @@ final class RunMetrics {
     return figures;
   }
 
-  FactObserver watch() {
+  SymptomWatch watch() {
     return watch;
   }
 

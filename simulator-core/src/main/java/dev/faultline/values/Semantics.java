@@ -15,10 +15,12 @@ public enum Semantics {
   /** A client's operations end when it crashes; also corrects the recovery phase. */
   V3(3),
   /** Corrections that follow the modelled real systems more closely; the manual lists them. */
-  V4(4);
+  V4(4),
+  /** The recovery phase waits for hinted writes, and speeds up the disks of clients. */
+  V5(5);
 
   /** The version that a run uses unless its scenario selects another. */
-  public static final Semantics CURRENT = V4;
+  public static final Semantics CURRENT = V5;
 
   private final int number;
 

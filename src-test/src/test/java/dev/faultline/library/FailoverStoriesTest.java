@@ -3,6 +3,7 @@ package dev.faultline.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.scenario.PreparedRun;
@@ -65,6 +66,28 @@ class FailoverStoriesTest {
   void aCrashLosesWritesThatNoBackupWasAwaitedFor() {
     assertThat(lost(run("asynchronous"))).isPositive();
     assertThat(lost(run("semi-synchronous"))).isZero();
+  }
+
+  @Test
+  void theWaitForQuiescenceLastsUntilSlowServersHaveDeliveredTheirHints() {
+    RunResult result = runWithSlowHandoff("semantics=5");
+    assertThat(result.verdict()).as("%s", result.checks()).isEqualTo(Verdict.PASS);
+    assertThat(result.readings().symptoms().writesUnsettled()).isZero();
+  }
+
+  @Test
+  void storedRunsKeepTheShorterWaitForQuiescence() {
+    assertThat(runWithSlowHandoff("semantics=4").verdict()).isEqualTo(Verdict.VIOLATION);
+  }
+
+  private static RunResult runWithSlowHandoff(String semantics) {
+    return run(
+        "cap-available",
+        semantics,
+        "duration=200s",
+        "faults=[{ at: 2s, partition: [eu, us] }]",
+        "system.config.batch=1",
+        "system.serviceTime=6ms");
   }
 
   @Test

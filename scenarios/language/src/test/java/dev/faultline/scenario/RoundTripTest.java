@@ -91,7 +91,7 @@ class RoundTripTest {
             """
             name: least
             about: ""
-            semantics: 4
+            semantics: 5
             seed: 1
             duration: 60s
             system:
