@@ -30,6 +30,10 @@ public final class OverrideWarnings {
         LongStream.rangeClosed(1, SAMPLE).mapToObj(seed -> swarm.draw(with, seed)).toList();
     String start = "--set " + override;
     Optional<Scenario> other = load(without);
+    if (other.filter(with::equals).isPresent()) {
+      // Equal scenarios draw alike, whether or not the campaign replaces this value.
+      return Optional.of(start + " changes nothing in " + name + ", which already has that value");
+    }
     if (other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
       long own = UnmodifiedSeedSelector.next(1);
       boolean used = !swarm.scenario(other.orElseThrow(), own).equals(swarm.scenario(with, own));

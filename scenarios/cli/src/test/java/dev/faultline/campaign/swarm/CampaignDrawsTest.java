@@ -17,6 +17,7 @@ import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -165,6 +166,12 @@ class CampaignDrawsTest {
     assertThat(warning("system.config.lease=3s").orElseThrow()).contains("fuzz.config.lease");
     assertThat(warning("fuzz.config.lease=3s")).isEmpty();
     assertThat(warning("system.flaw=L05")).isEmpty();
+  }
+
+  @Test
+  void anOverrideThatRestatesAValueIsNotReportedAsDrawn() {
+    assertThat(warning("semantics=" + Semantics.CURRENT.number()).orElseThrow())
+        .endsWith("already has that value");
   }
 
   private static Optional<String> warning(String override) {
