@@ -46,8 +46,9 @@
     <!-- It also runs Error Prone on test code. Until then, a javac option that does nothing. -->
     <faultline.testChecks>-XDnoTestChecks</faultline.testChecks>
     <faultline.mainChecks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -Xep:RequireExplicitNullMarking:ERROR -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ReferenceEquality:OFF</faultline.mainChecks>
-    <!-- Tests are over before the second compiler pays; the core that it would take runs more of them. -->
-    <argLine>-XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
+    <!-- Tests are over before the second compiler pays; the core that it would take runs more of them.
+         The initial sizes avoid full collections while the heap and the metaspace grow. -->
+    <argLine>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1</argLine>
     <!-- What a checkout without .git is. -->
     <git.commit.id.describe>unknown</git.commit.id.describe>
 
@@ -670,7 +671,7 @@
         <faultline.skippedTags>nightly</faultline.skippedTags>
         <!-- Long enough for the second compiler to pay; with less inlining it is done sooner.
              Tests read stack traces, which it would otherwise drop from frequent exceptions. -->
-        <argLine>-XX:+UseParallelGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</argLine>
+        <argLine>-XX:+UseParallelGC -Xms1g -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</argLine>
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <faultline.testChecks>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</faultline.testChecks>
       </properties>

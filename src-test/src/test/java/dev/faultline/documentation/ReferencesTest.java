@@ -173,9 +173,10 @@ class ReferencesTest {
     String text = Page.read(Page.ROOT.resolve(page)).text();
     return names.stream()
         .filter(name ->
-            !Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w-])")
-                .matcher(text)
-                .find())
+            !text.contains(name)
+                || !Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w-])")
+                    .matcher(text)
+                    .find(text.indexOf(name)))
         .toList();
   }
 }

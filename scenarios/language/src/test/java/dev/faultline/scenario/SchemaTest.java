@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,13 @@ class SchemaTest {
 
   private static final Path BAD = Path.of("src/test/resources/bad");
   private static final Schema TOY = schema(ScenarioSchema.generate(ToyProtocol.INSTALLED));
+
+  private static Schema committed;
+
+  @BeforeAll
+  static void readCommittedSchema() throws IOException {
+    committed = schema(Files.readString(COMMITTED));
+  }
 
   static List<String> samples() throws IOException {
     return Samples.all();
@@ -43,7 +51,7 @@ class SchemaTest {
   @MethodSource("library")
   void theLibraryIsValidAndNamesTheSchema(Path file) throws IOException {
     String text = Files.readString(file);
-    assertThat(schema(Files.readString(COMMITTED)).validate(text, InputFormat.YAML)).isEmpty();
+    assertThat(committed.validate(text, InputFormat.YAML)).isEmpty();
     Path named = Path.of(text.lines().findFirst().orElseThrow().replaceFirst(".*[$]schema=", ""));
     assertThat(file.resolveSibling(named).normalize()).isEqualTo(COMMITTED);
     new ScenarioLoader(Protocols.installed()).load(file, List.of());
