@@ -2,8 +2,8 @@ package dev.faultline.benchmark;
 
 /** Prints what an event of each foundational protocol costs beside one of Raft, with all checks. */
 public final class FoundationsBenchmark {
-  private static final int WARM_UP = 3;
-  private static final int ROUNDS = 7;
+  private static final int WARM_UP = 10;
+  private static final int ROUNDS = 21;
 
   private FoundationsBenchmark() {}
 

@@ -39,7 +39,10 @@ public class ClockRules {
 
   /** A server counts its events in its own entry. */
   protected List<Integer> vectorTick(List<Integer> own, int self) {
-    Integer[] next = own.toArray(new Integer[0]);
+    Integer[] next = new Integer[own.size()];
+    for (int i = 0; i < next.length; i++) {
+      next[i] = own.get(i);
+    }
     next[self]++;
     return List.of(next);
   }

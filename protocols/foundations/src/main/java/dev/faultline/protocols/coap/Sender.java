@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Sends a client's requests to one server, and retransmits them until they are acknowledged. */
@@ -26,11 +27,13 @@ final class Sender {
   private final CoapRules rules;
   private final MessageIds messageIds;
   private final Timer messageIdTimer;
-  private final Alarms<Exchange> timeouts;
   private final Deque<Queued> queue = new ArrayDeque<>();
 
   /** The outstanding exchanges by token; never iterated. */
   private final Map<Long, Exchange> outstanding = new HashMap<>();
+
+  /** The retransmission timeouts by token. */
+  private final Alarms<Long> timeouts;
 
   private long nextToken;
 
@@ -101,7 +104,7 @@ final class Sender {
   private void transmit(Exchange exchange, long timeoutNanos) {
     Confirmable request = exchange.request;
     exchange.timeoutNanos = timeoutNanos;
-    timeouts.set(exchange, Duration.ofNanos(timeoutNanos));
+    timeouts.set(request.token(), Duration.ofNanos(timeoutNanos));
     context.send(server, request);
     context.report(
         new Transmitted(
@@ -113,7 +116,8 @@ final class Sender {
             context.nanoTime()));
   }
 
-  private void onTimeout(Exchange exchange) {
+  private void onTimeout(long token) {
+    Exchange exchange = Objects.requireNonNull(outstanding.get(token));
     long now = context.nanoTime();
     if (rules.mayRetransmit(exchange.retransmissions, now - exchange.started)) {
       exchange.retransmissions++;
@@ -139,7 +143,7 @@ final class Sender {
 
   private void finish(Exchange exchange, Outcome<Created> outcome) {
     outstanding.remove(exchange.request.token());
-    timeouts.cancel(exchange);
+    timeouts.cancel(exchange.request.token());
     exchange.done.accept(outcome);
     startQueued();
   }

@@ -22,10 +22,11 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.Set;
 
 /** Measures retransmissions and duplicates, from the end of the warm-up to the end of the load. */
 final class CoapMeter implements Meter {
@@ -138,18 +139,16 @@ final class CoapMeter implements Meter {
 
   /** Includes the recovery phase, where the retransmissions after a late restart arrive. */
   private long duplicatesStored() {
-    return duplicatesStoredBefore(Long.MAX_VALUE) - duplicatesStoredBefore(from);
-  }
-
-  private long duplicatesStoredBefore(long time) {
-    long[] tokens =
-        readings.values().stream()
-            .flatMap(List::stream)
-            .filter(reading -> reading.time() < time)
-            .mapToLong(Reading::token)
-            .sorted()
-            .toArray();
-    return IntStream.range(1, tokens.length).filter(i -> tokens[i] == tokens[i - 1]).count();
+    long count = 0;
+    for (List<Reading> ofServer : readings.values()) {
+      Set<Long> tokens = HashSet.newHashSet(ofServer.size());
+      for (Reading reading : ofServer) {
+        if (!tokens.add(reading.token()) && reading.time() >= from) {
+          count++;
+        }
+      }
+    }
+    return count;
   }
 
   @Override

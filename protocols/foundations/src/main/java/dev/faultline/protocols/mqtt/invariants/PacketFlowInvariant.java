@@ -161,16 +161,21 @@ public final class PacketFlowInvariant extends NamedInvariant {
         }
       }
       case PubRel(int id) -> end.due.add(new PubComp(id));
-      case DeliveryPacket acknowledgement -> acknowledged(end, acknowledgement);
+      case PubRec(int id) -> {
+        Exchange exchange = end.exchanges.get(id);
+        if (exchange != null) {
+          exchange.hasPubRec = true;
+        }
+      }
+      case PubAck(int id) -> acknowledged(end, id);
+      case PubComp(int id) -> acknowledged(end, id);
       default -> {}
     }
   }
 
-  private static void acknowledged(End end, DeliveryPacket packet) {
-    Exchange exchange = end.exchanges.get(packet.packetId());
-    if (exchange != null && packet instanceof PubRec) {
-      exchange.hasPubRec = true;
-    } else if (exchange != null) {
+  private static void acknowledged(End end, int packetId) {
+    Exchange exchange = end.exchanges.get(packetId);
+    if (exchange != null) {
       // A crash can make the sender forget PUBCOMP, and then it gets another.
       end.inFlight -= exchange.isAcknowledged ? 0 : 1;
       exchange.isAcknowledged = true;
