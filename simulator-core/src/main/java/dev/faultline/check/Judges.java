@@ -188,6 +188,13 @@ public final class Judges implements Verdicts {
     return shared.keySet().stream().allMatch(SharedChecker::isQuiescent);
   }
 
+  /** Returns the total {@link ReplicationLag} that the invariants see. */
+  public long replicationLag() {
+    return states.stream()
+        .mapToLong(state -> state.invariant instanceof ReplicationLag replicas ? replicas.lag() : 0)
+        .sum();
+  }
+
   /** Runs the invariants that check the quiescent state, in order. */
   public void atRest(long now, long number) {
     atRest(now, number, "");

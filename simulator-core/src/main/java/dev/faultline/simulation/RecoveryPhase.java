@@ -4,7 +4,6 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Judges;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.metrics.SymptomWatch;
 import dev.faultline.node.Machine;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.values.NodeId;
@@ -118,7 +117,7 @@ final class RecoveryPhase {
 
   /** Lets the system become quiescent without faults or load, then checks its final state. */
   private void checkQuiescentState(Workload workload, Recovery recovery) {
-    repeatWhileWritesDrain(() -> awaitQuiescence(beginRest(workload, recovery)));
+    repeatWhileReplicating(() -> awaitQuiescence(beginRest(workload, recovery)));
     if (!simulation.isStopped()) {
       judges.atRest(
           simulation.engine().now(),
@@ -127,19 +126,17 @@ final class RecoveryPhase {
     }
   }
 
-  /**
-   * Repeats a wait until the number of undelivered writes, such as hints, no longer falls. A
-   * protocol cannot declare how long they take, because that depends on the scenario's service
-   * time.
-   */
-  private void repeatWhileWritesDrain(Runnable wait) {
+  private void repeatWhileReplicating(Runnable wait) {
     boolean repeats = simulation.settings().semantics().isAtLeast(Semantics.V5);
-    SymptomWatch watch = simulation.metrics().watch();
-    long before;
+    PendingReplication before;
+    int waits = 0;
     do {
-      before = watch.unsettledWrites();
+      before = PendingReplication.of(simulation);
       wait.run();
-    } while (repeats && !simulation.isStopped() && watch.unsettledWrites() < before);
+      waits++;
+    } while (repeats
+        && !simulation.isStopped()
+        && PendingReplication.of(simulation).needsAnotherWait(before, waits == 1));
   }
 
   /**
@@ -162,7 +159,7 @@ final class RecoveryPhase {
     simulation.recorder().sealFingerprint();
     Runnable wait = () -> simulation.runFor(Duration.ofNanos(beginRest(workload, recovery)));
     if (!judges.wantRest()) {
-      repeatWhileWritesDrain(wait);
+      repeatWhileReplicating(wait);
     }
     return readFinalState(check, workload)
         .filter(first -> first.verdict() == Verdict.PASS)

@@ -16,7 +16,7 @@ public enum Semantics {
   V3(3),
   /** Corrections that follow the modelled real systems more closely; the manual lists them. */
   V4(4),
-  /** The recovery phase waits for hinted writes, and speeds up the disks of clients. */
+  /** The recovery phase waits for replication, and speeds up the disks of clients. */
   V5(5);
 
   /** The version that a run uses unless its scenario selects another. */

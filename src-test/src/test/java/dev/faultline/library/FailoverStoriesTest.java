@@ -77,7 +77,25 @@ class FailoverStoriesTest {
 
   @Test
   void storedRunsKeepTheShorterWaitForQuiescence() {
-    assertThat(runWithSlowHandoff("semantics=4").verdict()).isEqualTo(Verdict.VIOLATION);
+    assertThat(runWithSlowHandoff("semantics=4").violations())
+        .extracting(Violation::check)
+        .contains("primary-backup/hints-delivered");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, VIOLATION", "5, PASS"})
+  void theWaitForQuiescenceLastsUntilASlowBackupHasCaughtUp(int semantics, Verdict expected) {
+    RunResult result =
+        run(
+            "calm",
+            "semantics=" + semantics,
+            "duration=200s",
+            "system.serviceTime=6ms",
+            "system.config={ mode: asynchronous, batch: 1, logLength: 1000000 }",
+            "workload={ service: kv, clients: 4, rate: 20/s, mix: { put: 1 } }",
+            "faults=[{ at: 2s, crash: { target: n3 } }]",
+            "checks=[primary-backup/convergence]");
+    assertThat(result.verdict()).isEqualTo(expected);
   }
 
   private static RunResult runWithSlowHandoff(String semantics) {

@@ -30,9 +30,19 @@ public final class OverrideWarnings {
         LongStream.rangeClosed(1, SAMPLE).mapToObj(seed -> swarm.draw(with, seed)).toList();
     String start = "--set " + override;
     Optional<Scenario> other = load(without);
+    Optional<String> varied =
+        variedSetting(override, with, drawn)
+            .map(
+                key -> start + " is varied for some seeds; fuzz.config." + key + " sets it for all")
+            .or(() -> variedSize(override, with, drawn).map(why -> start + why));
     if (other.filter(with::equals).isPresent()) {
       // Equal scenarios draw alike, whether or not the campaign replaces this value.
-      return Optional.of(start + " changes nothing in " + name + ", which already has that value");
+      return varied.or(() ->
+          Optional.of(
+              start
+                  + " changes nothing in "
+                  + name
+                  + ", which already has that value; if it is drawn, set it in the fuzz section"));
     }
     if (other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
       long own = UnmodifiedSeedSelector.next(1);
@@ -46,9 +56,7 @@ public final class OverrideWarnings {
                   ? ": fuzz.keep: [checks] applies the scenario's checks to every seed"
                   : ": it is drawn at random for each seed; set its range in the fuzz section"));
     }
-    return variedSetting(override, with, drawn)
-        .map(key -> start + " is varied for some seeds; fuzz.config." + key + " sets it for all")
-        .or(() -> variedSize(override, with, drawn).map(why -> start + why));
+    return varied;
   }
 
   private static Optional<Scenario> load(Supplier<Scenario> scenario) {

@@ -171,7 +171,12 @@ class CampaignDrawsTest {
   @Test
   void anOverrideThatRestatesAValueIsNotReportedAsDrawn() {
     assertThat(warning("semantics=" + Semantics.CURRENT.number()).orElseThrow())
-        .endsWith("already has that value");
+        .contains("already has that value");
+    Scenario same = load(PAUSES, "system.config.lease=3s");
+    assertThat(
+            OverrideWarnings.warning("system.config.lease=3s", "it", () -> same, same, SWARM)
+                .orElseThrow())
+        .contains("fuzz.config.lease");
   }
 
   private static Optional<String> warning(String override) {

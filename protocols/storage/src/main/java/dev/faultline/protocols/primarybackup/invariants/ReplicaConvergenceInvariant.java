@@ -1,6 +1,7 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Claim;
+import dev.faultline.check.ReplicationLag;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.FoundDamage;
@@ -15,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Checks that, at quiescence, the servers of a group have the same keys and values. */
-final class ReplicaConvergenceInvariant extends ReplicationInvariant {
+final class ReplicaConvergenceInvariant extends ReplicationInvariant implements ReplicationLag {
   private final SortedMap<NodeId, Sighting> latest = new TreeMap<>();
 
   ReplicaConvergenceInvariant() {
@@ -42,6 +43,16 @@ final class ReplicaConvergenceInvariant extends ReplicationInvariant {
   @Override
   public boolean judgesRest() {
     return true;
+  }
+
+  @Override
+  public long lag() {
+    List<Holds> logs = latest.values().stream().map(seen -> (Holds) seen.fact()).toList();
+    Map<Integer, Long> longest = new HashMap<>();
+    logs.forEach(log -> longest.merge(log.group(), log.end().index(), Math::max));
+    return logs.stream()
+        .mapToLong(log -> longest.getOrDefault(log.group(), 0L) - log.end().index())
+        .sum();
   }
 
   @Override

@@ -33,7 +33,7 @@ import java.util.Optional;
 final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
-  /** A generous bound on the time to deliver one batch of hints, including a backup's disk sync. */
+  /** The time to deliver one batch of hints, with a backup's disk sync but no service time. */
   private static final Duration BATCH_ROUND_TRIP = Duration.ofMillis(4);
 
   private final PrimaryBackupConfig config;
