@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,6 +17,18 @@ final class HelpLayout {
   private static final int WIDTH = 96;
   private static final int COMMAND_WIDTH = 22;
   private static final String NEWLINE = System.lineSeparator();
+
+  /** The commands that run no simulation. */
+  private static final Set<String> WITHOUT_VERDICT =
+      Set.of(
+          "show",
+          "validate",
+          "new",
+          "import",
+          "kubernetes",
+          "traces",
+          "schema",
+          "generate-completion");
 
   private HelpLayout() {}
 
@@ -40,7 +53,11 @@ final class HelpLayout {
     usage.sortOptions(false);
     usage.exitCodeListHeading("%nExit codes:%n");
     if (usage.exitCodeList().isEmpty()) {
-      usage.exitCodeList(ExitCode.list());
+      usage.exitCodeList(
+          WITHOUT_VERDICT.contains(spec.name())
+              ? UsageMessageSpec.keyValuesMap(
+                  "0:done", ExitCode.BAD_INPUT_HELP, ExitCode.INTERNAL_ERROR_HELP)
+              : ExitCode.list());
     }
     usage.commandListHeading("");
     usage.parameterListHeading("%n");

@@ -40,24 +40,7 @@ class UsageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "run",
-        "fuzz",
-        "merge",
-        "replay",
-        "compare",
-        "sweep",
-        "tolerates",
-        "list",
-        "validate",
-        "debug",
-        "show",
-        "new",
-        "schema",
-        "generate-completion"
-      })
+  @ValueSource(strings = {"", "run", "fuzz", "merge", "replay", "compare", "sweep", "tolerates"})
   void everyHelpHasAnExampleAndTheExitCodes(String command) {
     Answer answer = command.isEmpty() ? shell.run("-h") : shell.run(command, "--help");
 
@@ -75,6 +58,20 @@ class UsageTest {
               64   bad usage or bad scenario
               70   internal error, or results that could not be written
             """);
+    assertThat(answer.out().lines()).allMatch(line -> line.length() <= 96);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"list", "validate", "debug", "show", "new", "schema", "generate-completion"})
+  void aCommandWithoutAVerdictListsNoneAmongItsExitCodes(String command) {
+    Answer answer = shell.run(command, "--help");
+
+    assertThat(answer.code()).isZero();
+    assertThat(answer.out())
+        .containsPattern("\nExamples?:\n  .*faultline " + command)
+        .containsSubsequence("Exit codes:\n  0 ", "\n  64 ", "\n  70 ")
+        .doesNotContain("as expected");
     assertThat(answer.out().lines()).allMatch(line -> line.length() <= 96);
   }
 

@@ -39,13 +39,13 @@ import picocli.CommandLine.Spec;
     name = "tolerates",
     description = {
       "Tests a protocol just inside and just beyond its fault budget.",
-      "Each assumption of the protocol gets a row. Safe means that no invariant was violated and",
-      "all responses are consistent with a single copy of the service. Available is the share of",
-      "operations that succeeded over all seeds; NO means that under some seed fewer than half",
-      "succeeded although the protocol promises service, or that service never recovered. ?",
-      "counts undecided seeds: the run hit a limit, or a check gave up. A violation inside the",
-      "budget is a failure; one beyond it shows why the limit exists. For each violation, the",
-      "smallest scenario found is written to a file."
+      "Each assumption of the protocol gets a row, except the number of traitors.",
+      "Safe means that no invariant was violated and all responses are consistent with a single",
+      "copy of the service. Available is the share of operations that succeeded over all seeds;",
+      "NO means that under some seed fewer than half succeeded although the protocol promises",
+      "service, or that service never recovered. ? counts undecided seeds: the run hit a limit,",
+      "or a check gave up. A violation inside the budget is a failure; one beyond it shows why",
+      "the limit exists. For each violation, the smallest scenario found is written to a file."
     },
     footer = {
       "",

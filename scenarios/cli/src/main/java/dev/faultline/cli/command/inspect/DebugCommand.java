@@ -36,6 +36,12 @@ import picocli.CommandLine.Mixin;
       "You can deliver or drop messages, crash nodes, and save the result as a scenario. 'help'",
       "lists the commands, which can also be piped in."
     },
+    exitCodeList = {
+      "0:the session ended, whatever the verdict of the run",
+      "1:code hung or exited at the start of the run",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
     footer = {
       "",
       "Examples:",

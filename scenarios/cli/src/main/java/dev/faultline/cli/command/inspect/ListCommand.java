@@ -35,6 +35,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "list",
     description = "Lists protocols, services, faults, checks or library scenarios.",
+    exitCodeList = {
+      "0:done",
+      "4:nothing matched",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
     footer = {
       "",
       "Examples:",
