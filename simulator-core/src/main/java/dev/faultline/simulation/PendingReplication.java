@@ -17,10 +17,13 @@ record PendingReplication(long writes, long lag) {
    * Returns whether the wait that led to this state has to be repeated. The last delivered write
    * needs another wait too, to be replicated.
    *
-   * @param isFirst whether it was the first wait, in which open operations may still add work
+   * @param isFirst whether it was the first wait, in which open operations may still add work, and
+   *     restarted servers start transfers that its time limit did not allow for
    */
   boolean needsAnotherWait(PendingReplication before, boolean isFirst) {
-    boolean isDraining = writes < before.writes || (lag > 0 && lag < before.lag);
-    return isDraining || (isFirst && (writes > before.writes || lag > before.lag));
+    if (isFirst && (writes > 0 || lag > 0)) {
+      return true;
+    }
+    return writes == before.writes ? lag > 0 && lag < before.lag : writes < before.writes;
   }
 }

@@ -9,7 +9,8 @@ class PendingReplicationTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "idle,                   0, 0, 0, 0, false, false",
-    "stuck,                  5, 5, 7, 7, false, false",
+    "stuck,                  5, 5, 7, 7, true,  false",
+    "lag becomes hints,      1, 2, 2, 1, true,  false",
     "caught up,              0, 0, 7, 0, false, false",
     "catching up,            0, 0, 7, 3, true,  true",
     "hints become lag,       5, 2, 0, 3, true,  true",
