@@ -36,6 +36,37 @@ class GeneralsScenariosTest {
         .containsSubsequence("n1 lied to n2", "late", "n2 received retreat from n1");
   }
 
+  @Test
+  void theExplanationShowsTheOnlyOmission() {
+    assertThat(explainAttack("nothing", "500ms")).contains("0.201 s  n3 lied to n2: 'nothing'");
+  }
+
+  @Test
+  void theExplanationLeavesOutTheLieOfAConcurrentAgreement() {
+    assertThat(explainAttack("opposite", "150ms"))
+        .contains("0.201 s  n3 lied to n2")
+        .containsOnlyOnce("lied to");
+    assertThat(explainAttack("nothing", "150ms"))
+        .contains("n3 becomes a traitor and sends no messages")
+        .doesNotContain("lied to");
+  }
+
+  /** Explains why an attack that is proposed at 100 ms fails. Relays follow 101 ms later. */
+  private static String explainAttack(String lie, String nextProposal) {
+    return InProcess.run(
+            "explain",
+            "generals/oral-one-traitor-of-three",
+            "--set",
+            "workload.clients=2",
+            "--set",
+            "operations=[{ at: 100ms, client: c1, attack: {} }, { at: "
+                + nextProposal
+                + ", client: c2, retreat: {} }]",
+            "--set",
+            "faults[0].traitor.lies=[{ send: " + lie + " }]")
+        .output();
+  }
+
   private static InProcess.Done withTwoGeneralsDownFrom(String time) {
     return InProcess.run(
         "run",

@@ -204,14 +204,25 @@ final class FactConflictStory {
         .toList();
   }
 
-  /** Returns the last lie to a fact's node within the story, preferring one in a shown event. */
+  /**
+   * Returns the last lie whose delivery to a fact's node is shown, or else the only lie to that
+   * node within the story. One of several others might concern a concurrent operation.
+   */
   private Optional<Reported> lieBefore(Sighting seen) {
     long first = events.isEmpty() ? seen.event() : events.first();
-    return recording.facts().stream()
-        .filter(fact -> fact.fact() instanceof Lied lied && lied.to().equals(seen.node()))
-        .filter(fact -> fact.event() >= first && fact.event() < seen.event())
-        .max(
-            Comparator.comparing((Reported fact) -> events.contains(fact.event()))
-                .thenComparingLong(Reported::event));
+    List<Reported> lies =
+        recording.facts().stream()
+            .filter(fact -> fact.fact() instanceof Lied lied && lied.to().equals(seen.node()))
+            .filter(fact -> fact.event() >= first && fact.event() < seen.event())
+            .toList();
+    Set<Long> causes =
+        events.stream()
+            .flatMap(event -> recording.step(event).stream())
+            .filter(step -> step.node().equals(seen.node()))
+            .map(Step::cause)
+            .collect(Collectors.toSet());
+    return lies.reversed().stream()
+        .filter(lie -> lies.size() == 1 || causes.contains(lie.event()))
+        .findFirst();
   }
 }
