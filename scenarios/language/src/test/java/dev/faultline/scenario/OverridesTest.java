@@ -83,7 +83,7 @@ class OverridesTest {
         "faults.at=1s | faults is a list; name an entry by its number, [0]",
         "seed[0]=1 | seed is not a list",
         "[0]=1 | the scenario is not a list",
-        "workload.rate.max=1 | workload.rate is '10/s'",
+        "workload.rate.max=1 | workload.rate is '10/s', which has no keys or entries; set it as a whole",
         "seed= | expected a value after '=', or null for none",
         "seed | expected path=value such as network.loss=2%",
         "=1 | expected path=value such as network.loss=2%",

@@ -108,7 +108,10 @@ public final class Overrides {
               new Mapping(
                   List.of(new Entry(PropertySection.FILE, file, file.place())), file.place()),
               step);
-      case Scalar scalar -> throw invalidPath(step, "is " + scalar.description());
+      case Scalar scalar ->
+          throw invalidPath(
+              step,
+              "is " + scalar.description() + ", which has no keys or entries; set it as a whole");
       case Sequence sequence ->
           throw invalidPath(step, "is a list; name an entry by its number, [0]");
       case Mapping mapping -> throw invalidPath(step, "is not a list");
