@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What became of each message at each subscriber, from the clients' facts alone. */
@@ -68,6 +69,10 @@ public final class DeliveryHistory {
       return copies == 0 && isCompleted && subscription != null;
     }
 
+    private boolean isAwaited() {
+      return copies == 0 && isGuaranteed();
+    }
+
     /** Returns whether nothing has happened that allows the message to be lost. */
     public boolean isGuaranteed() {
       return subscription != null
@@ -84,6 +89,9 @@ public final class DeliveryHistory {
 
   /** The first delivery of each message by its id; never iterated. */
   private final Map<Long, Delivery> byId = new HashMap<>();
+
+  /** Every delivery before this position has arrived, or may be lost. */
+  private int settled;
 
   public DeliveryHistory(MqttSetup setup) {
     this.setup = setup;
@@ -148,6 +156,16 @@ public final class DeliveryHistory {
     return first == null
         ? List.of()
         : deliveries.subList(first.position, first.position + setup.subscribers().size());
+  }
+
+  /** Returns the first delivery that is missing although it is guaranteed. */
+  Optional<Delivery> firstOutstanding() {
+    while (settled < deliveries.size() && !deliveries.get(settled).isAwaited()) {
+      settled++;
+    }
+    return deliveries.subList(settled, deliveries.size()).stream()
+        .filter(delivery -> delivery.isCompleted && delivery.isAwaited())
+        .findFirst();
   }
 
   public List<Delivery> all() {

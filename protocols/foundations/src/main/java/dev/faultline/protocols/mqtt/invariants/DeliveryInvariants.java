@@ -167,19 +167,13 @@ public final class DeliveryInvariants implements SharedChecker {
     return ((Published) delivery.published.fact()).message();
   }
 
-  private Optional<Delivery> outstanding() {
-    return history.all().stream()
-        .filter(delivery -> delivery.isMissing() && delivery.isGuaranteed())
-        .findFirst();
-  }
-
   private Optional<NodeId> absentSubscriber() {
     return setup.subscribers().stream().filter(node -> !history.isReceiving(node)).findFirst();
   }
 
   @Override
   public boolean isQuiescent() {
-    return absentSubscriber().isEmpty() && outstanding().isEmpty();
+    return absentSubscriber().isEmpty() && history.firstOutstanding().isEmpty();
   }
 
   private class Check extends NamedInvariant implements SharedInvariant {
@@ -243,7 +237,8 @@ public final class DeliveryInvariants implements SharedChecker {
 
     @Override
     public void atRest(Verdicts verdicts) {
-      outstanding()
+      history
+          .firstOutstanding()
           .ifPresentOrElse(
               lost ->
                   verdicts.violated(
