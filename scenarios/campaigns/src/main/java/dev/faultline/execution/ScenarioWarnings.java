@@ -67,9 +67,28 @@ public final class ScenarioWarnings {
             TraitorBudget.warning(run.settings(), protocol, run.deployment()).stream(),
             arrivals.stream(),
             resolution.stream(),
+            replacedLoadWarnings(scenario),
             faults.stream())
         .flatMap(all -> all)
         .toList();
+  }
+
+  /** A stored scenario lists its operations beside the settings that generated them. */
+  private static Stream<String> replacedLoadWarnings(Scenario scenario) {
+    if (scenario.isStored() || scenario.operations().isEmpty()) {
+      return Stream.empty();
+    }
+    return scenario.workload().stream()
+        .flatMap(load ->
+            Stream.of(
+                load.rate().map(set -> "rate"),
+                load.arrivals().map(set -> "arrivals"),
+                load.think().map(set -> "think")))
+        .flatMap(Optional::stream)
+        .map(key ->
+            "workload."
+                + key
+                + " does not apply to listed operations; remove 'operations' to generate the load");
   }
 
   private static Optional<String> historyWarning(Scenario scenario, PreparedRun run) {

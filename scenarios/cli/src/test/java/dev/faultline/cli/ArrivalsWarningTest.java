@@ -38,4 +38,27 @@ class ArrivalsWarningTest {
         .hasSize(warning == null ? 0 : 1)
         .allSatisfy(line -> assertThat(line).contains(warning));
   }
+
+  @ParameterizedTest
+  @CsvSource({"rate, 5/s", "arrivals, { times: [9s] }", "think, 1s"})
+  void settingsOfTheGeneratorBesideListedOperationsCauseAWarning(String key, String value) {
+    String setting = "workload." + key + "=" + value;
+    String listed = "operations=[{ at: 1s, client: c1, request: { work: 1ms } }]";
+
+    assertThat(warnings(setting, listed))
+        .singleElement()
+        .asString()
+        .startsWith("workload." + key + " does not apply to listed operations");
+    assertThat(warnings(setting)).isEmpty();
+    assertThat(warnings(listed)).isEmpty();
+  }
+
+  private static List<String> warnings(String... overrides) {
+    Protocols protocols = Protocols.installed();
+    return ScenarioWarnings.of(
+        new ScenarioLoader(protocols)
+            .parse(
+                "{ system: { protocol: balancer }, duration: 10s }", "listed", List.of(overrides)),
+        protocols);
+  }
 }
