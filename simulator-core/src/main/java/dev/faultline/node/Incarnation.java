@@ -9,6 +9,7 @@ import dev.faultline.network.Topology;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
+import dev.faultline.trace.Lied;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link Context} of one incarnation of a node; unusable once that incarnation has ended. */
 final class Incarnation<M> implements Context<M>, Prefetchable {
-  private static final TypeName LATE_SEND = TypeName.of("late send");
+  private static final TypeName LATE_SEND = TypeName.of(Lied.LATE_SEND);
 
   private final Machine<M> machine;
   private final World world;

@@ -9,6 +9,9 @@ import dev.faultline.values.NodeId;
  * @param send the name of what it sends instead
  */
 public record Lied(NodeId to, String message, String send, boolean isLate) implements Fact {
+  /** The name of the timer that sends a delayed message. */
+  public static final String LATE_SEND = "late send";
+
   @Override
   public String inWords() {
     return "lied to "

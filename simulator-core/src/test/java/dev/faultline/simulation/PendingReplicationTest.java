@@ -18,7 +18,7 @@ class PendingReplicationTest {
     "more hints than before, 0, 4, 0, 0, true,  false",
     "more lag than before,   0, 0, 1, 4, true,  false"
   })
-  void aWaitIsRepeatedOnlyWhileWorkDrains(
+  void aWaitIsRepeatedOnceForPendingWorkAndThenWhileItDrains(
       String name,
       long writesBefore,
       long writes,

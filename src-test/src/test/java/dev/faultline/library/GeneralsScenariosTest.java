@@ -37,7 +37,7 @@ class GeneralsScenariosTest {
   }
 
   @Test
-  void theExplanationShowsTheOnlyOmission() {
+  void theExplanationShowsAnOmissionIfOneAgreementIsOpen() {
     assertThat(explainAttack("nothing", "500ms")).contains("0.201 s  n3 lied to n2: 'nothing'");
   }
 
@@ -49,6 +49,13 @@ class GeneralsScenariosTest {
     assertThat(explainAttack("nothing", "150ms"))
         .contains("n3 becomes a traitor and sends no messages")
         .doesNotContain("lied to");
+  }
+
+  @Test
+  void theExplanationFollowsALateMessageToItsLie() {
+    assertThat(explainAttack("opposite, after: 20ms", "150ms"))
+        .contains("0.201 s  n3 lied to n2")
+        .containsOnlyOnce("lied to");
   }
 
   /** Explains why an attack that is proposed at 100 ms fails. Relays follow 101 ms later. */

@@ -205,24 +205,39 @@ final class FactConflictStory {
   }
 
   /**
-   * Returns the last lie whose delivery to a fact's node is shown, or else the only lie to that
-   * node within the story. One of several others might concern a concurrent operation.
+   * Returns the last lie whose delivery to a fact's node is shown. An omission has no delivery, so
+   * the fallback is the last lie to that node, unless it might concern another operation.
    */
   private Optional<Reported> lieBefore(Sighting seen) {
     long first = events.isEmpty() ? seen.event() : events.first();
-    List<Reported> lies =
-        recording.facts().stream()
+    List<Reported> newestFirst =
+        recording.facts().reversed().stream()
             .filter(fact -> fact.fact() instanceof Lied lied && lied.to().equals(seen.node()))
             .filter(fact -> fact.event() >= first && fact.event() < seen.event())
             .toList();
-    Set<Long> causes =
-        events.stream()
-            .flatMap(event -> recording.step(event).stream())
-            .filter(step -> step.node().equals(seen.node()))
-            .map(Step::cause)
-            .collect(Collectors.toSet());
-    return lies.reversed().stream()
-        .filter(lie -> lies.size() == 1 || causes.contains(lie.event()))
-        .findFirst();
+    Set<Long> causes = causesAt(seen.node());
+    return newestFirst.stream()
+        .filter(lie -> causes.contains(lie.event()))
+        .findFirst()
+        .or(() ->
+            newestFirst.stream()
+                .findFirst()
+                .filter(lie -> operationsOpenBetween(lie.time(), seen.time()) == 1));
+  }
+
+  /** Returns the causes of a node's shown events; for a late message, the event that delayed it. */
+  private Set<Long> causesAt(NodeId node) {
+    return events.stream()
+        .flatMap(event -> recording.step(event).stream())
+        .filter(step -> step.node().equals(node))
+        .flatMap(step -> recording.step(step.cause()).stream())
+        .map(cause -> cause.type().equals(Lied.LATE_SEND) ? cause.cause() : cause.event())
+        .collect(Collectors.toSet());
+  }
+
+  private long operationsOpenBetween(long from, long to) {
+    return account.result().history().stream()
+        .filter(operation -> operation.invoked() <= to && operation.completed() >= from)
+        .count();
   }
 }

@@ -85,10 +85,24 @@ public final class ScenarioWarnings {
                 load.arrivals().map(set -> "arrivals"),
                 load.think().map(set -> "think")))
         .flatMap(Optional::stream)
-        .map(key ->
-            "workload."
-                + key
-                + " does not apply to listed operations; remove 'operations' to generate the load");
+        .map(ScenarioWarnings::replacedLoad);
+  }
+
+  /** Returns warnings about overrides of the load that a stored scenario replays unchanged. */
+  public static List<String> ofOverrides(Scenario scenario, List<String> overrides) {
+    if (!scenario.isStored() || scenario.drawsOperations()) {
+      return List.of();
+    }
+    return Stream.of("rate", "arrivals", "think")
+        .filter(key -> overrides.stream().anyMatch(each -> each.startsWith("workload." + key)))
+        .map(ScenarioWarnings::replacedLoad)
+        .toList();
+  }
+
+  private static String replacedLoad(String key) {
+    return "workload."
+        + key
+        + " has no effect before the recovery phase, because the scenario lists its operations";
   }
 
   private static Optional<String> historyWarning(Scenario scenario, PreparedRun run) {

@@ -48,7 +48,7 @@ class ArrivalsWarningTest {
     assertThat(warnings(setting, listed))
         .singleElement()
         .asString()
-        .startsWith("workload." + key + " does not apply to listed operations");
+        .startsWith("workload." + key + " has no effect before the recovery phase");
     assertThat(warnings(setting)).isEmpty();
     assertThat(warnings(listed)).isEmpty();
   }

@@ -110,7 +110,7 @@ class SectionsTest {
   @Test
   void oneOptionDoesNotSwitchOnWhatAnotherSwitchedOff() {
     assertThatThrownBy(() -> config("", "system.config.retry=false", "system.config.retry.times=1"))
-        .hasMessageContaining("system.config.retry is 'false'");
+        .hasMessageContaining("system.config.retry is 'false', because an earlier option");
   }
 
   @ParameterizedTest

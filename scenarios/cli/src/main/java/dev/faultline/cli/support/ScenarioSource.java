@@ -8,6 +8,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The scenario that a command's options select, with its file and the available protocols. */
@@ -16,6 +17,7 @@ public final class ScenarioSource {
   private final Protocols protocols;
   private final Scenario scenario;
   private final Path file;
+  private final List<String> overrides;
   private final boolean drawn;
 
   /** Finds and loads the scenario, or throws {@link dev.faultline.scenario.ScenarioException}. */
@@ -23,9 +25,10 @@ public final class ScenarioSource {
     this.environment = environment;
     this.protocols = options.classPath().protocols();
     this.file = environment.findScenario(options.scenario());
+    this.overrides = options.overrides();
     // The parent JVM has printed the same notes.
     Consumer<String> notes = LongRunJvm.isChild() ? note -> {} : environment::remark;
-    Scenario loaded = new ScenarioLoader(protocols, notes).load(file, options.overrides());
+    Scenario loaded = new ScenarioLoader(protocols, notes).load(file, overrides);
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
     this.drawn = options.swarm() && !UnmodifiedSeedSelector.includes(seeded, seeded.seed());
     this.scenario = options.swarm() ? new Swarm(protocols).scenario(seeded, seeded.seed()) : seeded;
@@ -50,6 +53,7 @@ public final class ScenarioSource {
   public Execution execution(boolean keepGoing) {
     if (!drawn) {
       ScenarioWarnings.of(scenario, protocols).forEach(environment::warn);
+      ScenarioWarnings.ofOverrides(scenario, overrides).forEach(environment::warn);
     }
     return new Execution(scenario, protocols, keepGoing);
   }

@@ -108,6 +108,9 @@ public final class Overrides {
               new Mapping(
                   List.of(new Entry(PropertySection.FILE, file, file.place())), file.place()),
               step);
+      case Scalar scalar when !name.startsWith("[") && scalar.kind() == Kind.BOOLEAN ->
+          throw invalidPath(
+              step, "is " + scalar.description() + ", because an earlier option disabled it");
       case Scalar scalar ->
           throw invalidPath(
               step,

@@ -129,6 +129,18 @@ class InvariantsTest {
   }
 
   @Test
+  void aMessageThatCompletesAfterAnEarlierCheckIsStillAwaited() {
+    Run run = new Run("no-loss", 1);
+    run.passes();
+    run.at(DEVICE, new PublishCompleted(A)).finds("never got a");
+  }
+
+  @Test
+  void anIncompletePublicationHidesNoLaterLoss() {
+    new Run("no-loss", 1).at(DEVICE, new PublishCompleted(B)).finds("never got b");
+  }
+
+  @Test
   void aSubscriberMustReturn() {
     new Run("no-loss", 0).at(SUBSCRIBER, BROKEN).finds("did not connect");
   }
