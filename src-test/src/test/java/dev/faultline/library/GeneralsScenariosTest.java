@@ -38,7 +38,7 @@ class GeneralsScenariosTest {
 
   @Test
   void theExplanationShowsAnOmissionIfOneAgreementIsOpen() {
-    assertThat(explainAttack("nothing", "500ms")).contains("0.201 s  n3 lied to n2: 'nothing'");
+    assertThat(explainAttack("nothing", "290ms")).contains("0.201 s  n3 lied to n2: 'nothing'");
   }
 
   @Test
@@ -65,6 +65,8 @@ class GeneralsScenariosTest {
             "generals/oral-one-traitor-of-three",
             "--set",
             "workload.clients=2",
+            "--set",
+            "workload.timeout=120ms", // an agreement outlives its operation
             "--set",
             "operations=[{ at: 100ms, client: c1, attack: {} }, { at: "
                 + nextProposal

@@ -15,9 +15,10 @@ class RecordedLoadTest {
     assertThat(
             InProcess.run("run", "raft/calm", "--set", "workload.rate=5/s", "--out", out.toString())
                 .output())
-        .doesNotContain("no effect");
-    assertThat(InProcess.run("run", recording, "--no-files").output()).doesNotContain("no effect");
+        .doesNotContain("does not change");
+    assertThat(InProcess.run("run", recording, "--no-files").output())
+        .doesNotContain("does not change");
     assertThat(InProcess.run("run", recording, "--no-files", "--set", "workload.rate=1/s").output())
-        .contains("workload.rate has no effect");
+        .contains("workload.rate does not change");
   }
 }

@@ -206,7 +206,7 @@ final class FactConflictStory {
 
   /**
    * Returns the last lie whose delivery to a fact's node is shown. An omission has no delivery, so
-   * the fallback is the last lie to that node, unless it might concern another operation.
+   * the fallback is the last lie to that node, unless it might concern another subject.
    */
   private Optional<Reported> lieBefore(Sighting seen) {
     long first = events.isEmpty() ? seen.event() : events.first();
@@ -222,7 +222,7 @@ final class FactConflictStory {
         .or(() ->
             newestFirst.stream()
                 .findFirst()
-                .filter(lie -> operationsOpenBetween(lie.time(), seen.time()) == 1));
+                .filter(lie -> subject.isOnlyOneActiveAt(lie.event(), recording.facts())));
   }
 
   /** Returns the causes of a node's shown events; for a late message, the event that delayed it. */
@@ -233,11 +233,5 @@ final class FactConflictStory {
         .flatMap(step -> recording.step(step.cause()).stream())
         .map(cause -> cause.type().equals(Lied.LATE_SEND) ? cause.cause() : cause.event())
         .collect(Collectors.toSet());
-  }
-
-  private long operationsOpenBetween(long from, long to) {
-    return account.result().history().stream()
-        .filter(operation -> operation.invoked() <= to && operation.completed() >= from)
-        .count();
   }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a violation is about, such as a log entry or a lock, and the facts that concern it. */
 final class ViolationSubject {
@@ -59,6 +61,24 @@ final class ViolationSubject {
     return claim(fact.fact(), fact.node())
         .filter(claim -> names.contains(claim.subject()))
         .map(claim -> names.size() == 1 ? claim.value() : claim.subject());
+  }
+
+  /**
+   * Returns whether an event can concern only this subject: its facts have begun, and every other
+   * subject either had its last fact before that, or has its first after the event.
+   */
+  boolean isOnlyOneActiveAt(long event, List<Reported> all) {
+
+    Set<String> active = subjects(all.stream().filter(fact -> fact.event() <= event));
+    active.retainAll(subjects(all.stream().dropWhile(fact -> value(fact).isEmpty())));
+    return active.equals(new HashSet<>(names));
+  }
+
+  private Set<String> subjects(Stream<Reported> facts) {
+    return facts
+        .flatMap(fact -> claim(fact.fact(), fact.node()).stream())
+        .map(Claim::subject)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private Optional<Claim> claim(Fact fact, NodeId node) {

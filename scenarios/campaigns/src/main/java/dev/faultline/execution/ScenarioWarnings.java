@@ -21,6 +21,7 @@ import dev.faultline.workload.WorkloadSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds problems in a scenario that the user should be warned about before it runs. */
@@ -67,42 +68,41 @@ public final class ScenarioWarnings {
             TraitorBudget.warning(run.settings(), protocol, run.deployment()).stream(),
             arrivals.stream(),
             resolution.stream(),
-            replacedLoadWarnings(scenario),
+            replacedLoadWarnings(scenario, key -> !scenario.isStored()),
             faults.stream())
         .flatMap(all -> all)
         .toList();
   }
 
-  /** A stored scenario lists its operations beside the settings that generated them. */
-  private static Stream<String> replacedLoadWarnings(Scenario scenario) {
-    if (scenario.isStored() || scenario.operations().isEmpty()) {
-      return Stream.empty();
-    }
-    return scenario.workload().stream()
-        .flatMap(load ->
-            Stream.of(
-                load.rate().map(set -> "rate"),
-                load.arrivals().map(set -> "arrivals"),
-                load.think().map(set -> "think")))
-        .flatMap(Optional::stream)
-        .map(ScenarioWarnings::replacedLoad);
-  }
-
   /** Returns warnings about overrides of the load that a stored scenario replays unchanged. */
   public static List<String> ofOverrides(Scenario scenario, List<String> overrides) {
-    if (!scenario.isStored() || scenario.drawsOperations()) {
-      return List.of();
-    }
-    return Stream.of("rate", "arrivals", "think")
-        .filter(key -> overrides.stream().anyMatch(each -> each.startsWith("workload." + key)))
-        .map(ScenarioWarnings::replacedLoad)
+    return replacedLoadWarnings(
+            scenario,
+            key ->
+                scenario.isStored()
+                    && overrides.stream()
+                        .anyMatch(each -> each.startsWith(key) || each.startsWith("workload=")))
         .toList();
   }
 
-  private static String replacedLoad(String key) {
-    return "workload."
-        + key
-        + " has no effect before the recovery phase, because the scenario lists its operations";
+  /**
+   * Warns of settings of the load generator in a scenario that does not generate its operations.
+   *
+   * @param isSetByUser excludes the settings from which a stored scenario's operations came
+   */
+  private static Stream<String> replacedLoadWarnings(
+      Scenario scenario, Predicate<String> isSetByUser) {
+    return scenario.workload().filter(load -> !scenario.drawsOperations()).stream()
+        .flatMap(load ->
+            Stream.of(
+                load.rate().map(set -> "workload.rate"),
+                load.arrivals().map(set -> "workload.arrivals"),
+                load.think().map(set -> "workload.think")))
+        .flatMap(Optional::stream)
+        .filter(isSetByUser)
+        .map(key ->
+            key
+                + " does not change listed or recorded operations, which replace the generated load");
   }
 
   private static Optional<String> historyWarning(Scenario scenario, PreparedRun run) {

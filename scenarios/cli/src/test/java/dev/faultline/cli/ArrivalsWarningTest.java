@@ -48,7 +48,7 @@ class ArrivalsWarningTest {
     assertThat(warnings(setting, listed))
         .singleElement()
         .asString()
-        .startsWith("workload." + key + " has no effect before the recovery phase");
+        .startsWith("workload." + key + " does not change listed");
     assertThat(warnings(setting)).isEmpty();
     assertThat(warnings(listed)).isEmpty();
   }
