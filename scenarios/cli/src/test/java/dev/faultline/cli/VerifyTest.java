@@ -39,7 +39,13 @@ class VerifyTest {
   @Test
   void anObjectsIdentityIsFoundAtItsFirstEvent() {
     Answer answer =
-        shell.probe("run", shell.scenarioOfThree(IDENTIFYING), "--verify", "--no-files");
+        shell.probe(
+            "run",
+            shell.scenarioOfThree(IDENTIFYING),
+            "--set",
+            "workload.rate=null",
+            "--verify",
+            "--no-files");
 
     assertThat(answer.code()).isEqualTo(3);
     assertThat(answer.err())
