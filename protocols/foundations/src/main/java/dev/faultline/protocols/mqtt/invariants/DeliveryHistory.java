@@ -69,6 +69,11 @@ public final class DeliveryHistory {
       return copies == 0 && isCompleted && subscription != null;
     }
 
+    /** Returns whether it is missing although it is guaranteed. */
+    public boolean isOutstanding() {
+      return isMissing() && isGuaranteed();
+    }
+
     private boolean isAwaited() {
       return copies == 0 && isGuaranteed();
     }
@@ -158,13 +163,12 @@ public final class DeliveryHistory {
         : deliveries.subList(first.position, first.position + setup.subscribers().size());
   }
 
-  /** Returns the first delivery that is missing although it is guaranteed. */
   Optional<Delivery> firstOutstanding() {
     while (settled < deliveries.size() && !deliveries.get(settled).isAwaited()) {
       settled++;
     }
     return deliveries.subList(settled, deliveries.size()).stream()
-        .filter(delivery -> delivery.isCompleted && delivery.isAwaited())
+        .filter(Delivery::isOutstanding)
         .findFirst();
   }
 

@@ -102,7 +102,7 @@ final class DeliveryMeter implements Meter {
       if (delivery.copies() > 0) {
         delivered++;
         duplicates += delivery.copies() - 1;
-      } else if (delivery.isMissing() && delivery.isGuaranteed()) {
+      } else if (delivery.isOutstanding()) {
         outstanding++;
         delay.addUnfinished(delivery.publishedAt(), end);
       } else if (delivery.isMissing()) {
