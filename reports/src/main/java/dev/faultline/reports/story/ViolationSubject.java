@@ -65,10 +65,10 @@ final class ViolationSubject {
 
   /**
    * Returns whether an event can concern only this subject: its facts have begun, and every other
-   * subject either had its last fact before that, or has its first after the event.
+   * subject either had its last fact before they began, or has its first after the event. A later
+   * last fact does not show that a subject has ended, because the violation stops the run.
    */
   boolean isOnlyOneActiveAt(long event, List<Reported> all) {
-
     Set<String> active = subjects(all.stream().filter(fact -> fact.event() <= event));
     active.retainAll(subjects(all.stream().dropWhile(fact -> value(fact).isEmpty())));
     return active.equals(new HashSet<>(names));
