@@ -17,10 +17,12 @@ public enum Semantics {
   /** Corrections that follow the modelled real systems more closely; the manual lists them. */
   V4(4),
   /** The recovery phase waits for replication, and speeds up the disks of clients. */
-  V5(5);
+  V5(5),
+  /** Corrections of what faults and timeouts do; the manual lists them. */
+  V6(6);
 
   /** The version that a run uses unless its scenario selects another. */
-  public static final Semantics CURRENT = V5;
+  public static final Semantics CURRENT = V6;
 
   private final int number;
 

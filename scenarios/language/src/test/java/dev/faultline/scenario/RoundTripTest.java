@@ -91,7 +91,7 @@ class RoundTripTest {
             """
             name: least
             about: ""
-            semantics: 5
+            semantics: 6
             seed: 1
             duration: 60s
             system:
