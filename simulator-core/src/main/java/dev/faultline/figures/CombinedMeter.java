@@ -41,7 +41,8 @@ public record CombinedMeter(List<Meter> meters) implements Meter {
         parts.stream().flatMap(part -> part.values().stream()).map(CombinedMeter::finite).toList(),
         parts.stream().flatMap(part -> part.panels().stream()).toList(),
         parts.stream().flatMap(part -> part.notes().stream()).toList(),
-        parts.stream().flatMap(part -> part.inapplicable().stream()).toList());
+        parts.stream().flatMap(part -> part.inapplicable().stream()).toList(),
+        parts.stream().flatMap(part -> part.problems().stream()).toList());
   }
 
   private static FigureValue finite(FigureValue value) {

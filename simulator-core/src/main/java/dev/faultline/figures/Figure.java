@@ -1,5 +1,7 @@
 package dev.faultline.figures;
 
+import java.util.Optional;
+
 /**
  * The definition of a number that a system measures in a run.
  *
@@ -17,6 +19,11 @@ public record Figure(String key, String description, FigureUnit unit) {
 
   public FigureValue unmeasured(String reason) {
     return new FigureValue.Unmeasured(this, reason);
+  }
+
+  /** Returns a problem with this figure, whose suggested gate requires it to be zero. */
+  public Problem problem(String summary) {
+    return new Problem(this, summary, Optional.empty(), "<= 0");
   }
 
   /** Returns the quotient, which is unmeasured if the denominator is zero. */

@@ -8,9 +8,14 @@ import java.util.Optional;
  *
  * @param notes sentences for the summary, such as what the configuration guarantees
  * @param inapplicable the figures of features that the run did not use; summaries leave them out
+ * @param problems the values that the verdict must not hide, the most serious first
  */
 public record Measurements(
-    List<FigureValue> values, List<Panel> panels, List<String> notes, List<Figure> inapplicable) {
+    List<FigureValue> values,
+    List<Panel> panels,
+    List<String> notes,
+    List<Figure> inapplicable,
+    List<Problem> problems) {
   public static final Measurements NONE = new Measurements(List.of(), List.of(), List.of());
 
   public Measurements {
@@ -18,6 +23,12 @@ public record Measurements(
     panels = List.copyOf(panels);
     notes = List.copyOf(notes);
     inapplicable = List.copyOf(inapplicable);
+    problems = List.copyOf(problems);
+  }
+
+  public Measurements(
+      List<FigureValue> values, List<Panel> panels, List<String> notes, List<Figure> inapplicable) {
+    this(values, panels, notes, inapplicable, List.of());
   }
 
   public Measurements(List<FigureValue> values, List<Panel> panels, List<String> notes) {
@@ -28,7 +39,13 @@ public record Measurements(
     return new Measurements(
         values.stream().filter(value -> !inapplicable.contains(value.figure())).toList(),
         panels,
-        notes);
+        notes,
+        List.of(),
+        problems);
+  }
+
+  public Measurements withProblems(List<Problem> found) {
+    return new Measurements(values, panels, notes, inapplicable, found);
   }
 
   /** Returns the value of the figure with this key; empty if the system has no such figure. */
