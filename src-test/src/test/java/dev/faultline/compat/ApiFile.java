@@ -14,8 +14,15 @@ import java.util.TreeSet;
  * @param types for the name of each type, the lines of {@link Signatures} that are promised
  */
 record ApiFile(Map<String, Set<String>> types) {
+  static final String FILE = "api.txt";
+
+  static ApiFile of(Release release) {
+    return read(release.file(FILE));
+  }
+
+  /** What any release has promised. */
   static ApiFile released() {
-    return read(Release.FOLDER.resolve("release-api.txt"));
+    return Release.ALL.stream().map(ApiFile::of).reduce(ApiFile::plus).orElseThrow();
   }
 
   static ApiFile read(Path file) {

@@ -11,33 +11,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * The fingerprints that library scenarios must have: those of the release, unless a correction
- * replaces one and says why.
+ * The fingerprints that library scenarios must have: those of the latest release, those of newer
+ * scenarios, and corrections, each of which says why it replaces a released one.
  */
 public final class PinnedFingerprints {
+  static final String FILE = "fingerprints.txt";
+
   private static final String HEADER =
-      "# Scenario, its fingerprint now, and the wrong result of the release that this corrects.";
+      "# Scenarios that are new or have changed since the latest release. A changed one names the"
+          + " wrong result that it corrects.";
 
-  private final Path correctionsFile;
+  private final Path unreleasedFile;
   private final Map<String, Pin> released;
-  private final Map<String, Pin> corrections;
+  private final Map<String, Pin> unreleased;
 
-  private record Pin(String fingerprint, String reason) {}
+  record Pin(String fingerprint, String reason) {}
 
-  PinnedFingerprints(Path folder) {
-    this.correctionsFile = folder.resolve("corrected-fingerprints.txt");
-    this.released = read(folder.resolve("release-fingerprints.txt"));
-    this.corrections = read(correctionsFile);
+  PinnedFingerprints(Path releasedFile, Path unreleasedFile) {
+    this.unreleasedFile = unreleasedFile;
+    this.released = read(releasedFile);
+    this.unreleased = read(unreleasedFile);
   }
 
   /** Those of the checkout. */
   public static PinnedFingerprints committed() {
-    return new PinnedFingerprints(Release.FOLDER);
+    return new PinnedFingerprints(Release.LATEST.file(FILE), Release.UNRELEASED.resolve(FILE));
   }
 
-  private static Map<String, Pin> read(Path file) {
+  static Map<String, Pin> read(Path file) {
     Map<String, Pin> pins = new TreeMap<>();
     for (String line : Release.lines(file)) {
       String[] parts = line.split(" +", 3);
@@ -46,51 +50,50 @@ public final class PinnedFingerprints {
     return pins;
   }
 
-  /** The scenarios of the release, such as {@code raft/calm}. */
-  public Set<String> released() {
-    return released.keySet();
+  /** The scenarios that have a fingerprint, such as {@code raft/calm}. */
+  public synchronized Set<String> scenarios() {
+    Set<String> scenarios = new TreeSet<>(released.keySet());
+    scenarios.addAll(unreleased.keySet());
+    return scenarios;
   }
 
-  /** Fails unless the scenario has its pinned fingerprint. One added since has none to keep. */
+  /** Fails unless the scenario has a pinned fingerprint, and it is this one. */
   public synchronized void check(String scenario, long fingerprint) {
-    Pin correction = corrections.get(scenario);
-    Pin pin = correction != null ? correction : released.get(scenario);
-    if (pin != null) {
-      assertThat(text(fingerprint))
-          .as("the fingerprint of %s; src-test/compat/README.md says when it may change", scenario)
-          .isEqualTo(pin.fingerprint());
-    }
-    if (correction != null) {
-      assertThat(correction.reason())
-          .as("the reason for %s in %s", scenario, correctionsFile)
-          .isNotBlank();
+    Pin pin = unreleased.getOrDefault(scenario, released.get(scenario));
+    assertThat(pin)
+        .withFailMessage(
+            "%s must have a pinned fingerprint: run LibraryTest with -Dfaultline.compat.update=true"
+                + " -Dfaultline.library.only=%s",
+            scenario, scenario)
+        .isNotNull();
+    assertThat(text(fingerprint))
+        .as("the fingerprint of %s; src-test/compat/README.md says when it may change", scenario)
+        .isEqualTo(pin.fingerprint());
+    if (released.containsKey(scenario) && unreleased.containsKey(scenario)) {
+      assertThat(pin.reason()).as("the reason for %s in %s", scenario, unreleasedFile).isNotBlank();
     }
   }
 
-  /** Pins this fingerprint. The reason is recorded only if the fingerprint has changed. */
+  /** Pins this fingerprint. The reason is recorded only if a released fingerprint has changed. */
   public synchronized void update(String scenario, long fingerprint, String reason)
       throws IOException {
-    Pin original = released.get(scenario);
-    if (original == null) {
-      return;
-    }
     String now = text(fingerprint);
-    Pin before = corrections.getOrDefault(scenario, original);
-    if (now.equals(before.fingerprint()) && !before.reason().isEmpty()) {
-      return;
-    }
-    if (now.equals(original.fingerprint())) {
-      corrections.remove(scenario);
-    } else {
+    Pin original = released.get(scenario);
+    Pin before = unreleased.getOrDefault(scenario, new Pin("", ""));
+    if (original == null) {
+      unreleased.put(scenario, new Pin(now, ""));
+    } else if (now.equals(original.fingerprint())) {
+      unreleased.remove(scenario);
+    } else if (!now.equals(before.fingerprint()) || before.reason().isEmpty()) {
       // A second correction does not undo the first, so both reasons stay.
       String reasons =
           before.reason().contains(reason) ? before.reason() : before.reason() + " " + reason;
-      corrections.put(scenario, new Pin(now, reasons.strip()));
+      unreleased.put(scenario, new Pin(now, reasons.strip()));
     }
     List<String> lines = new ArrayList<>(List.of(HEADER));
-    corrections.forEach(
+    unreleased.forEach(
         (name, pin) -> lines.add((name + " " + pin.fingerprint() + " " + pin.reason()).strip()));
-    Files.write(correctionsFile, lines);
+    Files.write(unreleasedFile, lines);
   }
 
   private static String text(long fingerprint) {

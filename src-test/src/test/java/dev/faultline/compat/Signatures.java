@@ -1,6 +1,6 @@
 package dev.faultline.compat;
 
-import java.io.IOException;
+import dev.faultline.values.Semantics;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -8,19 +8,20 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -28,32 +29,25 @@ import org.apiguardian.api.API;
  * Describes a public type as lines of text. A line that starts with {@code requires} is a method
  * that users' subtypes must implement, and none may be added. Any other line is something that
  * users may rely on, and none may disappear.
+ *
+ * <p>A stable record, sealed type or enum is {@code closed}: its components, permitted subtypes and
+ * constants are listed, and none may be added, because users match on all of them.
  */
 final class Signatures {
+  static final String CLOSED = "closed";
+  static final String COMPONENT = "component ";
+  static final String PERMITS = "permits ";
+  static final String CONSTANT = "constant ";
+
   private static final String REQUIRES = "requires ";
   private static final Pattern COMMON_PACKAGES =
       Pattern.compile("\\b(dev\\.faultline|java\\.lang|java\\.util)\\.");
 
   private Signatures() {}
 
-  /** Prints the signature file of the given jars, which must also be on the class path. */
-  public static void main(String[] jars) throws IOException, ClassNotFoundException {
-    SortedSet<String> names = new TreeSet<>();
-    for (String jar : jars) {
-      try (JarFile file = new JarFile(jar)) {
-        file.stream()
-            .map(JarEntry::getName)
-            .filter(name -> name.endsWith(".class"))
-            .forEach(name -> names.add(name.replaceFirst("\\.class$", "").replace('/', '.')));
-      }
-    }
-    for (String name : names) {
-      Class<?> type = load(name);
-      if (isVisible(type)) {
-        System.out.println(name);
-        of(type).forEach(line -> System.out.println("  " + line));
-      }
-    }
+  /** Prints the signature file of the stable API, for the folder of a new release. */
+  public static void main(String[] arguments) {
+    System.out.print(ApiFile.of(DeclaredApi.stableTypes()).text());
   }
 
   static Class<?> load(String name) throws ClassNotFoundException {
@@ -77,6 +71,9 @@ final class Signatures {
     for (String line : now) {
       if (line.startsWith(REQUIRES) && earlier.contains("extensible") && !earlier.contains(line)) {
         found.add("newly " + line);
+      }
+      if (isPart(line) && earlier.contains(CLOSED) && !earlier.contains(line)) {
+        found.add("must not grow (see CONTRIBUTING.md): " + line);
       }
     }
     return found;
@@ -118,9 +115,50 @@ final class Signatures {
       lines.add("extensible");
       abstractMethods(type).forEach(method -> lines.add(REQUIRES + erased(method)));
     }
+    if (isClosed(type)) {
+      lines.add(CLOSED);
+      lines.addAll(parts(type));
+    }
     return lines.stream()
         .map(line -> COMMON_PACKAGES.matcher(line).replaceAll(""))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** {@code Semantics} is documented as growing, so a switch over it needs a default. */
+  private static boolean isClosed(Class<?> type) {
+    return DeclaredApi.isStable(type)
+        && (type.isRecord() || type.isEnum() || hasOnlyVisibleSubtypes(type))
+        && type != Semantics.class;
+  }
+
+  /** Otherwise, users cannot write an exhaustive switch over it. */
+  private static boolean hasOnlyVisibleSubtypes(Class<?> type) {
+    return type.isSealed()
+        && Arrays.stream(type.getPermittedSubclasses()).allMatch(Signatures::isVisible);
+  }
+
+  /** What a record pattern or an exhaustive switch over the type has to list. */
+  private static List<String> parts(Class<?> type) {
+    if (type.isRecord()) {
+      RecordComponent[] components = type.getRecordComponents();
+      return IntStream.range(0, components.length)
+          .mapToObj(i ->
+              COMPONENT + String.format(Locale.ROOT, "%02d %s", i + 1, components[i].getName()))
+          .toList();
+    }
+    if (type.isEnum()) {
+      return Arrays.stream(type.getDeclaredFields())
+          .filter(Field::isEnumConstant)
+          .map(constant -> CONSTANT + constant.getName())
+          .toList();
+    }
+    return Arrays.stream(type.getPermittedSubclasses())
+        .map(subtype -> PERMITS + subtype.getName())
+        .toList();
+  }
+
+  private static boolean isPart(String line) {
+    return Stream.of(COMPONENT, PERMITS, CONSTANT).anyMatch(line::startsWith);
   }
 
   /** Every object has the methods of Object, and static methods of interfaces are not inherited. */

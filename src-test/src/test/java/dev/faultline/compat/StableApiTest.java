@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** The types marked stable form a closed API, which is pinned and listed in the Javadoc. */
 public class StableApiTest {
-  private static final Path PINNED = Release.FOLDER.resolve("stable-api.txt");
+  private static final Path PINNED = Release.UNRELEASED.resolve(ApiFile.FILE);
   private static final String PINNED_HEADER =
-      "# The stable types and members that release-api.txt does not have. See README.md.\n";
+      "# The stable types and members that no release has. See ../README.md.\n";
   private static final Path OVERVIEW = Release.ROOT.resolve("config/javadoc-overview.html");
   private static final String LIST_START = "<!-- StableApiTest generates this list. -->\n<dl>\n";
 

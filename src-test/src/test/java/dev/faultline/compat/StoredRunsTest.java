@@ -7,15 +7,10 @@ import dev.faultline.cli.InProcess.Done;
 import dev.faultline.sweep.RunSummary;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,19 +32,19 @@ class StoredRunsTest {
   }
 
   private static List<String> namesIn(String name) throws IOException {
-    try (Stream<Path> files = Files.list(Release.FOLDER.resolve(name))) {
+    try (Stream<Path> files = Files.list(Release.FIRST.file(name))) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     }
   }
 
   private static String stored(String name) {
-    return Release.FOLDER.resolve(name).toString();
+    return Release.FIRST.file(name).toString();
   }
 
   @Test
   void everyProtocolOfTheReleaseHasARecordingAndAFailure() throws IOException {
     List<String> protocols =
-        PinnedFingerprints.committed().released().stream()
+        PinnedFingerprints.read(Release.FIRST.file(PinnedFingerprints.FILE)).keySet().stream()
             .map(scenario -> scenario.substring(0, scenario.indexOf('/')))
             .distinct()
             .toList();
@@ -70,7 +65,7 @@ class StoredRunsTest {
   @MethodSource("failures")
   void aMinimalFailureIsTheSameRunAndStillFails(String name) {
     String fingerprint =
-        Release.lines(Release.FOLDER.resolve("failure-fingerprints.txt")).stream()
+        Release.lines(Release.FIRST.file("failure-fingerprints.txt")).stream()
             .filter(line -> line.startsWith(name + " "))
             .map(line -> line.substring(name.length() + 1))
             .findFirst()
@@ -85,7 +80,7 @@ class StoredRunsTest {
   @Test
   void theEntriesOfASweepJournalCanBeRead() {
     List<RunSummary> runs =
-        Release.lines(Release.FOLDER.resolve("sweep/runs.journal")).stream()
+        Release.lines(Release.FIRST.file("sweep/runs.journal")).stream()
             .map(line -> JsonMapper.shared().readValue(line.split(" ", 3)[2], RunSummary.class))
             .toList();
 
@@ -117,7 +112,7 @@ class StoredRunsTest {
 
   @Test
   void theExampleCompilesAndReplaysItsRecordings() throws IOException {
-    compile(Release.FOLDER.resolve("example/src"));
+    assertThat(Javac.errors(Release.FIRST.file("example/src"), folder)).isEmpty();
     String classPath = folder + File.pathSeparator + stored("example/src/main/resources");
 
     for (String name : List.of("crashes", "hasty")) {
@@ -125,23 +120,6 @@ class StoredRunsTest {
           InProcess.run("replay", stored("example/recordings/" + name), "--classpath", classPath);
       assertThat(done.output()).contains(SAME_RUN);
       assertThat(done.exit()).as(done.output()).isZero();
-    }
-  }
-
-  private void compile(Path sources) throws IOException {
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    List<String> options = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
-    options.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    StringWriter errors = new StringWriter();
-    try (Stream<Path> files = Files.walk(sources);
-        StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
-      List<Path> java = files.filter(file -> file.toString().endsWith(".java")).toList();
-      boolean compiled =
-          compiler
-              .getTask(
-                  errors, manager, null, options, null, manager.getJavaFileObjectsFromPaths(java))
-              .call();
-      assertThat(compiled).as(errors::toString).isTrue();
     }
   }
 }

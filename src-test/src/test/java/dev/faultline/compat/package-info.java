@@ -1,4 +1,4 @@
-/** Checks this build against what the release left in {@code src-test/compat}. */
+/** Checks this build against what the releases left in {@code src-test/compat}. */
 @NullMarked
 package dev.faultline.compat;
 

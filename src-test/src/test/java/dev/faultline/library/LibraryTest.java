@@ -79,9 +79,9 @@ class LibraryTest {
   }
 
   @Test
-  void everyScenarioOfTheReleaseIsStillThere() throws IOException {
-    assertThat(PINNED.released()).hasSize(260);
-    assertThat(scenarios()).map(LibraryTest::name).containsAll(PINNED.released());
+  void everyPinnedScenarioIsStillThere() throws IOException {
+    assertThat(PINNED.scenarios()).hasSizeGreaterThanOrEqualTo(410);
+    assertThat(scenarios()).map(LibraryTest::name).containsAll(PINNED.scenarios());
   }
 
   @Test
