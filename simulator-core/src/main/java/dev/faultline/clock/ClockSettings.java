@@ -4,6 +4,7 @@ import dev.faultline.engine.Engine;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
 import dev.faultline.values.Drift;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import org.apiguardian.api.API;
@@ -20,10 +21,12 @@ public record ClockSettings(Drift drift, Duration offset) {
 
   public ClockSettings {
     if (drift.partsPerBillion() < 0 || drift.partsPerBillion() > 900_000_000L) {
-      throw new IllegalArgumentException("the greatest drift is between 0% and 90%, got " + drift);
+      throw new IllegalArgumentException(
+          "the greatest drift must be between 0% and 90%, got " + drift);
     }
     if (offset.isNegative()) {
-      throw new IllegalArgumentException("the greatest offset is not negative");
+      throw new IllegalArgumentException(
+          "the greatest offset must not be negative, got " + Durations.format(offset));
     }
   }
 

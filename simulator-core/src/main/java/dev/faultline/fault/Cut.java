@@ -17,12 +17,14 @@ public sealed interface Cut {
     public Groups {
       groups = groups.stream().map(List::copyOf).toList();
       if (groups.size() < 2) {
-        throw new IllegalArgumentException("a partition has at least two groups");
+        throw new IllegalArgumentException(
+            "a partition must have at least two groups, got " + groups.size());
       }
       Set<NodeId> named = new HashSet<>();
       for (NodeId node : groups.stream().flatMap(List::stream).toList()) {
         if (!named.add(node)) {
-          throw new IllegalArgumentException("a partition names " + node + " twice");
+          throw new IllegalArgumentException(
+              "a partition must name each node once, got " + node + " twice");
         }
       }
     }

@@ -203,7 +203,7 @@ public sealed interface Effect {
       Require.atLeast(1, "batch", batch);
       if (every.compareTo(down) < 0) {
         throw new IllegalArgumentException(
-            "every is at least down, "
+            "every must be at least down, "
                 + Durations.format(down)
                 + ", got "
                 + Durations.format(every));
@@ -454,7 +454,7 @@ public sealed interface Effect {
   record Order(Ask ask, Target target) implements Effect {
     public Order {
       if (ask.isForOne() && !target.isOne()) {
-        throw new IllegalArgumentException("one server at a time");
+        throw new IllegalArgumentException("this admin command must name exactly one server");
       }
     }
 
@@ -710,7 +710,7 @@ public sealed interface Effect {
 
   private static void requireSlowdown(double factor) {
     if (!(factor >= 1 && factor <= 1e6)) {
-      throw new IllegalArgumentException("factor is between 1 and 1000000, got " + factor);
+      throw new IllegalArgumentException("factor must be between 1 and 1000000, got " + factor);
     }
   }
 }

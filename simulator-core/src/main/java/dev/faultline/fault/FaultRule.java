@@ -1,6 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.values.DurationRange;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Require;
@@ -48,7 +49,8 @@ public record FaultRule(
       implements Schedule {
     public Every {
       if (period.isNegative() || period.isZero()) {
-        throw new IllegalArgumentException("every is above 0");
+        throw new IllegalArgumentException(
+            "every must be above 0, got " + Durations.format(period));
       }
       Require.notNegative("from", from);
     }

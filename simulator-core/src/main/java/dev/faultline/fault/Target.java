@@ -33,7 +33,7 @@ public sealed interface Target {
     public Named {
       nodes = List.copyOf(nodes);
       if (nodes.isEmpty()) {
-        throw new IllegalArgumentException("a target names at least one node");
+        throw new IllegalArgumentException("a target must name at least one node");
       }
     }
   }

@@ -118,7 +118,7 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
 
   private static long periodNanos(long period, TimeUnit unit) {
     if (period <= 0) {
-      throw new IllegalArgumentException("a task repeats after more than no time, got " + period);
+      throw new IllegalArgumentException("the period of a task must be above 0, got " + period);
     }
     return unit.toNanos(period);
   }

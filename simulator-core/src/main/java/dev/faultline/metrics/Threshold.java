@@ -60,7 +60,7 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
 
   public Threshold {
     if (!(limit >= 0 && Double.isFinite(limit))) {
-      throw new IllegalArgumentException("a limit is at least 0, got " + limit);
+      throw new IllegalArgumentException("a limit must be at least 0, got " + limit);
     }
   }
 

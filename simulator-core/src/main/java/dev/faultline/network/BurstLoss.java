@@ -1,5 +1,6 @@
 package dev.faultline.network;
 
+import dev.faultline.values.Durations;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import org.apiguardian.api.API;
@@ -16,7 +17,11 @@ import org.apiguardian.api.API;
 public record BurstLoss(Duration good, Duration bad, Share loss) {
   public BurstLoss {
     if (!good.isPositive() || !bad.isPositive()) {
-      throw new IllegalArgumentException("the mean lengths good and bad are above 0");
+      throw new IllegalArgumentException(
+          "the mean lengths good and bad must be above 0, got "
+              + Durations.format(good)
+              + " and "
+              + Durations.format(bad));
     }
   }
 }

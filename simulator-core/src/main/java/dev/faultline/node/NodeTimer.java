@@ -44,7 +44,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   @Override
   public void restart(long delayNanos) {
     if (delayNanos < 0) {
-      throw new IllegalArgumentException("a timer's delay is not negative, got " + delayNanos);
+      throw new IllegalArgumentException("a timer's delay must not be negative, got " + delayNanos);
     }
     incarnation.requireAlive();
     running = true;

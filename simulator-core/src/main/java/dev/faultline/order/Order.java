@@ -28,7 +28,7 @@ public sealed interface Order {
     public Members {
       servers = List.copyOf(servers);
       if (servers.stream().distinct().count() < servers.size()) {
-        throw new IllegalArgumentException("a server votes once, got members " + servers);
+        throw new IllegalArgumentException("members must be distinct, got " + servers);
       }
     }
   }

@@ -70,7 +70,7 @@ public sealed interface Distribution {
       Require.positive("median", median);
       if (p99.compareTo(median) < 0) {
         throw new IllegalArgumentException(
-            "p99 is at least the median "
+            "p99 must be at least the median "
                 + Durations.format(median)
                 + ", got "
                 + Durations.format(p99));
@@ -86,7 +86,7 @@ public sealed interface Distribution {
     public Pareto {
       Require.positive("least", least);
       if (!(shape > 0 && shape <= 1000)) {
-        throw new IllegalArgumentException("shape is above 0 and at most 1000, got " + shape);
+        throw new IllegalArgumentException("shape must be above 0 and at most 1000, got " + shape);
       }
     }
   }
@@ -95,7 +95,8 @@ public sealed interface Distribution {
   record Empirical(List<Duration> values) implements Distribution {
     public Empirical {
       if (values.isEmpty()) {
-        throw new IllegalArgumentException("an empirical distribution has at least one duration");
+        throw new IllegalArgumentException(
+            "an empirical distribution must have at least one duration");
       }
       values.forEach(value -> Require.notNegative("a measured duration", value));
       Duration[] sorted = values.toArray(Duration[]::new);

@@ -24,7 +24,8 @@ public record Tier(String name, char letter, int usual, int least) {
 
   public Tier {
     if (letter < 'a' || letter > 'z' || letter == 'c') {
-      throw new IllegalArgumentException("letter is one of a to z and not c, got '" + letter + "'");
+      throw new IllegalArgumentException(
+          "letter must be one of a to z and not c, got '" + letter + "'");
     }
     Require.atLeast(0, "least", least);
     Require.atLeast(least, "usual", usual);

@@ -106,7 +106,7 @@ public final class StructuralHash {
 
   private static IllegalArgumentException unsupported(Object value) {
     return new IllegalArgumentException(
-        "facts, operations and messages are records of numbers, texts, enums, nodes, optionals,"
+        "facts, operations and messages must be records of numbers, texts, enums, nodes, optionals,"
             + " lists and records of such; this one contains a "
             + value.getClass().getName());
   }

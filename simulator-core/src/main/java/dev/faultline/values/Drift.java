@@ -20,7 +20,7 @@ public record Drift(long partsPerBillion) {
   public Drift {
     if (partsPerBillion < -900_000_000L || partsPerBillion > 8_000_000_000L) {
       throw new IllegalArgumentException(
-          "a drift is between -90% and 800%, got "
+          "a drift must be between -90% and 800%, got "
               + BigDecimal.valueOf(partsPerBillion, 7).stripTrailingZeros().toPlainString()
               + "%");
     }
@@ -45,7 +45,7 @@ public record Drift(long partsPerBillion) {
     String number = trimmed.substring(0, trimmed.length() - unit.length()).strip();
     BigDecimal value = NumberText.parse(number, EXPECTED, text).movePointRight(digits);
     if (value.abs().compareTo(BigDecimal.valueOf(10_000_000_000L)) > 0) {
-      throw new IllegalArgumentException("a drift is between -90% and 800%, got " + trimmed);
+      throw new IllegalArgumentException("a drift must be between -90% and 800%, got " + trimmed);
     }
     return new Drift(value.setScale(0, RoundingMode.HALF_EVEN).longValue());
   }

@@ -16,7 +16,7 @@ public record DurationRange(Duration min, Duration max) {
     Require.notNegative("a duration", min);
     if (max.compareTo(min) < 0) {
       throw new IllegalArgumentException(
-          "a range goes from the shorter to the longer duration, got "
+          "a range must go from the shorter to the longer duration, got "
               + Durations.format(min)
               + ".."
               + Durations.format(max));

@@ -38,7 +38,7 @@ public final class Durations {
     BigDecimal nanos =
         new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit(matcher.group(2))));
     if (nanos.compareTo(BigDecimal.valueOf(MAX_NANOS)) > 0) {
-      throw new IllegalArgumentException("a duration is at most 10000h, got '" + text + "'");
+      throw new IllegalArgumentException("a duration must be at most 10000h, got '" + text + "'");
     }
     return nanos.longValue();
   }

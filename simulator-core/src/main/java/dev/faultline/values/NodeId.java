@@ -35,7 +35,7 @@ public final class NodeId implements Comparable<NodeId> {
   public static NodeId parse(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "a node's name is a letter, then letters, digits, - or _, got '" + name + "'");
+          "a node's name must be a letter, then letters, digits, - or _, got '" + name + "'");
     }
     return new NodeId(name);
   }

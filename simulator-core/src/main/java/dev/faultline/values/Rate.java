@@ -13,7 +13,7 @@ public record Rate(double perSecond) {
   public Rate {
     if (!(perSecond > 0 && perSecond <= 1e9)) {
       throw new IllegalArgumentException(
-          "a rate is above 0/s and at most 1000000000/s, got "
+          "a rate must be above 0/s and at most 1000000000/s, got "
               + NumberText.plain(perSecond)
               + "/s");
     }

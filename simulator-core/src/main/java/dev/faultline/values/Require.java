@@ -10,13 +10,14 @@ public final class Require {
 
   public static void notNegative(String what, Duration value) {
     if (value.isNegative()) {
-      throw new IllegalArgumentException(what + " is not negative, got " + Durations.format(value));
+      throw new IllegalArgumentException(
+          what + " must not be negative, got " + Durations.format(value));
     }
   }
 
   public static void positive(String what, Duration value) {
     if (!value.isPositive()) {
-      throw new IllegalArgumentException(what + " is above 0, got " + Durations.format(value));
+      throw new IllegalArgumentException(what + " must be above 0, got " + Durations.format(value));
     }
   }
 
@@ -24,7 +25,8 @@ public final class Require {
   public static void withinADay(String what, Duration value) {
     notNegative(what, value);
     if (value.compareTo(DAY) > 0) {
-      throw new IllegalArgumentException(what + " is at most 24h, got " + Durations.format(value));
+      throw new IllegalArgumentException(
+          what + " must be at most 24h, got " + Durations.format(value));
     }
   }
 
@@ -33,7 +35,11 @@ public final class Require {
     withinADay(what, value);
     if (value.compareTo(least) < 0) {
       throw new IllegalArgumentException(
-          what + " is at least " + Durations.format(least) + ", got " + Durations.format(value));
+          what
+              + " must be at least "
+              + Durations.format(least)
+              + ", got "
+              + Durations.format(value));
     }
   }
 
@@ -48,7 +54,7 @@ public final class Require {
 
   public static void atLeast(long least, String what, long value) {
     if (value < least) {
-      throw new IllegalArgumentException(what + " is at least " + least + ", got " + value);
+      throw new IllegalArgumentException(what + " must be at least " + least + ", got " + value);
     }
   }
 }

@@ -16,7 +16,7 @@ public record Share(double value) {
   public Share {
     if (!(value >= 0 && value <= 1)) {
       throw new IllegalArgumentException(
-          "a share is between 0% and 100%, got " + NumberText.plain(value * 100) + "%");
+          "a share must be between 0% and 100%, got " + NumberText.plain(value * 100) + "%");
     }
   }
 

@@ -13,7 +13,7 @@ public record CpuLimits(double weight, double limitCores, int parallelism) {
   public CpuLimits {
     if (!(weight > 0 && limitCores > 0)) {
       throw new IllegalArgumentException(
-          "weight and limit are above 0, got " + weight + " and " + limitCores);
+          "weight and limit must be above 0, got " + weight + " and " + limitCores);
     }
     Require.atLeast(1, "parallelism", parallelism);
   }

@@ -36,7 +36,9 @@ public sealed interface Arrivals {
     void requireTimeFor(Rate mean) {
       if (mean.meanNanos() * on.toNanos() < on.plus(off).toNanos()) {
         throw new IllegalArgumentException(
-            "arrivals: a mean of " + mean + " is more than one a nanosecond in such short bursts");
+            "arrivals: the rate within a burst must be at most 1000000000/s, but a mean of "
+                + mean
+                + " needs more");
       }
     }
   }
@@ -61,7 +63,7 @@ public sealed interface Arrivals {
       @About("The total rate across all clients at that time.") @Spelled("rate") double perSecond) {
     public Point {
       if (!(perSecond >= 0 && Double.isFinite(perSecond))) {
-        throw new IllegalArgumentException("rate is at least 0/s, got " + perSecond);
+        throw new IllegalArgumentException("rate must be at least 0/s, got " + perSecond);
       }
     }
   }

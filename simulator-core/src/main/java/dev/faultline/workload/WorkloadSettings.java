@@ -2,6 +2,7 @@ package dev.faultline.workload;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Capacity;
+import dev.faultline.values.Durations;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
@@ -48,7 +49,8 @@ public record WorkloadSettings(
   public WorkloadSettings {
     Require.atLeast(1, "clients", clients);
     if (!timeout.isPositive()) {
-      throw new IllegalArgumentException("timeout is above 0");
+      throw new IllegalArgumentException(
+          "timeout must be above 0, got " + Durations.format(timeout));
     }
     Require.atLeast(1, "open", open.most());
     requireOneLoop(rate, arrivals, think);
@@ -57,7 +59,7 @@ public record WorkloadSettings(
         && !open.isUnlimited()
         && (long) clients * open.most() > MAX_LOOPS) {
       throw new IllegalArgumentException(
-          "open: a closed loop keeps at most a million going, got "
+          "open: a closed loop must have at most 1000000 open operations in all, got "
               + open
               + " for each of "
               + clients

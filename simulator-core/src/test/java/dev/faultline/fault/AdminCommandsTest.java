@@ -284,7 +284,7 @@ class AdminCommandsTest {
   void oneAtATime() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> order(BY_A_SPARE, "n1", "n2"))
-        .withMessage("one server at a time");
+        .withMessage("this admin command must name exactly one server");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Effect.Order(new Ask.Transfer(), new Target.Majority()));
   }

@@ -104,7 +104,7 @@ class GroupsTest {
     stage.grouping("zones", 0, "n5", "n6");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> stage.play(runs()))
-        .withMessageContaining("'zones' has to be some of");
+        .withMessageContaining("'zones' must be some of");
   }
 
   @Test

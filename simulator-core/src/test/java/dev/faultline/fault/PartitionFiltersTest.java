@@ -150,9 +150,9 @@ class PartitionFiltersTest {
   void refused() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Cut.Groups(List.of(ids("n1", "n2"))))
-        .withMessage("a partition has at least two groups");
+        .withMessage("a partition must have at least two groups, got 1");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Cut.Groups(List.of(ids("n1", "n2"), ids("n1"))))
-        .withMessage("a partition names n1 twice");
+        .withMessage("a partition must name each node once, got n1 twice");
   }
 }

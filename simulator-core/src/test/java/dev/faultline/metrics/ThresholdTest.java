@@ -56,7 +56,7 @@ class ThresholdTest {
           """
           < -3    | expected a duration with a unit such as 150ms, 2s or 1m, got '-3'
           < 8 foo | expected a duration with a unit such as 150ms, 2s or 1m, got '8 foo'
-          <= 105% | a share is between 0% and 100%, got 105%
+          <= 105% | a share must be between 0% and 100%, got 105%
           """)
   void wantsALimit(String text, String message) {
     assertThatThrownBy(() -> Threshold.parse(text))

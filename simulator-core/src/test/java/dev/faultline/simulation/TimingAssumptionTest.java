@@ -45,6 +45,6 @@ class TimingAssumptionTest {
   @DisplayName("a bound of nothing cannot be kept")
   void bounds() {
     assertThatThrownBy(() -> TimingAssumption.NONE.messagesWithin(Duration.ZERO))
-        .hasMessage("the longest delay is above 0, got 0s");
+        .hasMessage("the longest delay must be above 0, got 0s");
   }
 }

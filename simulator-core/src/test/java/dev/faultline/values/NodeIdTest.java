@@ -42,7 +42,7 @@ class NodeIdTest {
   void refused(String name) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> NodeId.of(name))
-        .withMessageContaining("a node's name is a letter, then letters, digits, - or _")
+        .withMessageContaining("a node's name must be a letter, then letters, digits, - or _")
         .withMessageContaining("'" + name + "'");
   }
 

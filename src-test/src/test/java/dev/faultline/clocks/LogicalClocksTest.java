@@ -131,10 +131,10 @@ class LogicalClocksTest {
     "system.nodes=1, 2",
     "system.nodes=65, expected 2 to 64",
     "system.spares=1, spare",
-    "system.config.resolution=0s, resolution is at least",
+    "system.config.resolution=0s, resolution must be at least",
     "system.config.resolution=1500ns, expected whole microseconds",
-    "system.config.maxOffset=25h, maxOffset is at most 24h",
-    "system.config.clientRetry=0s, clientRetry is at least 1ms"
+    "system.config.maxOffset=25h, maxOffset must be at most 24h",
+    "system.config.clientRetry=0s, clientRetry must be at least 1ms"
   })
   void badInputIsRefused(String override, String message) {
     assertThatThrownBy(() -> run(override))

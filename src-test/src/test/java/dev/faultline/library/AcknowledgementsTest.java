@@ -90,6 +90,6 @@ class AcknowledgementsTest {
   void thereHaveToBeSoManyBackups() {
     assertThatThrownBy(() -> GROUP.load("system.config.acknowledgements=5"))
         .hasMessageContaining(
-            "acknowledgements is at most the number of backups in a group, 4, got 5");
+            "acknowledgements must be at most the number of backups in a group, 4, got 5");
   }
 }

@@ -296,17 +296,17 @@ class CoordinationStoriesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "lock/calm | system.config.lease=200ms | lease is at least two heartbeats, 500ms",
-        "discovery/calm | system.config={ heartbeat: 2s, lease: 1s } | lease is at least two heartbeats, 4s",
+        "lock/calm | system.config.lease=200ms | lease must be at least two heartbeats, 500ms",
+        "discovery/calm | system.config={ heartbeat: 2s, lease: 1s } | lease must be at least two heartbeats, 4s",
         "discovery/calm | system.config.ttl=1ms | is over before the registry can answer",
-        "controller/calm | system.upgrade.log=multi-paxos | an upgrade keeps log and lease",
-        "coordination/calm | system.config.clockError=50% | clockError is 0% to 30%",
+        "controller/calm | system.upgrade.log=multi-paxos | an upgrade must keep log and lease",
+        "coordination/calm | system.config.clockError=50% | clockError must be 0% to 30%",
         "coordination/calm | operations=[{ at: 1s, client: c1, watch: { path: /a//b } }] | did you mean '/a/b'",
         "coordination/calm | operations=[{ at: 1s, client: c1, delete: { path: /recipes/locks } }] | can only be read and watched",
-        "counter/g-counter | system.nodes=1 | a counter by gossip takes two servers or more",
-        "counter/pn-counter | system.nodes=129 | at most 128 servers gossip",
-        "counter/calm | system.config.kind=single | a single counter has one server",
-        "redlock/calm | system.config.lease=0s | lease is at least 10ms"
+        "counter/g-counter | system.nodes=1 | a counter by gossip needs two servers or more",
+        "counter/pn-counter | system.nodes=129 | at most 128 servers can gossip",
+        "counter/calm | system.config.kind=single | a single counter must have one server",
+        "redlock/calm | system.config.lease=0s | lease must be at least 10ms"
       })
   void badInputIsRefusedInOneLine(String story, String setting, String message) {
     assertThatThrownBy(() -> load(story, setting))

@@ -162,8 +162,8 @@ class FailoverStoriesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "groups=4, groups is at most",
-    "minInSync=4, minInSync is at most",
+    "groups=4, groups must be at most",
+    "minInSync=4, minInSync must be at most",
     "silence=150ms, two heartbeats",
     "phi.threshold=17, 1 to 16",
     "mode=asynchronus, asynchronous"

@@ -30,7 +30,7 @@ public final class ConfigValidator {
     require(
         config.client().args().isEmpty(),
         "client.args",
-        "an adapter gets no arguments; use properties");
+        "an adapter must not have arguments; use properties");
     require(
         config.unavailable().stream().noneMatch(String::isBlank),
         "unavailable",
@@ -115,7 +115,7 @@ public final class ConfigValidator {
     require(
         !path.contains("{{"),
         setting,
-        "a path is not a template, because each node has its own files");
+        "a path must not be a template, because each node has its own files");
     require(Collections.frequency(all, path) == 1, setting, "this file is given twice");
     for (String other : all) {
       require(

@@ -75,7 +75,8 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
   @Override
   public void checkUpgrade(ProgramConfig config, ProgramConfig upgraded) {
     if (!config.client().equals(upgraded.client())) {
-      throw new IllegalArgumentException("client: only servers are upgraded");
+      throw new IllegalArgumentException(
+          "client: an upgrade must keep the client, because only servers are upgraded");
     }
   }
 

@@ -171,7 +171,7 @@ class LoadSettingsTest {
           system.protocol=raft & workload.open=1001 | has at most 1000; use more clients
           system.nodes={ balancer: 2 } | did you mean 'balancers'?
           faults[0].crash.target=n1 | s1 to s4
-          workload.open=1000000 | a closed loop keeps at most a million going
+          workload.open=1000000 | a closed loop must have at most 1000000 open operations
           workload.rate=900/s & workload.arrivals={ bursts: { on: 1ns, off: 1s } } | in such short bursts
           system.nodes={ servers: 1000, balancers: 0 } & workload.clients=2001 | at most 2000 clients
           system.nodes={ servers: 2000, balancers: 1001 } | at most 1000 balancers

@@ -105,7 +105,7 @@ class FuzzOptionsTest extends Fuzzing {
         "--shrink-time=0s | --shrink-time: expected a time above 0, got '0s'",
         "--time=soon | --time: expected a duration with a unit",
         "--hang-after=0s | --hang-after: expected a time above 0, got '0s'",
-        "--max-undecided=2 | --max-undecided: a share is between 0% and 100%, got 200%",
+        "--max-undecided=2 | --max-undecided: a share must be between 0% and 100%, got 200%",
         "--strategy=luck | --strategy: expected random, pct or coverage, got 'luck'",
       })
   void badOptionsAreToldInOneLine(String option, String message) {

@@ -148,8 +148,8 @@ class ProcessFaultScenariosTest {
       delimiter = '|',
       textBlock =
           """
-          { target: all, down: 2s, every: 1s }                      | every is at least down, 2s, got 1s
-          { target: all, down: 1s, every: 1s, by: kill, grace: 1s } | grace goes with by: stop
+          { target: all, down: 2s, every: 1s }                      | every must be at least down, 2s, got 1s
+          { target: all, down: 1s, every: 1s, by: kill, grace: 1s } | grace needs by: stop
           { target: all, down: 1s, every: 1s, by: kil }             | kill
           { target: all, down: 1s, every: 1s, batch: 0 }            | rollingRestart.batch
           """)

@@ -158,7 +158,8 @@ class ScoreCommandTest {
           assertThat(answer.err()).startsWith("--flaws: raft has no flaw 'R99'; it has R01, R02");
         });
     assertThat(shell.run("score", "paxxos").err()).contains("there is no protocol 'paxxos'");
-    assertThat(shell.run("score", "--jobs", "0").err()).contains("--jobs is at least 1, got 0");
+    assertThat(shell.run("score", "--jobs", "0").err())
+        .contains("--jobs must be at least 1, got 0");
     assertThat(shell.run("score", "--strategies", "best").err())
         .contains("expected one of [RANDOM, PCT, COVERAGE]");
   }

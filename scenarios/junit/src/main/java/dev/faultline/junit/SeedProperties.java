@@ -34,7 +34,7 @@ final class SeedProperties {
       return Optional.ofNullable(text).map(Long::valueOf);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "the system property " + name + " is a whole number, got '" + text + "'", e);
+          "the system property " + name + " must be a whole number, got '" + text + "'", e);
     }
   }
 }

@@ -51,7 +51,7 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
       return Path.of(resource.toURI());
     } catch (URISyntaxException | RuntimeException e) {
       throw new ExtensionConfigurationException(
-          "the scenario '" + name + "' has to be a file, got " + resource, e);
+          "the scenario '" + name + "' must be a file, got " + resource, e);
     }
   }
 

@@ -121,7 +121,7 @@ public final class Simulations {
 
   private static int requirePositive(String what, int value) {
     if (value < 1) {
-      throw new IllegalArgumentException(what + " is at least 1, got " + value);
+      throw new IllegalArgumentException(what + " must be at least 1, got " + value);
     }
     return value;
   }

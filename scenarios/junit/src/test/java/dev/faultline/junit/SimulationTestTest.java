@@ -151,7 +151,7 @@ class SimulationTestTest {
   void aPropertyThatIsNoNumberIsSaid() {
     System.setProperty("faultline.seed", "last");
     assertThat(Invocations.of(Fixture.Correct.class).getFirst().failure().orElseThrow())
-        .contains("the system property faultline.seed is a whole number, got 'last'");
+        .contains("the system property faultline.seed must be a whole number, got 'last'");
   }
 
   @Test

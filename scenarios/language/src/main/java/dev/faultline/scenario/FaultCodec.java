@@ -90,7 +90,8 @@ final class FaultCodec implements Form<Fault> {
     rejectUnsupported(effect, written);
     String start = start(keys);
     if (effect.isAimedAt(new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
-      throw written.error("the target reporter goes with " + Words.either(WITH_REPORTER) + " only");
+      throw written.error(
+          "the target reporter can be used with " + Words.either(WITH_REPORTER) + " only");
     }
     return switch (start) {
       case "at" -> once(id, new Anchor.At(keys.require("at", time)), keys, effect);
@@ -186,7 +187,7 @@ final class FaultCodec implements Form<Fault> {
   private static void refuse(Keys keys, List<String> names, String goesWith) {
     for (String name : names) {
       if (keys.get(name).isPresent()) {
-        throw keys.get(name).orElseThrow().error("goes with " + goesWith + " only");
+        throw keys.get(name).orElseThrow().error("can be used with " + goesWith + " only");
       }
     }
   }

@@ -246,7 +246,7 @@ record ScenarioGrammar(
 
   private static Drift notNegative(Drift drift) {
     if (drift.partsPerBillion() < 0) {
-      throw new IllegalArgumentException("the greatest drift is not negative, got " + drift);
+      throw new IllegalArgumentException("the greatest drift must not be negative, got " + drift);
     }
     return drift;
   }

@@ -47,11 +47,11 @@ final class SourceText {
   private static byte[] rest(Place place, byte[] begin, InputStream stream) throws IOException {
     String head = new String(begin, 0, HEAD, StandardCharsets.UTF_8);
     if (!RECORDED.matcher(head).find()) {
-      throw tooLong(place, "a scenario is at most 1 MiB");
+      throw tooLong(place, "a scenario must be at most 1 MiB");
     }
     byte[] rest = stream.readNBytes(MAX_RECORDING_BYTES - begin.length + 1);
     if (begin.length + rest.length > MAX_RECORDING_BYTES) {
-      throw tooLong(place, "a recording is at most 32 MiB");
+      throw tooLong(place, "a recording must be at most 32 MiB");
     }
     return ByteBuffer.allocate(begin.length + rest.length).put(begin).put(rest).array();
   }

@@ -84,7 +84,7 @@ class BadScenariosTest {
   void aScenarioOfTenMegabytes() throws IOException {
     Path file = write("big.yaml", "system: { protocol: toy }\n# " + "x".repeat(10 << 20));
     assertThat(messageOf(file))
-        .isEqualTo("big.yaml: the file is too long: a scenario is at most 1 MiB");
+        .isEqualTo("big.yaml: the file is too long: a scenario must be at most 1 MiB");
   }
 
   @Test
@@ -92,7 +92,7 @@ class BadScenariosTest {
     String head = "recorded: { version: x, fingerprint: \"0000000000000000\" }\n";
     Path file = write("recording.yaml", head + "#" + "x".repeat(32 << 20));
     assertThat(messageOf(file))
-        .isEqualTo("recording.yaml: the file is too long: a recording is at most 32 MiB");
+        .isEqualTo("recording.yaml: the file is too long: a recording must be at most 32 MiB");
   }
 
   @Test

@@ -31,12 +31,12 @@ class ImpossibleScenariosTest {
       delimiter = '|',
       textBlock =
           """
-          raft        | config: { heartbeat: 200ms }  | 1:58: system.config.heartbeat: heartbeat is below the shortest election timeout, got 200ms and 150ms..300ms
-          multi-paxos | config: { heartbeat: 200ms }  | 1:65: system.config.heartbeat: heartbeat is below the shortest election timeout, got 200ms and 150ms..300ms
-          raft        | upgrade: { heartbeat: 200ms } | 1:59: system.upgrade.heartbeat: heartbeat is below the shortest election timeout, got 200ms and 150ms..300ms
+          raft        | config: { heartbeat: 200ms }  | 1:58: system.config.heartbeat: heartbeat must be below the shortest election timeout, got 200ms and 150ms..300ms
+          multi-paxos | config: { heartbeat: 200ms }  | 1:65: system.config.heartbeat: heartbeat must be below the shortest election timeout, got 200ms and 150ms..300ms
+          raft        | upgrade: { heartbeat: 200ms } | 1:59: system.upgrade.heartbeat: heartbeat must be below the shortest election timeout, got 200ms and 150ms..300ms
           raft        | upgrade: { preVote: true }    | 1:57: system.upgrade.preVote: preVote comes with checkQuorum, or after it: servers that do not ask first raise their terms as ever, and a leader that they left must step down by itself (etcd#8501)
           multi-paxos | upgrade: { preVote: true }    | 1:64: system.upgrade.preVote: preVote comes with checkQuorum, or after it: servers that do not ask first raise their terms as ever, and a leader that they left must step down by itself (etcd#8501)
-          consensus   | config: { patience: 20ms }    | 1:50: system.config: groupTimeout is at least 5ms and below timeout, so that another member can lead its group before the ballot ends, got 20ms and timeout 20ms
+          consensus   | config: { patience: 20ms }    | 1:50: system.config: groupTimeout must be at least 5ms and below timeout, so that another member can lead its group before the ballot ends, got 20ms and timeout 20ms
           """)
   void settingsThatDoNotGoTogether(String protocol, String settings, String complaint) {
     refuses(
@@ -52,11 +52,11 @@ class ImpossibleScenariosTest {
     refuses(
         system + "{ flexible: { prepare: 2, accept: 3 } } } }",
         place
-            + "quorum counts that intersect exceed the 5 servers together, got prepare 2 and accept"
+            + "quorum counts must add up to more than the 5 servers, so that quorums intersect, got prepare 2 and accept"
             + " 3");
     refuses(
         system + "{ grid: { rows: 2, columns: 3 } } } }",
-        place + "quorum grid of 2 rows and 3 columns takes 6 servers, got 5");
+        place + "quorum grid of 2 rows and 3 columns needs 6 servers, got 5");
   }
 
   @Test
@@ -69,7 +69,7 @@ class ImpossibleScenariosTest {
     Scenario forced = usual.edited(draft -> draft.system = draft.system.withConfig(slow));
     assertThat(forced.prepare(PROTOCOLS).deployment().invariants()).isNotEmpty();
     assertThatThrownBy(() -> PROTOCOLS.check(forced.system()))
-        .hasMessageStartingWith("heartbeat is below");
+        .hasMessageStartingWith("heartbeat must be below");
   }
 
   private static String orders(String protocol, String... faults) {

@@ -78,7 +78,7 @@ class OverridesTest {
       value = {
         "network.los=2% | network.los: unknown key; did you mean 'loss'?",
         "netwrok.loss=2% | netwrok: unknown key; did you mean 'network'?",
-        "network.loss=200% | network.loss: a share is between 0% and 100%, got 200%",
+        "network.loss=200% | network.loss: a share must be between 0% and 100%, got 200%",
         "faults[2].at=1s | faults has 2 entries, from [0]",
         "faults.at=1s | faults is a list; name an entry by its number, [0]",
         "seed[0]=1 | seed is not a list",

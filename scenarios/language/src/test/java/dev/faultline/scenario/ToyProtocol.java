@@ -49,7 +49,7 @@ final class ToyProtocol implements Protocol<ToyProtocol.Config> {
     Config {
       weights = List.copyOf(weights);
       if (batch < 1) {
-        throw new IllegalArgumentException("batch is at least 1, got " + batch);
+        throw new IllegalArgumentException("batch must be at least 1, got " + batch);
       }
     }
   }
@@ -133,14 +133,15 @@ final class ToyProtocol implements Protocol<ToyProtocol.Config> {
   @Override
   public void check(Config config) {
     if (config.heartbeat().compareTo(config.electionTimeout().min()) >= 0) {
-      throw new IllegalArgumentException("heartbeat is below the election timeout");
+      throw new IllegalArgumentException("heartbeat must be below the election timeout");
     }
   }
 
   @Override
   public Deployment<?> deploy(Config config, List<NodeId> nodes, Optional<String> flaw) {
     if (nodes.size() > 100) {
-      throw new IllegalArgumentException("a toy has at most 100 servers, got " + nodes.size());
+      throw new IllegalArgumentException(
+          "a toy must have at most 100 servers, got " + nodes.size());
     }
     return new ToyDeployment(nodes);
   }

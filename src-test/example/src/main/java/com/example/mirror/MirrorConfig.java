@@ -8,7 +8,7 @@ public record MirrorConfig(
     @About("How long a node waits for a response before it retries; above 0.") Duration retry) {
   public MirrorConfig {
     if (retry.isNegative() || retry.isZero()) {
-      throw new IllegalArgumentException("retry is above 0, got " + retry);
+      throw new IllegalArgumentException("retry must be above 0, got " + retry);
     }
   }
 }

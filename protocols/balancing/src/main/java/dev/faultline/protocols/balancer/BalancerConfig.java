@@ -144,7 +144,7 @@ public record BalancerConfig(
       Require.between("reportChoices", reportChoices.most(), 1, MAX_CHOICES);
     }
     if (coldSpeed.value() == 0) {
-      throw new IllegalArgumentException("coldSpeed is above 0%, got 0%");
+      throw new IllegalArgumentException("coldSpeed must be above 0%, got 0%");
     }
     Require.positive("decay", decay);
     Require.withinADay("decay", decay);

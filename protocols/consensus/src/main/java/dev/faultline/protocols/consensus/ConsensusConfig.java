@@ -83,7 +83,7 @@ public record ConsensusConfig(
   public void check() {
     if (groupPatience.compareTo(Pace.LEAST) < 0 || groupPatience.compareTo(patience) >= 0) {
       throw new IllegalArgumentException(
-          "groupPatience is at least "
+          "groupPatience must be at least "
               + Durations.format(Pace.LEAST)
               + " and below patience, so that another member can lead its group before the ballot"
               + " ends, got "

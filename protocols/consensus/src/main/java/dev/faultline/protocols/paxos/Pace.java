@@ -64,14 +64,14 @@ public record Pace(Duration patience, DurationRange backOff) {
   public static void require(Duration patience, DurationRange backOff) {
     if (patience.compareTo(LEAST) < 0) {
       throw new IllegalArgumentException(
-          "patience is at least "
+          "patience must be at least "
               + Durations.format(LEAST)
               + ", so that a ballot has time to end, got "
               + Durations.format(patience));
     }
     if (backOff.max().minus(backOff.min()).compareTo(LEAST) < 0) {
       throw new IllegalArgumentException(
-          "backOff is a range of at least "
+          "backOff must be a range of at least "
               + Durations.format(LEAST)
               + " from end to end, so that one proposer gets through while others wait, got "
               + backOff);

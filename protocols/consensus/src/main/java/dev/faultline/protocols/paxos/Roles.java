@@ -35,10 +35,10 @@ public record Roles(List<NodeId> proposers, QuorumSystem quorums, List<NodeId> l
   private static List<NodeId> serversInRole(String role, List<NodeId> named, List<NodeId> servers) {
     for (NodeId one : named) {
       if (!servers.contains(one)) {
-        throw new IllegalArgumentException(role + " name " + one + ", which is none of " + servers);
+        throw new IllegalArgumentException(role + " must be among " + servers + ", got " + one);
       }
       if (named.indexOf(one) != named.lastIndexOf(one)) {
-        throw new IllegalArgumentException(role + " name " + one + " twice");
+        throw new IllegalArgumentException(role + " must be distinct, got " + one + " twice");
       }
     }
     return named.isEmpty() ? servers : named;

@@ -17,10 +17,10 @@ class RaftConfigTest {
       delimiter = '|',
       textBlock =
           """
-          150ms..300ms | 0   | 64 | 200 | heartbeat is above 0, got 0s
-          150ms..300ms | 50  | 0  | 200 | entriesPerAppend is at least 1, got 0
-          150ms..300ms | 50  | 64 | 0   | clientRetry is above 0, got 0s
-          150ms..300ms | 50  | 64 | -1  | clientRetry is above 0, got -1ms
+          150ms..300ms | 0   | 64 | 200 | heartbeat must be above 0, got 0s
+          150ms..300ms | 50  | 0  | 200 | entriesPerAppend must be at least 1, got 0
+          150ms..300ms | 50  | 64 | 0   | clientRetry must be above 0, got 0s
+          150ms..300ms | 50  | 64 | -1  | clientRetry must be above 0, got -1ms
           """)
   void namesTheRule(String timeout, long heartbeat, int entries, long retry, String rule) {
     assertThatThrownBy(() ->
@@ -36,16 +36,16 @@ class RaftConfigTest {
   @Test
   void namesTheRuleOfOtherCounts() {
     RaftConfig config = RaftConfig.DEFAULT;
-    refuses(() -> config.withPipeline(0), "pipeline is at least 1, got 0");
-    refuses(() -> config.withSnapshots(-1, 1), "snapshotEvery is at least 0, got -1");
-    refuses(() -> config.withSnapshots(1, 0), "snapshotChunk is at least 1, got 0");
-    refuses(() -> config.withSessions(-1), "sessions is at least 0, got -1");
+    refuses(() -> config.withPipeline(0), "pipeline must be at least 1, got 0");
+    refuses(() -> config.withSnapshots(-1, 1), "snapshotEvery must be at least 0, got -1");
+    refuses(() -> config.withSnapshots(1, 0), "snapshotChunk must be at least 1, got 0");
+    refuses(() -> config.withSessions(-1), "sessions must be at least 0, got -1");
   }
 
   @Test
   void namesTheRuleOfTheClockError() {
     RaftConfig config = RaftConfig.DEFAULT;
-    String rule = "clockError is at least 0% and below 100%, or no lease would last, got ";
+    String rule = "clockError must be at least 0% and below 100%, or no lease would last, got ";
     refuses(() -> config.withLeases(Drift.parse("-1%")), rule + "-1%");
     refuses(() -> config.withLeases(Drift.parse("100%")), rule + "100%");
   }
@@ -60,7 +60,7 @@ class RaftConfigTest {
             Duration.ofMillis(200));
     refuses(
         slow::check,
-        "heartbeat is below the shortest election timeout, got 150ms and 150ms..300ms");
+        "heartbeat must be below the shortest election timeout, got 150ms and 150ms..300ms");
   }
 
   @Test
@@ -69,7 +69,7 @@ class RaftConfigTest {
     assertThatCode(config.withLeases(Drift.parse("49%"))::check).doesNotThrowAnyException();
     refuses(
         config.withLeases(Drift.parse("50%"))::check,
-        "heartbeat is shorter than a lease, which is the shortest election timeout minus the clock"
+        "heartbeat must be shorter than a lease, which is the shortest election timeout minus the clock"
             + " error, got 50ms and 50ms");
   }
 

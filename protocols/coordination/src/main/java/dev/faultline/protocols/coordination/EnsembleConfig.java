@@ -70,7 +70,7 @@ public record EnsembleConfig(
     Duration minimum = heartbeat.multipliedBy(2);
     if (lease.compareTo(minimum) < 0) {
       throw new IllegalArgumentException(
-          "lease is at least two heartbeats, "
+          "lease must be at least two heartbeats, "
               + Durations.format(minimum)
               + ", or sessions end between them, got "
               + Durations.format(lease));
@@ -82,7 +82,7 @@ public record EnsembleConfig(
     if (clockError.partsPerBillion() < 0
         || clockError.partsPerBillion() > MAX_CLOCK_ERROR.partsPerBillion()) {
       throw new IllegalArgumentException(
-          "clockError is 0% to " + MAX_CLOCK_ERROR + ", got " + clockError);
+          "clockError must be 0% to " + MAX_CLOCK_ERROR + ", got " + clockError);
     }
   }
 
@@ -90,7 +90,7 @@ public record EnsembleConfig(
   public void checkUpgrade(EnsembleConfig upgraded) {
     if (log != upgraded.log || !lease.equals(upgraded.lease)) {
       throw new IllegalArgumentException(
-          "an upgrade keeps log and lease: clients rely on both, whichever server is the leader");
+          "an upgrade must keep log and lease: clients rely on both, whichever server is the leader");
     }
     logSettings().checkUpgrade(upgraded.logSettings());
   }

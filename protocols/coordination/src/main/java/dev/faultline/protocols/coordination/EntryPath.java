@@ -18,19 +18,19 @@ public record EntryPath(String text) implements Comparable<EntryPath> {
   public static EntryPath parse(String text) {
     if (text.length() > MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "a path has at most " + MAX_LENGTH + " characters, got " + text.length());
+          "a path must have at most " + MAX_LENGTH + " characters, got " + text.length());
     }
     if (text.chars().anyMatch(Character::isISOControl)) {
-      throw new IllegalArgumentException("a path has no control characters");
+      throw new IllegalArgumentException("a path must not contain control characters");
     }
     List<String> names = Stream.of(text.split("/")).filter(name -> !name.isEmpty()).toList();
     if (names.contains(".") || names.contains("..")) {
-      throw new IllegalArgumentException("a path has neither . nor .. in it, got '" + text + "'");
+      throw new IllegalArgumentException("a path must not contain . or .., got '" + text + "'");
     }
     String canonical = "/" + String.join("/", names);
     if (!canonical.equals(text)) {
       throw new IllegalArgumentException(
-          "a path has one slash before each name and none at its end, got '"
+          "a path must have one slash before each name and none at its end, got '"
               + text
               + "'; did you mean '"
               + canonical

@@ -39,7 +39,7 @@ public record DiscoveryConfig(
     Require.withinADay("ttl", ttl);
     if (ttl.isPositive() && ttl.compareTo(Duration.ofMillis(1)) < 0) {
       throw new IllegalArgumentException(
-          "ttl is at least 1ms, or 0s for no cache, got " + Durations.format(ttl));
+          "ttl must be at least 1ms, or 0s for no cache, got " + Durations.format(ttl));
     }
     Require.atLeast(Duration.ofMillis(1), "checkEvery", checkEvery);
     Require.atLeast(Duration.ofMillis(1), "callTimeout", callTimeout);

@@ -16,7 +16,7 @@ class EntryPathTest {
     "/a//b, did you mean '/a/b'",
     "/a/, did you mean '/a'",
     "'', did you mean '/'",
-    "/a/../b, neither . nor ..",
+    "/a/../b, must not contain . or ..",
     "/a\tb, control"
   })
   void whatNoEntryCanHaveIsRefused(String text, String why) {

@@ -28,11 +28,12 @@ public final class Members {
     this.inOrder = List.copyOf(inOrder);
     if (inOrder.isEmpty() || inOrder.size() > MOST) {
       throw new IllegalArgumentException(
-          "quorum of 1 to " + MOST + " members, got " + inOrder.size());
+          "quorum must have 1 to " + MOST + " members, got " + inOrder.size());
     }
     for (NodeId member : this.inOrder) {
       if (bits.put(member, 1L << bits.size()) != null) {
-        throw new IllegalArgumentException("quorum members include " + member + " twice");
+        throw new IllegalArgumentException(
+            "quorum members must be distinct, got " + member + " twice");
       }
     }
   }
@@ -72,15 +73,16 @@ public final class Members {
     for (NodeId one : named) {
       if (bit(one) == 0) {
         throw new IllegalArgumentException(
-            "quorum " + what + " name " + one + ", which is none of " + inOrder);
+            "quorum " + what + " must be among " + inOrder + ", got " + one);
       }
       if (!seen.add(one)) {
-        throw new IllegalArgumentException("quorum " + what + " name " + one + " twice");
+        throw new IllegalArgumentException(
+            "quorum " + what + " must be distinct, got " + one + " twice");
       }
     }
     for (NodeId member : inOrder) {
       if (!seen.contains(member)) {
-        throw new IllegalArgumentException("quorum " + what + " leave out " + member);
+        throw new IllegalArgumentException("quorum " + what + " must include " + member);
       }
     }
   }

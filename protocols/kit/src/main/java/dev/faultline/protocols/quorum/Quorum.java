@@ -30,7 +30,7 @@ public sealed interface Quorum extends Varied {
   default void requireKept(Quorum upgraded) {
     if (!equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade keeps quorum: quorums of one kind need not meet those of another");
+          "an upgrade must keep quorum: quorums of one kind need not meet those of another");
     }
   }
 
@@ -75,7 +75,8 @@ public sealed interface Quorum extends Varied {
 
     private static void requireNotNegative(NodeId member, int weight) {
       if (weight < 0) {
-        throw new IllegalArgumentException(member + " has a weight of at least 0, got " + weight);
+        throw new IllegalArgumentException(
+            member + " must have a weight of at least 0, got " + weight);
       }
     }
 
@@ -111,7 +112,7 @@ public sealed interface Quorum extends Varied {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
-                "quorum grid of %d rows and %d columns takes %d servers, got %d",
+                "quorum grid of %d rows and %d columns needs %d servers, got %d",
                 rows,
                 columns,
                 (long) rows * columns,
@@ -133,7 +134,7 @@ public sealed interface Quorum extends Varied {
     public Groups {
       groups = groups.stream().map(List::copyOf).toList();
       if (groups.isEmpty() || groups.stream().anyMatch(List::isEmpty)) {
-        throw new IllegalArgumentException("groups are at least one, and none is empty");
+        throw new IllegalArgumentException("groups must list at least one group, and no empty one");
       }
     }
 
@@ -170,7 +171,7 @@ public sealed interface Quorum extends Varied {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
-                "quorum of %d servers, and there are %d",
+                "quorum must be at most the number of servers, %2$d, got %1$d",
                 Math.max(prepare, accept),
                 servers));
       }
@@ -178,7 +179,7 @@ public sealed interface Quorum extends Varied {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
-                "quorum counts that intersect exceed the %d servers together, got prepare %d and"
+                "quorum counts must add up to more than the %d servers, so that quorums intersect, got prepare %d and"
                     + " accept %d",
                 servers,
                 prepare,

@@ -36,7 +36,7 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
     Set<NodeId> servers = new HashSet<>();
     for (Member voter : voters) {
       if (!servers.add(voter.server())) {
-        throw new IllegalArgumentException("a server votes once, got voters " + names(voters));
+        throw new IllegalArgumentException("voters must be distinct, got " + names(voters));
       }
     }
   }

@@ -34,7 +34,7 @@ public record ElectionSettings(
   public void check() {
     if (heartbeat.compareTo(timeout().min()) >= 0) {
       throw new IllegalArgumentException(
-          "heartbeat is below the shortest election timeout, got "
+          "heartbeat must be below the shortest election timeout, got "
               + Durations.format(heartbeat)
               + " and "
               + timeout());

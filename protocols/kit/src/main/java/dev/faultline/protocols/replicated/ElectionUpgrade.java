@@ -25,7 +25,7 @@ public final class ElectionUpgrade {
   private static void requireSameReads(ReadMode before, ReadMode after) {
     if (before != after) {
       throw new IllegalArgumentException(
-          "an upgrade keeps reads: a voter that does not know of the lease elects another leader"
+          "an upgrade must keep reads: a voter that does not know of the lease elects another leader"
               + " within it, got "
               + lowerCase(before)
               + " and "
@@ -38,7 +38,7 @@ public final class ElectionUpgrade {
     Duration upgraded = after.electionTimeout().min();
     if (!shortest.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "with leases, an upgrade keeps the shortest electionTimeout: a voter with a shorter one"
+          "with leases, an upgrade must keep the shortest electionTimeout: a voter with a shorter one"
               + " elects another leader within the lease, got "
               + Durations.format(shortest)
               + " and "
@@ -46,7 +46,7 @@ public final class ElectionUpgrade {
     }
     if (!before.clockError().equals(after.clockError())) {
       throw new IllegalArgumentException(
-          "with leases, an upgrade keeps clockError: a leader that assumes a smaller one keeps its"
+          "with leases, an upgrade must keep clockError: a leader that assumes a smaller one keeps its"
               + " lease too long, got "
               + before.clockError()
               + " and "
@@ -61,7 +61,7 @@ public final class ElectionUpgrade {
   private static void requireTimelyHeartbeats(ElectionSettings leader, ElectionSettings follower) {
     if (leader.heartbeat().compareTo(follower.timeout().min()) >= 0) {
       throw new IllegalArgumentException(
-          "heartbeat is below the shortest election timeout before an upgrade and after it, or"
+          "heartbeat must be below the shortest election timeout before an upgrade and after it, or"
               + " servers time out on a leader of the other kind, got "
               + Durations.format(leader.heartbeat())
               + " and "

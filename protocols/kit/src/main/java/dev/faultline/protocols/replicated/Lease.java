@@ -74,7 +74,7 @@ public final class Lease {
       Duration length = length();
       if (reads == ReadMode.LEASE && length.compareTo(heartbeat) <= 0) {
         throw new IllegalArgumentException(
-            "heartbeat is shorter than a lease, which is the shortest election timeout minus the"
+            "heartbeat must be shorter than a lease, which is the shortest election timeout minus the"
                 + " clock error, got "
                 + Durations.format(heartbeat)
                 + " and "
@@ -91,7 +91,8 @@ public final class Lease {
   public static void requireLasting(Drift clockError) {
     if (clockError.partsPerBillion() < 0 || clockError.partsPerBillion() >= BILLION) {
       throw new IllegalArgumentException(
-          "clockError is at least 0% and below 100%, or no lease would last, got " + clockError);
+          "clockError must be at least 0% and below 100%, or no lease would last, got "
+              + clockError);
     }
   }
 

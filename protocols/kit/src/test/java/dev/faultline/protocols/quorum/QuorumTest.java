@@ -70,7 +70,8 @@ class QuorumTest {
   void manyMembers() {
     assertFigures(new Quorum.Majority().over(servers(64)), 33, 33, 31);
     assertThat(new Members(servers(64)).all()).isEqualTo(-1L);
-    refused(() -> new Quorum.Majority().over(servers(65)), "quorum of 1 to 64 members, got 65");
+    refused(
+        () -> new Quorum.Majority().over(servers(65)), "quorum must have 1 to 64 members, got 65");
   }
 
   @Test
@@ -78,10 +79,11 @@ class QuorumTest {
   void intersection() {
     refused(
         () -> new Quorum.Flexible(2, 3).over(servers(5)),
-        "quorum counts that intersect exceed the 5 servers together, got prepare 2 and accept 3");
+        "quorum counts must add up to more than the 5 servers, so that quorums intersect, got prepare 2 and accept 3");
     refused(
-        () -> new Quorum.Flexible(6, 1).over(servers(5)), "quorum of 6 servers, and there are 5");
-    refused(() -> new Quorum.Flexible(0, 5), "prepare is at least 1, got 0");
+        () -> new Quorum.Flexible(6, 1).over(servers(5)),
+        "quorum must be at most the number of servers, 5, got 6");
+    refused(() -> new Quorum.Flexible(0, 5), "prepare must be at least 1, got 0");
   }
 
   @Test
@@ -89,35 +91,34 @@ class QuorumTest {
   void gridFits() {
     refused(
         () -> new Quorum.Grid(2, 3).over(servers(5)),
-        "quorum grid of 2 rows and 3 columns takes 6 servers, got 5");
-    refused(() -> new Quorum.Grid(0, 3), "rows is at least 1, got 0");
+        "quorum grid of 2 rows and 3 columns needs 6 servers, got 5");
+    refused(() -> new Quorum.Grid(0, 3), "rows must be at least 1, got 0");
   }
 
   @Test
   @DisplayName("weights name every server and no other")
   void weightsCover() {
     refused(
-        () -> weighted(1, 1, 1).over(servers(2)),
-        "quorum weights name n3, which is none of [n1, n2]");
-    refused(() -> weighted(1, 1).over(servers(3)), "quorum weights leave out n3");
-    refused(() -> weighted(1, -1), "n2 has a weight of at least 0, got -1");
+        () -> weighted(1, 1, 1).over(servers(2)), "quorum weights must be among [n1, n2], got n3");
+    refused(() -> weighted(1, 1).over(servers(3)), "quorum weights must include n3");
+    refused(() -> weighted(1, -1), "n2 must have a weight of at least 0, got -1");
     refused(() -> weighted(0, 0), "weighted quorums need a weight above 0");
   }
 
   @Test
   @DisplayName("groups hold every server once")
   void groupsCover() {
-    refused(() -> threeGroups().over(servers(10)), "quorum groups leave out n10");
+    refused(() -> threeGroups().over(servers(10)), "quorum groups must include n10");
     refused(
         () -> threeGroups().over(servers(8)),
-        "quorum groups name n9, which is none of [n1, n2, n3, n4, n5, n6, n7, n8]");
+        "quorum groups must be among [n1, n2, n3, n4, n5, n6, n7, n8], got n9");
     List<NodeId> all = servers(2);
     refused(
         () -> new Quorum.Groups(List.of(all, all.subList(1, 2))).over(all),
-        "quorum groups name n2 twice");
+        "quorum groups must be distinct, got n2 twice");
     refused(
         () -> new Quorum.Groups(List.of(all, List.of())),
-        "groups are at least one, and none is empty");
+        "groups must list at least one group, and no empty one");
   }
 
   private static void assertFigures(QuorumSystem system, int prepare, int accept, int survives) {

@@ -19,13 +19,13 @@ class ConfigurationTest {
     Configuration start = Configuration.initial(List.of(N1, N2));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Configuration.initial(List.of(N1, N2, N1)))
-        .withMessage("a server votes once, got voters n1 n2 n1");
+        .withMessage("voters must be distinct, got n1 n2 n1");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> start.promoting(new Member(N1, 7)))
-        .withMessage("a server votes once, got voters n1 n2 n1");
+        .withMessage("voters must be distinct, got n1 n2 n1");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Order.Members(List.of(N1, N1)))
-        .withMessage("a server votes once, got members [n1, n1]");
+        .withMessage("members must be distinct, got [n1, n1]");
     Member replaced = new Member(N1, 7);
     assertThat(start.jointWith(List.of(replaced)).hasVoter(N1)).isTrue();
   }

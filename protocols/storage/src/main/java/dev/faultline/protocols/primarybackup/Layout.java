@@ -28,7 +28,7 @@ public final class Layout {
   public Layout(List<NodeId> servers, int count, List<NodeId> monitors) {
     if (count > servers.size()) {
       throw new IllegalArgumentException(
-          "groups is at most the number of servers, " + servers.size() + ", got " + count);
+          "groups must be at most the number of servers, " + servers.size() + ", got " + count);
     }
     this.monitors = List.copyOf(monitors);
     groups =

@@ -157,7 +157,7 @@ public record PrimaryBackupConfig(
     if (wait.compareTo(least) < 0) {
       throw new IllegalArgumentException(
           what
-              + " is at least two heartbeats, "
+              + " must be at least two heartbeats, "
               + Durations.format(least)
               + ", got "
               + Durations.format(wait));

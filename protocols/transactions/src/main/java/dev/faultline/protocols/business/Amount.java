@@ -16,7 +16,7 @@ public record Amount(long count, String what) {
 
   public Amount {
     if (count < 1) {
-      throw new IllegalArgumentException("an amount is at least 1, got " + count);
+      throw new IllegalArgumentException("an amount must be at least 1, got " + count);
     }
   }
 

@@ -81,7 +81,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   private static void requireSame(String setting, Object before, Object after) {
     if (!before.equals(after)) {
       throw new IllegalArgumentException(
-          setting + ": orders go on while servers are upgraded, so this has to stay as it is");
+          setting + ": orders go on while servers are upgraded, so this must stay as it is");
     }
   }
 }

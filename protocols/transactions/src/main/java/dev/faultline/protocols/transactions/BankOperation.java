@@ -17,7 +17,7 @@ public sealed interface BankOperation {
       implements BankOperation {
     public Transfer {
       if (amount < 1) {
-        throw new IllegalArgumentException("amount is at least 1, got " + amount);
+        throw new IllegalArgumentException("amount must be at least 1, got " + amount);
       }
     }
   }
@@ -28,7 +28,7 @@ public sealed interface BankOperation {
     public Audit {
       accounts = List.copyOf(accounts);
       if (accounts.isEmpty()) {
-        throw new IllegalArgumentException("an audit has at least one account");
+        throw new IllegalArgumentException("an audit must have at least one account");
       }
     }
   }

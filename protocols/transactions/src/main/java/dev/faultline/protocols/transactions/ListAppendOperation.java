@@ -15,7 +15,7 @@ public sealed interface ListAppendOperation {
     public Read {
       keys = List.copyOf(keys);
       if (keys.isEmpty()) {
-        throw new IllegalArgumentException("a transaction has at least one key to read");
+        throw new IllegalArgumentException("a transaction must have at least one key to read");
       }
     }
 
@@ -36,7 +36,7 @@ public sealed interface ListAppendOperation {
       to = List.copyOf(to);
       if (to.isEmpty() || to.stream().distinct().count() < to.size()) {
         throw new IllegalArgumentException(
-            "a transaction appends to at least one key, and to each once, got " + to);
+            "a transaction must append to at least one key, and to each once, got " + to);
       }
     }
   }

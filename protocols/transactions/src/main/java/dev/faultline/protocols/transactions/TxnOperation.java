@@ -38,7 +38,7 @@ public sealed interface TxnOperation {
 
   private static List<String> requireSome(String what, List<String> keys) {
     if (keys.isEmpty()) {
-      throw new IllegalArgumentException("a transaction has at least one key to " + what);
+      throw new IllegalArgumentException("a transaction must have at least one key to " + what);
     }
     return List.copyOf(keys);
   }

@@ -64,7 +64,7 @@ public record DecisionLog<M>(
     if (before.coordinator() != after.coordinator()
         || before.coordinators() != after.coordinators()) {
       throw new IllegalArgumentException(
-          "an upgrade keeps coordinator and replicas: those that were upgraded would not know what"
+          "an upgrade must keep coordinator and replicas: those that were upgraded would not know what"
               + " the others decided");
     }
     if (before.coordinator() != Coordination.ALONE) {

@@ -121,7 +121,7 @@ public record ScoreRequest(
 
   private static void requireAtLeast(int least, String option, int value) {
     if (value < least) {
-      throw new ScenarioException(option + " is at least " + least + ", got " + value);
+      throw new ScenarioException(option + " must be at least " + least + ", got " + value);
     }
   }
 

@@ -14,7 +14,7 @@ public record Effort(long runs, Duration time) {
 
   public Effort {
     if (runs < 1) {
-      throw new IllegalArgumentException("runs is at least 1, got " + runs);
+      throw new IllegalArgumentException("runs must be at least 1, got " + runs);
     }
   }
 

@@ -27,7 +27,7 @@ record RollingRestartDescriptor() implements Traits<RollingRestart> {
           Optional<Duration> grace) {
     RestartKeys {
       if (grace.isPresent() && !by.equals("stop")) {
-        throw new IllegalArgumentException("grace goes with by: stop, got by: " + by);
+        throw new IllegalArgumentException("grace needs by: stop, got by: " + by);
       }
     }
 

@@ -309,7 +309,7 @@ public final class Forms {
 
   private static String notNegative(String text) {
     if (text.startsWith("-")) {
-      throw new IllegalArgumentException("a duration is not negative, got '" + text + "'");
+      throw new IllegalArgumentException("a duration must not be negative, got '" + text + "'");
     }
     return text;
   }

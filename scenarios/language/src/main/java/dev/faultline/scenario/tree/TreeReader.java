@@ -102,7 +102,7 @@ public final class TreeReader {
     if (parser.nextToken() != null) {
       throw new InputException(
           place(),
-          "a scenario is one YAML document, and here a second begins"
+          "a scenario must be one YAML document, but here a second begins"
               + (KubernetesManifests.isOne(tree) ? "; " + KubernetesManifests.ADVICE : ""));
     }
     return Optional.of(tree);

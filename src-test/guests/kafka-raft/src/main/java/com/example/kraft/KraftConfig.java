@@ -47,7 +47,7 @@ public record KraftConfig(
     requireMillis("electionBackoff", electionBackoff);
     requireMillis("requestTimeout", requestTimeout);
     if (snapshotEvery < 1) {
-      throw new IllegalArgumentException("snapshotEvery is at least 1, got " + snapshotEvery);
+      throw new IllegalArgumentException("snapshotEvery must be at least 1, got " + snapshotEvery);
     }
   }
 

@@ -54,7 +54,7 @@ public final class KraftProtocol implements Protocol<KraftConfig> {
   @Override
   public void checkUpgrade(KraftConfig config, KraftConfig upgraded) {
     if (config.votersInLog() != upgraded.votersInLog()) {
-      throw new IllegalArgumentException("votersInLog stays as it is");
+      throw new IllegalArgumentException("an upgrade must keep votersInLog");
     }
   }
 

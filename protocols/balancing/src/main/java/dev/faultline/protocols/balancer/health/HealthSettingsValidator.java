@@ -10,7 +10,8 @@ final class HealthSettingsValidator {
 
   static void period(String what, Duration value) {
     if (value.compareTo(Duration.ofMillis(1)) < 0) {
-      throw new IllegalArgumentException(what + " is at least 1ms, got " + Durations.format(value));
+      throw new IllegalArgumentException(
+          what + " must be at least 1ms, got " + Durations.format(value));
     }
     Require.withinADay(what, value);
   }

@@ -70,12 +70,12 @@ public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
     // Servers send feedback for one policy, and cycles are checked against one set of weights.
     if (!config.policy().equals(upgraded.policy())
         || !config.weights().equals(upgraded.weights())) {
-      throw new IllegalArgumentException("an upgrade changes neither policy nor weights");
+      throw new IllegalArgumentException("an upgrade must not change policy or weights");
     }
     // The invariants also assume that these settings never change.
     if (!config.health().equals(upgraded.health())
         || !config.routing().equals(upgraded.routing())) {
-      throw new IllegalArgumentException("an upgrade changes neither health nor routing");
+      throw new IllegalArgumentException("an upgrade must not change health or routing");
     }
   }
 

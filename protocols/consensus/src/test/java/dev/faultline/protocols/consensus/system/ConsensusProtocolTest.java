@@ -47,11 +47,11 @@ class ConsensusProtocolTest {
   @Test
   @DisplayName("groups that do not fit the servers are refused with the rule they break")
   void groupsThatDoNotFit() {
-    refused(groups("n1 n2, n2 n3"), "quorum groups name n2 twice");
-    refused(groups("n1 n2"), "quorum groups leave out n3");
-    refused(groups("n1 n2, n3 n4"), "quorum groups name n4, which is none of [n1, n2, n3]");
+    refused(groups("n1 n2, n2 n3"), "quorum groups must be distinct, got n2 twice");
+    refused(groups("n1 n2"), "quorum groups must include n3");
+    refused(groups("n1 n2, n3 n4"), "quorum groups must be among [n1, n2, n3], got n4");
     assertThatThrownBy(() -> new Quorum.Groups(List.of(members("n1"), List.of())))
-        .hasMessage("groups are at least one, and none is empty");
+        .hasMessage("groups must list at least one group, and no empty one");
   }
 
   @Test
@@ -59,12 +59,12 @@ class ConsensusProtocolTest {
   void waits() {
     assertThatThrownBy(waiting(Duration.ofMillis(100), Duration.ofMillis(100))::check)
         .hasMessage(
-            "groupPatience is at least 5ms and below patience, so that another member can lead its"
+            "groupPatience must be at least 5ms and below patience, so that another member can lead its"
                 + " group before the ballot ends, got 100ms and patience 100ms");
     assertThatThrownBy(waiting(Duration.ofMillis(4), Duration.ofMillis(100))::check)
         .hasMessageEndingWith("got 4ms and patience 100ms");
     assertThatThrownBy(() -> waiting(Duration.ofMillis(5), Duration.ofMillis(4)))
-        .hasMessageStartingWith("patience is at least 5ms");
+        .hasMessageStartingWith("patience must be at least 5ms");
     assertThatThrownBy(() ->
             new ConsensusConfig(
                 USUAL.quorum(),
@@ -72,7 +72,7 @@ class ConsensusProtocolTest {
                 USUAL.patience(),
                 DurationRange.parse("5ms..6ms"),
                 USUAL.clientRetry()))
-        .hasMessageStartingWith("backOff is a range of at least 5ms from end to end");
+        .hasMessageStartingWith("backOff must be a range of at least 5ms from end to end");
     assertThatThrownBy(() ->
             new ConsensusConfig(
                 USUAL.quorum(),
@@ -80,7 +80,7 @@ class ConsensusProtocolTest {
                 USUAL.patience(),
                 USUAL.backOff(),
                 Duration.ZERO))
-        .hasMessage("clientRetry is above 0, got 0s");
+        .hasMessage("clientRetry must be above 0, got 0s");
   }
 
   @Test

@@ -50,10 +50,13 @@ class PaxosProtocolTest {
   @Test
   @DisplayName("roles and quorums that do not fit the servers are refused with the rule they break")
   void refusals() {
-    refused(config(servers(4), new Quorum.Majority()), "proposers name n4, which is none of");
+    refused(
+        config(servers(4), new Quorum.Majority()), "proposers must be among [n1, n2, n3], got n4");
     refused(config(List.of(), new Quorum.Grid(2, 2)), "quorum grid of 2 rows and 2 columns");
     NodeId twice = NodeId.of("n1");
-    refused(config(List.of(twice, twice), new Quorum.Majority()), "proposers name n1 twice");
+    refused(
+        config(List.of(twice, twice), new Quorum.Majority()),
+        "proposers must be distinct, got n1 twice");
   }
 
   @Test
@@ -61,9 +64,9 @@ class PaxosProtocolTest {
   void waits() {
     DurationRange usual = PaxosConfig.DEFAULT.backOff();
     assertThatThrownBy(() -> new Pace(Duration.ofMillis(4), usual))
-        .hasMessage("patience is at least 5ms, so that a ballot has time to end, got 4ms");
+        .hasMessage("patience must be at least 5ms, so that a ballot has time to end, got 4ms");
     assertThatThrownBy(() -> new Pace(Duration.ofMillis(5), DurationRange.parse("50ms..54ms")))
-        .hasMessageStartingWith("backOff is a range of at least 5ms from end to end");
+        .hasMessageStartingWith("backOff must be a range of at least 5ms from end to end");
   }
 
   @Test

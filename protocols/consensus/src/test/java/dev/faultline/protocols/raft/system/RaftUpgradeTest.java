@@ -21,12 +21,12 @@ class RaftUpgradeTest {
     refuses(
         USUAL,
         LEASES,
-        "an upgrade keeps reads: a voter that does not know of the lease elects another leader"
+        "an upgrade must keep reads: a voter that does not know of the lease elects another leader"
             + " within it, got index and lease");
     refuses(
         LEASES,
         USUAL,
-        "an upgrade keeps reads: a voter that does not know of the lease elects another leader"
+        "an upgrade must keep reads: a voter that does not know of the lease elects another leader"
             + " within it, got lease and index");
   }
 
@@ -36,13 +36,13 @@ class RaftUpgradeTest {
     refuses(
         LEASES,
         LEASES.withLeases(Drift.parse("5%")),
-        "with leases, an upgrade keeps clockError: a leader that assumes a smaller one keeps its"
+        "with leases, an upgrade must keep clockError: a leader that assumes a smaller one keeps its"
             + " lease too long, got 1% and 5%");
     RaftConfig slow = timeouts("200ms..300ms", 50).withLeases(Drift.parse("1%"));
     refuses(
         LEASES,
         slow,
-        "with leases, an upgrade keeps the shortest electionTimeout: a voter with a shorter one"
+        "with leases, an upgrade must keep the shortest electionTimeout: a voter with a shorter one"
             + " elects another leader within the lease, got 150ms and 200ms");
     accepts(LEASES, timeouts("150ms..400ms", 50).withLeases(Drift.parse("1%")));
     accepts(USUAL, timeouts("200ms..300ms", 50));
@@ -52,7 +52,7 @@ class RaftUpgradeTest {
   @DisplayName("leaders of both kinds are heard in time by servers of both kinds")
   void heartbeats() {
     String rule =
-        "heartbeat is below the shortest election timeout before an upgrade and after it, or"
+        "heartbeat must be below the shortest election timeout before an upgrade and after it, or"
             + " servers time out on a leader of the other kind, got 150ms and 150ms..300ms";
     refuses(USUAL, timeouts("1s..2s", 150), rule);
     refuses(timeouts("1s..2s", 150), USUAL, rule);

@@ -64,7 +64,7 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
   public void checkUpgrade(MqttConfig config, MqttConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade of mqtt keeps all settings, because the devices share them and are not upgraded");
+          "an upgrade of mqtt must keep all settings, because the devices share them and are not upgraded");
     }
   }
 

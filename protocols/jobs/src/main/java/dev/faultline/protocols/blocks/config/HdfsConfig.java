@@ -155,7 +155,8 @@ public record HdfsConfig(
   /** Unlike the timeouts, these periods may exceed a day. */
   private static void requirePeriod(String key, Duration period) {
     if (period.toMillis() < 1) {
-      throw new IllegalArgumentException(key + " is at least 1ms, got " + Durations.format(period));
+      throw new IllegalArgumentException(
+          key + " must be at least 1ms, got " + Durations.format(period));
     }
   }
 

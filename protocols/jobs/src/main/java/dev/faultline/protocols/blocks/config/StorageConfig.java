@@ -66,7 +66,7 @@ public record StorageConfig(
     Require.atLeast(shortest, "rpcRetry", rpcRetry);
     if (leaseSoftLimit.compareTo(hdfs.leaseHardLimit()) > 0) {
       throw new IllegalArgumentException(
-          "leaseSoftLimit is at most dfs.namenode.lease-hard-limit-sec, "
+          "leaseSoftLimit must be at most dfs.namenode.lease-hard-limit-sec, "
               + Durations.format(hdfs.leaseHardLimit())
               + ", got "
               + Durations.format(leaseSoftLimit));

@@ -74,7 +74,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
   public void checkUpgrade(MapReduceConfig config, MapReduceConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade keeps the settings of a MapReduce cluster: all its nodes run the same job");
+          "an upgrade must keep the settings of a MapReduce cluster: all its nodes run the same job");
     }
   }
 

@@ -67,7 +67,8 @@ public record AlertRule(
     Require.withinADay("for", pendingFor);
     Require.withinADay("keep_firing_for", keepFiringFor);
     if (above.value() == 1) {
-      throw new IllegalArgumentException("above: no share exceeds 100%");
+      throw new IllegalArgumentException(
+          "above: must be below 100%, because no share exceeds that");
     }
     if (slowerThan.isPresent() != (metric == Metric.SLOW_RATIO)) {
       throw new IllegalArgumentException(

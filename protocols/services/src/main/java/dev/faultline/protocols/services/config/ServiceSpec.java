@@ -71,7 +71,8 @@ public record ServiceSpec(
       throw new IllegalArgumentException("endpoints: expected at least one endpoint");
     }
     if (cache.isPresent() && database.isPresent()) {
-      throw new IllegalArgumentException("database: a service is a cache or a database, not both");
+      throw new IllegalArgumentException(
+          "database: a service must not be both a cache and a database");
     }
     if (autoscaler.filter(scaler -> scaler.cpuUtilization().isPresent()).isPresent()
         && pod.resources().cpuRequest() == 0) {

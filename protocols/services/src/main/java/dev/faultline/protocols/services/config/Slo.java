@@ -27,7 +27,8 @@ public record Slo(
 
   public Slo {
     if (objective.value() == 1) {
-      throw new IllegalArgumentException("objective: 100% leaves no error budget to burn");
+      throw new IllegalArgumentException(
+          "objective: must be below 100%, or there is no error budget");
     }
   }
 }

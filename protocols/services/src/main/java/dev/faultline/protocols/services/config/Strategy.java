@@ -32,7 +32,7 @@ public record Strategy(
     public RollingUpdate {
       maxUnavailable.requireAtMostAll("maxUnavailable");
       if (maxSurge.value() == 0 && maxUnavailable.value() == 0) {
-        throw new IllegalArgumentException("maxUnavailable: may not be 0 when maxSurge is 0");
+        throw new IllegalArgumentException("maxUnavailable: must not be 0 when maxSurge is 0");
       }
     }
   }

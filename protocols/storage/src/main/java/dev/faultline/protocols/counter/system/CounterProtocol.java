@@ -83,7 +83,7 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
         || config.log() != upgraded.log()
         || config.detector() != upgraded.detector()) {
       throw new IllegalArgumentException(
-          "an upgrade keeps kind, log and detector: servers would not understand each other");
+          "an upgrade must keep kind, log and detector: servers would not understand each other");
     }
     if (config.kind() == Kind.REPLICATED) {
       config.logSettings().checkUpgrade(upgraded.logSettings());
@@ -99,11 +99,11 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
   private static void requireServers(CounterConfig config, int servers) {
     if (config.kind() == Kind.SINGLE && servers != 1) {
       throw new IllegalArgumentException(
-          "kind: a single counter has one server, got " + servers + "; say nodes: 1");
+          "kind: a single counter must have one server, got " + servers + "; write nodes: 1");
     }
     if (config.kind().gossips() && servers < 2) {
       throw new IllegalArgumentException(
-          "kind: a counter by gossip takes two servers or more, got "
+          "kind: a counter by gossip needs two servers or more, got "
               + servers
               + "; for one there is kind: single");
     }
@@ -111,7 +111,7 @@ public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
       throw new IllegalArgumentException(
           "kind: at most "
               + config.detector().mostMembers()
-              + " servers gossip with the detector "
+              + " servers can gossip with the detector "
               + config.detector().name().toLowerCase(Locale.ROOT)
               + ", got "
               + servers);

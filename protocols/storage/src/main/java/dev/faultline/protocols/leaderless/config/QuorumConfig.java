@@ -132,7 +132,7 @@ public record QuorumConfig(
   public void requireFits(int servers) {
     if (servers > Limits.SERVERS) {
       throw new IllegalArgumentException(
-          "quorum-store has at most " + Limits.SERVERS + " servers, got " + servers);
+          "quorum-store must have at most " + Limits.SERVERS + " servers, got " + servers);
     }
     if (isDynamo()) {
       requireQuorum("r", dynamo.r());
@@ -155,12 +155,12 @@ public record QuorumConfig(
     if (size > replicas()) {
       throw new IllegalArgumentException(
           setting
-              + ": a quorum of "
-              + size
-              + " is larger than "
+              + ": a quorum must be at most "
               + replicasSetting()
               + ", which is "
-              + replicas());
+              + replicas()
+              + ", got "
+              + size);
     }
   }
 

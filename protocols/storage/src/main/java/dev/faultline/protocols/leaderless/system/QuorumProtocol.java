@@ -61,7 +61,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
   public void checkUpgrade(QuorumConfig config, QuorumConfig upgraded) {
     if (!config.equals(upgraded)) {
       throw new IllegalArgumentException(
-          "an upgrade of quorum-store keeps all settings: the promises that are checked depend on them");
+          "an upgrade of quorum-store must keep all settings: the promises that are checked depend on them");
     }
   }
 

@@ -93,7 +93,7 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
   public void checkUpgrade(PrimaryBackupConfig config, PrimaryBackupConfig upgraded) {
     if (!fixedSettings(config).equals(fixedSettings(upgraded))) {
       throw new IllegalArgumentException(
-          "an upgrade keeps mode, acknowledgements, groups, minInSync, whenUnreachable and lease: the guarantees depend on them");
+          "an upgrade must keep mode, acknowledgements, groups, minInSync, whenUnreachable and lease: the guarantees depend on them");
     }
   }
 
@@ -134,14 +134,14 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
     int smallest = servers.size() / config.groups();
     if (config.awaitedBackups() > 1 && config.awaitedBackups() >= smallest) {
       throw new IllegalArgumentException(
-          "acknowledgements is at most the number of backups in a group, "
+          "acknowledgements must be at most the number of backups in a group, "
               + (smallest - 1)
               + ", got "
               + config.acknowledgements());
     }
     if (config.leastInSync(smallest) > smallest) {
       throw new IllegalArgumentException(
-          "minInSync is at most the number of servers in a group, "
+          "minInSync must be at most the number of servers in a group, "
               + smallest
               + ", got "
               + config.leastInSync(smallest));

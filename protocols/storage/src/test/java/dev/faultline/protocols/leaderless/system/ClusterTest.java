@@ -199,7 +199,7 @@ class ClusterTest {
   @Test
   void quorumsMustFitTheReplicasAndThoseTheServers() {
     assertThatThrownBy(() -> Configs.with("mode", QuorumConfig.Mode.DYNAMO, "w", 4).requireFits(5))
-        .hasMessage("w: a quorum of 4 is larger than n, which is 3");
+        .hasMessage("w: a quorum must be at most n, which is 3, got 4");
     assertThatThrownBy(() -> QuorumConfig.DEFAULT.requireFits(2))
         .hasMessageStartingWith("replication_factor: 3 replicas");
   }

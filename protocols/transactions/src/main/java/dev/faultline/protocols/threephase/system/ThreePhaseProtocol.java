@@ -11,6 +11,7 @@ import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +55,11 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
   @Override
   public void check(ThreePhaseConfig config) {
     if (config.silence().compareTo(config.heartbeat()) <= 0) {
-      throw new IllegalArgumentException("silence is longer than a heartbeat takes to come");
+      throw new IllegalArgumentException(
+          "silence must be longer than heartbeat, "
+              + Durations.format(config.heartbeat())
+              + ", got "
+              + Durations.format(config.silence()));
     }
   }
 
@@ -76,7 +81,7 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
       ThreePhaseConfig config, List<NodeId> nodes, ThreePhaseRules rules) {
     if (nodes.size() < 2) {
       throw new IllegalArgumentException(
-          NAME + " takes a coordinator and at least one participant, so two servers or more");
+          NAME + " needs a coordinator and at least one participant, so two servers or more");
     }
     return ThreePhaseDeployment.of(config, nodes, rules);
   }

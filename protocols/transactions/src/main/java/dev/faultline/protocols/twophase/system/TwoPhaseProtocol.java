@@ -83,7 +83,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
     DecisionLog.checkUpgrade(config, upgraded);
     if (config.isolation() != upgraded.isolation()) {
       throw new IllegalArgumentException(
-          "an upgrade keeps isolation: the coordinator and the participants must agree on how transactions read");
+          "an upgrade must keep isolation: the coordinator and the participants must agree on how transactions read");
     }
   }
 
@@ -93,7 +93,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
     if (nodes.size() <= coordinators) {
       throw new IllegalArgumentException(
           NAME
-              + " takes "
+              + " needs "
               + (coordinators == 1 ? "a coordinator" : coordinators + " coordinators")
               + " and at least one participant, so "
               + (coordinators + 1)
