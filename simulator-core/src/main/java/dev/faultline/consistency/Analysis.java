@@ -28,6 +28,9 @@ final class Analysis {
   private static final List<ConsistencyModel> SESSION_GUARANTEES =
       List.of(READ_YOUR_WRITES, MONOTONIC_READS, MONOTONIC_WRITES, WRITES_FOLLOW_READS);
 
+  /** From this many operations on, guessing an order is cheaper than tracking dependencies. */
+  private static final int LONG_HISTORY = 10_000;
+
   private final List<Operation> operations;
   private final AccessHistory history;
   private final ReadsFrom certain;
@@ -53,12 +56,23 @@ final class Analysis {
       decisions.put(model, new Convergence(history, deadline).decide());
     } else if (model != SEQUENTIAL && !history.hasSuccessfulRead()) {
       decisions.put(model, Decision.undecided("no read returned a result"));
+    } else if (passesByGuessedOrder(model)) {
+      decisions.put(model, Decision.passed());
     } else if (history.specification.hasAccesses()) {
       decideWithNeighbours(model);
     } else {
       decide(model);
     }
     return report(model);
+  }
+
+  /**
+   * A sequential order proves every model that it implies. Guessing one takes linear time, whereas
+   * the sets of dependencies in a {@link VisibilityCheck} grow with the history.
+   */
+  private boolean passesByGuessedOrder(ConsistencyModel model) {
+    return (model == SEQUENTIAL || history.events().size() >= LONG_HISTORY)
+        && new SequentialCheck(certain, operations, maxSteps).canGuessOrder();
   }
 
   /** Decides a model and, unless it holds, those that can settle or explain the verdict. */

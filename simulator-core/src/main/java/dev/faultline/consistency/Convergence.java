@@ -217,7 +217,7 @@ final class Convergence {
   private Decision checkCounter(CounterHistory counter, List<Reading> reads) {
     List<CounterHistory.Entry> acknowledged = counter.acknowledged();
     long sum = acknowledged.stream().mapToLong(CounterHistory.Entry::amount).sum();
-    Range unknown = counter.range(event -> !event.isOk());
+    SubsetSums unknown = counter.sums(event -> !event.isOk());
     for (Reading read : reads) {
       if (!unknown.contains(read.value() - sum)) {
         Evidence finding = new Evidence(history.specification);
@@ -231,12 +231,10 @@ final class Convergence {
                     + finding.phrase(read.event())
                     + ", but the acknowledged increments add "
                     + sum
-                    + (unknown.equals(Range.ZERO)
+                    + (unknown.range.equals(Range.ZERO)
                         ? ""
-                        : ", and those of unknown outcome between "
-                            + unknown.min()
-                            + " and "
-                            + unknown.max())));
+                        : ", and those of unknown outcome "
+                            + unknown.describeWithout(read.value() - sum))));
       }
     }
     return reads.stream().allMatch(read -> read.value() == reads.getFirst().value())

@@ -75,6 +75,14 @@ final class CounterHistory {
         .reduce(Range.ZERO, Range::plus);
   }
 
+  SubsetSums sums(Predicate<Event> selected) {
+    return new SubsetSums(
+        increments.stream()
+            .filter(each -> selected.test(each.event()))
+            .map(Entry::amount)
+            .toList());
+  }
+
   boolean onlyGrows() {
     return increments.stream().allMatch(entry -> entry.amount() > 0);
   }

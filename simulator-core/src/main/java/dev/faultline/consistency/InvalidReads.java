@@ -1,7 +1,6 @@
 package dev.faultline.consistency;
 
 import dev.faultline.check.Finding;
-import dev.faultline.consistency.CounterHistory.Range;
 import dev.faultline.consistency.CounterHistory.Reading;
 import dev.faultline.history.Operation;
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ final class InvalidReads {
         .filter(read -> read.candidates().isImpossible())
         .findFirst()
         .map(read -> explain(history, read))
-        .or(() -> counterOutOfRange(history));
+        .or(() -> impossibleCount(history));
   }
 
   private static Finding explain(AccessHistory history, Query read) {
@@ -65,21 +64,19 @@ final class InvalidReads {
             .findFirst();
   }
 
-  private static Optional<Finding> counterOutOfRange(AccessHistory history) {
+  private static Optional<Finding> impossibleCount(AccessHistory history) {
     for (CounterHistory counter : history.counters) {
-      Range range = counter.range(event -> true);
+      SubsetSums sums = counter.sums(event -> true);
       for (Reading read : counter.reads) {
-        if (!range.contains(read.value())) {
+        if (!sums.contains(read.value())) {
           Evidence finding = new Evidence(history.specification);
           return Optional.of(
               finding.build(
                   AnomalyType.GARBAGE_READ,
                   1,
                   finding.phrase(read.event())
-                      + ", but the increments that did not fail add between "
-                      + range.min()
-                      + " and "
-                      + range.max()));
+                      + ", but the increments that did not fail add "
+                      + sums.describeWithout(read.value())));
         }
       }
     }

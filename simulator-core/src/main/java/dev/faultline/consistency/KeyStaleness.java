@@ -1,7 +1,7 @@
 package dev.faultline.consistency;
 
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** Measures the lag of the reads of one register or set. */
 final class KeyStaleness {
-  private final KeyHistory key;
 
   /** By completion. */
   private final List<Acknowledged> acknowledged = new ArrayList<>();
@@ -26,7 +25,6 @@ final class KeyStaleness {
   private record Acknowledged(Update update, long completed, long earliestInvocation) {}
 
   KeyStaleness(KeyHistory key) {
-    this.key = key;
     long earliest = Long.MAX_VALUE;
     for (Update update :
         key.updates.stream()
@@ -96,7 +94,8 @@ final class KeyStaleness {
   private Lag lag(Event read, Sources sources) {
     long written = writtenBy(sources);
     Update base = sources.base();
-    BitSet contained = sources.offsets();
+    int[] contained = sources.all().stream().mapToInt(Update::id).toArray();
+    Arrays.sort(contained);
     long lastContained =
         sources.all().stream()
             .map(Update::event)
@@ -118,7 +117,9 @@ final class KeyStaleness {
       int count = restIsMissed ? beforeRead - index : 1;
       boolean newer =
           base == null || written < write.invoked() || base.event().precedesInSession(write);
-      if (newer && write.precedesInRealTime(read) && !contained.get(key.offset(next.update()))) {
+      if (newer
+          && write.precedesInRealTime(read)
+          && Arrays.binarySearch(contained, next.update().id()) < 0) {
         lag = lag.plus(new Lag(count, read.invoked() - next.completed()));
       }
       index += count;

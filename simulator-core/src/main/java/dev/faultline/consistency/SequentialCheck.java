@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 /** Decides sequential consistency (Lamport, 1979) by several searches, the cheapest first. */
 final class SequentialCheck {
   private static final int MIN_RADIUS = 64;
+  private static final long GUESS_STEPS_PER_EVENT = 50;
 
   private final ReadsFrom certain;
   private final AccessHistory history;
@@ -29,9 +30,26 @@ final class SequentialCheck {
     history = certain.history;
   }
 
+  /** Returns whether a short search finds an order that keeps writes in real-time order. */
+  boolean canGuessOrder() {
+    if (!isTraceable()) {
+      return false;
+    }
+    Schedule schedule = new Schedule(ReadsFrom.likely(history), history.events());
+    Budget budget = budget(Math.min(maxSteps, GUESS_STEPS_PER_EVENT * history.events().size()));
+    ScheduleSearch search =
+        new ScheduleSearch(schedule, new ScheduleHints(schedule, true, budget), budget);
+    return Decision.bounded(() -> search.run().isEmpty() ? verify(schedule) : inconclusive())
+        .isPass();
+  }
+
+  private boolean isTraceable() {
+    return history.specification.hasAccesses() && history.counters.isEmpty();
+  }
+
   Decision decide() {
     Decision decision = inconclusive();
-    boolean traceable = history.specification.hasAccesses() && history.counters.isEmpty();
+    boolean traceable = isTraceable();
     if (traceable) {
       decision = decision.orElse(() -> guessSchedule(true));
     }

@@ -9,13 +9,16 @@ import static dev.faultline.check.Verdict.PASS;
 import static dev.faultline.check.Verdict.VIOLATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.service.KvModel;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -140,6 +143,27 @@ class ConsistencyCheckerTest {
     List<Operation> roaming = KvHistories.laggingReads(1, 4000, 100, keys, 500, false);
     assertThat(CHECKER.check(roaming, CAUSAL).ruledOut())
         .containsExactly(READ_YOUR_WRITES, MONOTONIC_READS);
+  }
+
+  @Test
+  void memoryForALongSequentialHistoryGrowsLinearly() {
+    List<Operation> shorter = KvHistories.laggingReads(1, 12_000, 10, 1, 0, true);
+    List<Operation> longer = KvHistories.laggingReads(1, 60_000, 10, 1, 0, true);
+    for (Consumer<List<Operation>> work :
+        List.<Consumer<List<Operation>>>of(
+            history -> assertThat(CHECKER.check(history, SEQUENTIAL).verdict()).isEqualTo(PASS),
+            history -> assertThat(CHECKER.check(history, CAUSAL).verdict()).isEqualTo(PASS),
+            history -> assertThat(Staleness.measure(new KvModel(), history)).isPresent())) {
+      long base = allocatedBytes(() -> work.accept(shorter));
+      assertThat(allocatedBytes(() -> work.accept(longer))).isLessThan(base * 13 / 2);
+    }
+  }
+
+  private static long allocatedBytes(Runnable work) {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    work.run();
+    return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
   @Test
