@@ -1,5 +1,7 @@
 package dev.faultline.isolation;
 
+import static dev.faultline.check.ConsistencyModel.SNAPSHOT_ISOLATION;
+
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
@@ -32,22 +34,28 @@ final class Analysis {
     this.level = level;
     this.exhaustive = exhaustive;
     this.maxSteps = maxSteps;
-    anomalies = new Anomalies(history);
+    anomalies = new Anomalies(history, exhaustive);
   }
 
   HistoryReport run(Set<VersionOrderAssumption> assumptions) {
     ReadChecks readChecks = new ReadChecks(history, anomalies, exhaustive);
     history.keys().forEach(readChecks::check);
+    ListVersionOrder lists = new ListVersionOrder(history, anomalies, readChecks, exhaustive);
     switch (history.type()) {
-      case LIST ->
-          history
-              .keys()
-              .forEach(new ListVersionOrder(history, anomalies, readChecks, exhaustive)::infer);
+      case LIST -> history.keys().forEach(lists::infer);
       case REGISTER -> orderRegisters(assumptions);
     }
-    findCycles();
-    if (exhaustive && !anomalies.violate(level) && dependsOnUnorderedWrites()) {
-      searchVersionOrders();
+    DependencyGraph graph = new DependencyGraph(history, Precedence.of(level), exhaustive);
+    findCycles(graph);
+    if (exhaustive && !anomalies.violate(level)) {
+      if (AnomalyType.G_NONADJACENT.isForbiddenBy(level)) {
+        searchVersionOrders(level).ifPresent(limit -> undecided = limit);
+      } else {
+        checkWeakLevel(graph, lists);
+      }
+    }
+    if (!anomalies.violate(level)) {
+      warnOfUncheckedAnomalies();
     }
     if (!history.hasResults()) {
       undecided = "no transaction is known to have committed";
@@ -64,8 +72,7 @@ final class Analysis {
     }
   }
 
-  private void findCycles() {
-    DependencyGraph graph = new DependencyGraph(history, Precedence.of(level), exhaustive);
+  private void findCycles(DependencyGraph graph) {
     emptyGraph = graph.isEmpty() && !exhaustive;
     if (emptyGraph) {
       undecided = "no dependency between transactions could be inferred (" + EMPTY_GRAPH + ")";
@@ -83,51 +90,95 @@ final class Analysis {
     }
   }
 
-  /**
-   * Without anti-dependencies, any topological order of the graph serves as the version order. It
-   * also serves for the appends that nobody read, unless their transactions must not overlap.
-   */
-  private boolean dependsOnUnorderedWrites() {
-    return AnomalyType.G_NONADJACENT.isForbiddenBy(level)
-        && (history.type() == ObjectType.REGISTER || allowsWriteSkew());
+  /** Checks what the levels below snapshot isolation forbid, without forbidding all its cycles. */
+  private void checkWeakLevel(DependencyGraph graph, ListVersionOrder lists) {
+    Stream.of(AnomalyType.FRACTURED_READ, AnomalyType.VANISHED)
+        .filter(type -> type.isForbiddenBy(level))
+        .findFirst()
+        .ifPresent(type -> new AtomicVisibility(history, graph.graph(), anomalies, type).check());
+    if (history.type() == ObjectType.LIST && AnomalyType.LOST_UPDATE.isForbiddenBy(level)) {
+      history.keys().forEach(lists::checkInterveningAppends);
+    }
   }
 
-  private boolean allowsWriteSkew() {
-    return !AnomalyType.G2_ITEM.isForbiddenBy(level);
+  private void warnOfUncheckedAnomalies() {
+    uncheckedAnomalies()
+        .filter(
+            unchecked -> !exhaustive || !(provesSnapshotIsolation() || anomalies.violate(level)))
+        .map(unchecked ->
+            (exhaustive ? "The" : "As in Elle, the")
+                + " check of "
+                + level.key()
+                + " is incomplete: it misses "
+                + unchecked
+                + ".")
+        .ifPresent(warnings::add);
   }
 
-  private void searchVersionOrders() {
+  private Optional<String> uncheckedAnomalies() {
+    boolean orderIsKnown = exhaustive && history.type() == ObjectType.LIST;
+    return Optional.ofNullable(
+        switch (level) {
+          case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC -> exhaustive ? null : "fractured reads";
+          case UPDATE_ATOMIC ->
+              exhaustive
+                  ? "transactions that overwrite one write of another, and do not observe the rest"
+                  : "fractured reads";
+          case CURSOR_STABILITY ->
+              orderIsKnown ? null : "lost updates unless two writers read the same version";
+          case CONSISTENT_VIEW -> "cycles through writes whose order is not known";
+          default -> null;
+        });
+  }
+
+  /** It implies each level whose check is incomplete, and its refutation may violate that too. */
+  private boolean provesSnapshotIsolation() {
+    return !anomalies.violate(SNAPSHOT_ISOLATION)
+        && searchVersionOrders(SNAPSHOT_ISOLATION).isEmpty()
+        && !anomalies.violate(SNAPSHOT_ISOLATION);
+  }
+
+  /** Adds an anomaly if no version order fits a level; returns the limit, if it reached one. */
+  private Optional<String> searchVersionOrders(ConsistencyModel goal) {
+    boolean snapshots = !AnomalyType.G2_ITEM.isForbiddenBy(goal);
+    // Any topological order serves for the appends that nobody read, unless they must not overlap.
+    if (history.type() == ObjectType.LIST && !snapshots) {
+      return Optional.empty();
+    }
     // Real time makes the search much easier, and most systems respect it without promising to.
-    if (Precedence.of(level) != Precedence.REALTIME
-        && search(Precedence.REALTIME).orElse(null) instanceof Found) {
-      return;
+    if (Precedence.of(goal) != Precedence.REALTIME
+        && search(Precedence.REALTIME, snapshots).orElse(null) instanceof Found) {
+      return Optional.empty();
     }
-    switch (search(Precedence.of(level)).orElseThrow()) {
-      case Found found -> {}
+    return switch (search(Precedence.of(goal), snapshots).orElseThrow()) {
+      case Found found -> Optional.empty();
       case LimitReached(String limit) ->
-          undecided = "the search for a version order reached its limit of " + limit;
-      case Impossible(List<WriteOrdering> orderings) ->
-          new Refutation(history, level, maxSteps).addTo(anomalies, orderings);
-    }
+          Optional.of("the search for a version order reached its limit of " + limit);
+      case Impossible(List<WriteOrdering> orderings) -> {
+        new Refutation(history, goal, maxSteps).addTo(anomalies, orderings);
+        yield Optional.empty();
+      }
+    };
   }
 
-  private Optional<VersionOrderSearch.Result> search(Precedence precedence) {
-    return Schedule.of(
-            history, new DependencyGraph(history, precedence, true).graph(), allowsWriteSkew())
+  private Optional<VersionOrderSearch.Result> search(Precedence precedence, boolean snapshots) {
+    return Schedule.of(history, new DependencyGraph(history, precedence, true).graph(), snapshots)
         .map(schedule -> new VersionOrderSearch(history, schedule).run(maxSteps));
   }
 
-  /** A lost update is a cycle with anti-dependencies too, which must not be shown as permitted. */
+  /** Some anomalies are cycles with anti-dependencies too, which must not be shown as permitted. */
   private List<Finding> allowed(List<Finding> forbidden) {
-    boolean lostUpdate =
-        forbidden.stream().anyMatch(each -> each.type().equals(AnomalyType.LOST_UPDATE.key));
+    boolean isCycle =
+        Stream.of(AnomalyType.LOST_UPDATE, AnomalyType.FRACTURED_READ, AnomalyType.VANISHED)
+            .anyMatch(type -> forbidden.stream().anyMatch(each -> each.type().equals(type.key)));
     Set<AnomalyType> omitted =
-        lostUpdate ? Set.of(AnomalyType.G_SINGLE, AnomalyType.G2_ITEM) : Set.of();
-    return anomalies.findings(kind -> !kind.isForbiddenBy(level) && !omitted.contains(kind.type()));
+        isCycle ? Set.of(AnomalyType.G_SINGLE, AnomalyType.G2_ITEM) : Set.of();
+    return anomalies.findings(
+        kind -> !anomalies.violates(kind, level) && !omitted.contains(kind.type()));
   }
 
   private HistoryReport report() {
-    List<Finding> findings = anomalies.findings(kind -> kind.isForbiddenBy(level));
+    List<Finding> findings = anomalies.findings(kind -> anomalies.violates(kind, level));
     Optional<String> reason = Optional.ofNullable(findings.isEmpty() ? undecided : null);
     Verdict verdict =
         reason.isPresent()
@@ -142,7 +193,7 @@ final class Analysis {
         verdict,
         history.effective(),
         reason,
-        types.sorted().toList(),
+        types.distinct().sorted().toList(),
         findings,
         allowed(findings),
         ConsistencyModel.weakest(

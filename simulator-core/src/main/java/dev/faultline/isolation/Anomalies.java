@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** Counts the anomalies of a history, and keeps the smallest example of each kind. */
 final class Anomalies {
   private final IndexedHistory history;
+  private final boolean exhaustive;
   private final SortedMap<Kind, Tally> found =
       new TreeMap<>(Comparator.comparing(Kind::precedence).thenComparing(Kind::type));
 
@@ -37,8 +38,9 @@ final class Anomalies {
     }
   }
 
-  Anomalies(IndexedHistory history) {
+  Anomalies(IndexedHistory history, boolean exhaustive) {
     this.history = history;
+    this.exhaustive = exhaustive;
   }
 
   /** Adds an anomaly that is no cycle; the summary calls the transactions T1, T2 and so on. */
@@ -75,7 +77,12 @@ final class Anomalies {
   }
 
   boolean violate(ConsistencyModel level) {
-    return found.keySet().stream().anyMatch(kind -> kind.isForbiddenBy(level));
+    return found.keySet().stream().anyMatch(kind -> violates(kind, level));
+  }
+
+  boolean violates(Kind kind, ConsistencyModel level) {
+    return kind.isForbiddenBy(level)
+        || (exhaustive && kind.type().isIllFormed() && level.isIsolationLevel());
   }
 
   List<Finding> findings(Predicate<Kind> kinds) {

@@ -2,6 +2,7 @@ package dev.faultline.isolation;
 
 import static dev.faultline.check.ConsistencyModel.CONSISTENT_VIEW;
 import static dev.faultline.check.ConsistencyModel.CURSOR_STABILITY;
+import static dev.faultline.check.ConsistencyModel.MONOTONIC_ATOMIC_VIEW;
 import static dev.faultline.check.ConsistencyModel.READ_ATOMIC;
 import static dev.faultline.check.ConsistencyModel.READ_COMMITTED;
 import static dev.faultline.check.ConsistencyModel.READ_UNCOMMITTED;
@@ -21,7 +22,10 @@ enum AnomalyType {
   INCOMPATIBLE_ORDER("incompatible-order", "Incompatible order"),
   G1B("G1b", "Intermediate read (G1b)"),
   FUTURE_READ("future-read", "Future read"),
+  MISSED_OWN_WRITE("internal", "Missed own write (internal)"),
   INTERNAL("internal", "Internal inconsistency"),
+  VANISHED("observed-transaction-vanishes", "Observed transaction vanishes"),
+  FRACTURED_READ("fractured-read", "Fractured read"),
   LOST_UPDATE("lost-update", "Lost update"),
   G0("G0", "Write cycle"),
   G1C("G1c", "Circular information flow"),
@@ -37,12 +41,25 @@ enum AnomalyType {
     this.title = title;
   }
 
+  /**
+   * Returns whether it breaks Adya's conditions for any history (section 3.1.2), which hold at
+   * every level: a transaction reads its own last write, and no write before it is made.
+   */
+  boolean isIllFormed() {
+    return this == MISSED_OWN_WRITE || this == FUTURE_READ;
+  }
+
+  /** Returns whether a level forbids it; as in Elle, some permit what {@link #isIllFormed}. */
   boolean isForbiddenBy(ConsistencyModel level) {
     return switch (this) {
       case GARBAGE_READ, DUPLICATE_ELEMENTS, CYCLIC_VERSIONS, G0 -> level.implies(READ_UNCOMMITTED);
       case G1A, DIRTY_UPDATE, INCOMPATIBLE_ORDER, G1B, FUTURE_READ, G1C ->
           level.implies(READ_COMMITTED);
-      case INTERNAL -> level.implies(READ_ATOMIC);
+      case MISSED_OWN_WRITE, INTERNAL -> level.implies(READ_ATOMIC);
+      // Bailis et al., "Highly Available Transactions", VLDB 2014.
+      case VANISHED -> level.implies(MONOTONIC_ATOMIC_VIEW);
+      // Every order of the writes has a cycle with at most one anti-dependency.
+      case FRACTURED_READ -> level.implies(READ_ATOMIC) || level.implies(CONSISTENT_VIEW);
       case LOST_UPDATE -> level.implies(CURSOR_STABILITY) || level.implies(UPDATE_ATOMIC);
       case G_SINGLE -> level.implies(CONSISTENT_VIEW) || level.implies(REPEATABLE_READ);
       // Cerone and Gotsman, "Analysing Snapshot Isolation", PODC 2016.

@@ -12,11 +12,23 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** A history whose transactions are numbered in the order of invocation, and indexed by key. */
 final class IndexedHistory {
+  /** The value of a read that found nothing in a register with an initial value. */
+  private enum Absent {
+    NIL;
+
+    @Override
+    public String toString() {
+      return "nil";
+    }
+  }
+
   private final ObjectType type;
+  private final InitialValues initialValues;
   private final List<Operation> operations;
   private final Function<Operation, Transaction> decoder;
   private final Map<Object, KeyHistory> keys = new LinkedHashMap<>();
@@ -26,8 +38,12 @@ final class IndexedHistory {
   private final BitSet observed = new BitSet();
 
   IndexedHistory(
-      ObjectType type, List<Operation> history, Function<Operation, Transaction> decoder) {
+      ObjectType type,
+      InitialValues initialValues,
+      List<Operation> history,
+      Function<Operation, Transaction> decoder) {
     this.type = type;
+    this.initialValues = initialValues;
     this.decoder = decoder;
     operations = new ArrayList<>(history);
     operations.sort(Comparator.comparingLong(Operation::invoked).thenComparingLong(Operation::id));
@@ -64,12 +80,13 @@ final class IndexedHistory {
   private void indexWrite(int transaction, MicroOp.Write write) {
     KeyHistory key = key(write.key());
     Version version = version(key, write.value());
-    if (version.writer != Digraph.NONE) {
+    boolean isInitial = write.value().equals(initialValues.of(key.name));
+    if (isInitial || version.writer != Digraph.NONE) {
       throw new InvalidHistoryException(
           operation(transaction),
           "expected unique writes, but "
               + StepText.value(write.value())
-              + " was already written to key "
+              + (isInitial ? " is the initial value of key " : " was already written to key ")
               + StepText.value(key.name));
     }
     version.writer = transaction;
@@ -81,7 +98,7 @@ final class IndexedHistory {
     access.finalWrite = version;
   }
 
-  private KeyHistory key(Object name) {
+  KeyHistory key(Object name) {
     KeyHistory key = keys.get(name);
     if (key == null) {
       key = new KeyHistory(keys.size(), name, versions.size());
@@ -110,7 +127,10 @@ final class IndexedHistory {
   }
 
   Version versionRead(KeyHistory key, MicroOp.Read read) {
-    return read.values().isEmpty() ? key.initial : version(key, read.values().getLast());
+    Object value = read.values().isEmpty() ? null : read.values().getLast();
+    return Objects.equals(value, initialValues.of(key.name))
+        ? key.initial
+        : version(key, value == null ? Absent.NIL : value);
   }
 
   /** Returns all versions, by id. */

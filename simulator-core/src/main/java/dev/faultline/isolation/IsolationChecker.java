@@ -9,6 +9,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.values.Require;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,29 +22,40 @@ import org.apiguardian.api.API;
  * (Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB
  * 2020). No value may be written to the same key twice.
  *
- * <p>That inference is sound but incomplete, above all for registers. By default the verdict is
- * Elle's, with a warning if an {@link #exhaustive} check does not confirm it.
+ * <p>That inference is sound but incomplete, above all for registers. So the checker also searches
+ * the orders of writes that it leaves open. If that search reaches its limit, the verdict is that
+ * of the inference, with a warning.
  */
 @API(status = API.Status.STABLE)
 public final class IsolationChecker implements HistoryChecker {
   private static final long BASE_STEPS = 50_000_000;
   private static final long STEPS_PER_TRANSACTION = 1_000;
 
+  private enum Mode {
+    /** The exhaustive check if it stays within its limits, and else Elle's. */
+    STRONGEST_WITHIN_LIMITS,
+    EXHAUSTIVE,
+    ELLE
+  }
+
   private final ObjectType type;
+  private final InitialValues initialValues;
   private final Set<VersionOrderAssumption> assumptions;
-  private final boolean exhaustive;
+  private final Mode mode;
   private final OptionalLong maxSteps;
   private final Function<Operation, Transaction> decoder;
 
   private IsolationChecker(
       ObjectType type,
+      InitialValues initialValues,
       Set<VersionOrderAssumption> assumptions,
-      boolean exhaustive,
+      Mode mode,
       OptionalLong maxSteps,
       Function<Operation, Transaction> decoder) {
     this.type = type;
+    this.initialValues = initialValues;
     this.assumptions = Set.copyOf(assumptions);
-    this.exhaustive = exhaustive;
+    this.mode = mode;
     this.maxSteps = maxSteps;
     this.decoder = decoder;
   }
@@ -51,22 +63,49 @@ public final class IsolationChecker implements HistoryChecker {
   /** Returns a checker for transactions that read lists and append to them. */
   public static IsolationChecker listAppend() {
     return new IsolationChecker(
-        ObjectType.LIST, Set.of(), false, OptionalLong.empty(), IsolationChecker::transaction);
+        ObjectType.LIST,
+        InitialValues.NONE,
+        Set.of(),
+        Mode.STRONGEST_WITHIN_LIMITS,
+        OptionalLong.empty(),
+        IsolationChecker::transaction);
   }
 
   /** Returns a checker for transactions that read and write registers. */
   public static IsolationChecker rwRegister(Set<VersionOrderAssumption> assumptions) {
     return new IsolationChecker(
         ObjectType.REGISTER,
+        InitialValues.NONE,
         assumptions,
-        false,
+        Mode.STRONGEST_WITHIN_LIMITS,
         OptionalLong.empty(),
         IsolationChecker::transaction);
   }
 
-  /** Returns a copy that also searches the orders of writes that inference leaves open. */
+  /**
+   * Returns a copy for registers that hold values before the history begins. No transaction may
+   * write a key's initial value.
+   *
+   * @param otherwise the initial value of the keys that are not in the map; empty if they are
+   *     absent
+   */
+  public IsolationChecker withInitialValues(Map<?, ?> byKey, Optional<?> otherwise) {
+    if (type != ObjectType.REGISTER) {
+      throw new IllegalStateException("only registers have initial values; lists start empty");
+    }
+    InitialValues values = new InitialValues(Map.copyOf(byKey), otherwise);
+    return new IsolationChecker(type, values, assumptions, mode, maxSteps, decoder);
+  }
+
+  /** Returns a copy that is undecided if the search for an order of writes reaches its limit. */
   public IsolationChecker exhaustive() {
-    return new IsolationChecker(type, assumptions, true, maxSteps, decoder);
+    return new IsolationChecker(
+        type, initialValues, assumptions, Mode.EXHAUSTIVE, maxSteps, decoder);
+  }
+
+  /** Returns a copy that gives Elle's verdict, with a warning if the exhaustive one differs. */
+  public IsolationChecker elleCompatible() {
+    return new IsolationChecker(type, initialValues, assumptions, Mode.ELLE, maxSteps, decoder);
   }
 
   /**
@@ -75,7 +114,8 @@ public final class IsolationChecker implements HistoryChecker {
    */
   public IsolationChecker withMaxSteps(long steps) {
     Require.atLeast(1, "steps", steps);
-    return new IsolationChecker(type, assumptions, exhaustive, OptionalLong.of(steps), decoder);
+    return new IsolationChecker(
+        type, initialValues, assumptions, mode, OptionalLong.of(steps), decoder);
   }
 
   /**
@@ -84,7 +124,7 @@ public final class IsolationChecker implements HistoryChecker {
    * @param decoder returns the steps of an operation, with the values read if it succeeded
    */
   public IsolationChecker withTransactions(Function<Operation, Transaction> decoder) {
-    return new IsolationChecker(type, assumptions, exhaustive, maxSteps, decoder);
+    return new IsolationChecker(type, initialValues, assumptions, mode, maxSteps, decoder);
   }
 
   @Override
@@ -100,27 +140,55 @@ public final class IsolationChecker implements HistoryChecker {
     if (!level.isIsolationLevel()) {
       throw new IllegalArgumentException("expected an isolation level, got " + level.key());
     }
-    HistoryReport report = analyze(history, level, exhaustive);
-    if (report.verdict() == Verdict.VIOLATION) {
-      return report;
+    return switch (mode) {
+      case STRONGEST_WITHIN_LIMITS -> checkWithinLimits(history, level);
+      case EXHAUSTIVE -> analyze(history, level, true);
+      case ELLE -> checkAsElle(history, level);
+    };
+  }
+
+  private HistoryReport checkWithinLimits(List<Operation> history, ConsistencyModel level) {
+    HistoryReport exact = analyze(history, level, true);
+    if (exact.verdict() == Verdict.PASS) {
+      return exact;
     }
-    if (!exhaustive) {
-      report = compare(report, analyze(history, level, true));
+    HistoryReport inferred = analyze(history, level, false);
+    if (exact.verdict() == Verdict.VIOLATION) {
+      return inferred.verdict() == Verdict.VIOLATION
+          ? exact
+          : exact.withWarning(missedByElle(exact));
     }
-    Optional<String> unchecked = uncheckedAnomalies(level);
-    return unchecked.isEmpty()
-        ? report
-        : report.withWarning(
-            "As in Elle, the check of "
-                + level.key()
-                + " is incomplete: it misses "
-                + unchecked.get()
-                + ".");
+    return switch (inferred.verdict()) {
+      case VIOLATION -> inferred;
+      case UNDECIDED -> exact;
+      case PASS ->
+          inferred.withWarning(
+              "Only Elle's inference was completed, which can miss violations: "
+                  + exact.reason().orElseThrow()
+                  + ". With --exhaustive this is undecided.");
+    };
+  }
+
+  private String missedByElle(HistoryReport violation) {
+    boolean mayBeInitial =
+        type == ObjectType.REGISTER
+            && initialValues.equals(InitialValues.NONE)
+            && violation.anomalyTypes().contains(AnomalyType.GARBAGE_READ.key);
+    return "Elle does not report this violation; --jepsen-compatible gives its verdict."
+        + (mayBeInitial ? " If the keys had values before the history, set --initial." : "");
+  }
+
+  private HistoryReport checkAsElle(List<Operation> history, ConsistencyModel level) {
+    HistoryReport inferred = analyze(history, level, false);
+    return inferred.verdict() == Verdict.VIOLATION
+        ? inferred
+        : compare(inferred, analyze(history, level, true));
   }
 
   private HistoryReport analyze(List<Operation> history, ConsistencyModel level, boolean search) {
     long steps = maxSteps.orElse(BASE_STEPS + STEPS_PER_TRANSACTION * history.size());
-    return new Analysis(new IndexedHistory(type, history, decoder), level, search, steps)
+    return new Analysis(
+            new IndexedHistory(type, initialValues, history, decoder), level, search, steps)
         .run(assumptions);
   }
 
@@ -129,22 +197,13 @@ public final class IsolationChecker implements HistoryChecker {
       return inferred;
     }
     return inferred.withWarning(
-        "This is the verdict of Elle's inference. The exhaustive check (--exhaustive) "
+        "This is the verdict of Elle's inference. The exhaustive check "
             + switch (exact.verdict()) {
               case PASS -> "passes.";
               case VIOLATION ->
                   "finds a violation: " + String.join(", ", exact.anomalyTypes()) + ".";
               case UNDECIDED -> "is undecided: " + exact.reason().orElseThrow() + ".";
             });
-  }
-
-  private static Optional<String> uncheckedAnomalies(ConsistencyModel level) {
-    return switch (level) {
-      case MONOTONIC_ATOMIC_VIEW, READ_ATOMIC, UPDATE_ATOMIC -> Optional.of("fractured reads");
-      case CURSOR_STABILITY -> Optional.of("lost updates unless two writers read the same version");
-      case CONSISTENT_VIEW -> Optional.of("cycles through writes whose order is not known");
-      default -> Optional.empty();
-    };
   }
 
   private static Transaction transaction(Operation operation) {

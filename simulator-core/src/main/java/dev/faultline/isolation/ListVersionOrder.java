@@ -30,10 +30,7 @@ final class ListVersionOrder {
 
   void infer(KeyHistory key) {
     List<Observation> reads = observations(key);
-    Observation longest =
-        reads.stream()
-            .max(Comparator.comparingInt(read -> read.elements.size()))
-            .orElse(new Observation(Digraph.NONE, List.of()));
+    Observation longest = longest(reads);
     Set<Version> order = checkElements(key, longest);
     reads.forEach(read -> checkPrefix(key, read, longest));
     checkDirtyUpdates(order, longest.reader);
@@ -50,6 +47,18 @@ final class ListVersionOrder {
     if (exhaustive) {
       checkProgramOrder(key, order, longest.reader);
     }
+  }
+
+  /** Finds the lost updates in which only one of the two writers read the list. */
+  void checkInterveningAppends(KeyHistory key) {
+    Observation longest = longest(observations(key));
+    key.accesses.forEach(access -> checkInterveningAppend(key, access, longest));
+  }
+
+  private static Observation longest(List<Observation> reads) {
+    return reads.stream()
+        .max(Comparator.comparingInt(read -> read.elements.size()))
+        .orElse(new Observation(Digraph.NONE, List.of()));
   }
 
   private static List<Observation> observations(KeyHistory key) {
@@ -128,6 +137,37 @@ final class ListVersionOrder {
             reader);
         aborted = null;
       }
+    }
+  }
+
+  /** Finds an append between a transaction's last read and its own append: Adya's G-cursor. */
+  private void checkInterveningAppend(KeyHistory key, Access access, Observation longest) {
+    int reads = 0;
+    while (reads < access.steps.size() && access.steps.get(reads) instanceof MicroOp.Read) {
+      reads++;
+    }
+    if (access.finalWrite == null
+        || reads == 0
+        || !(access.steps.get(reads - 1) instanceof MicroOp.Read read)
+        || read.values().size() >= longest.elements.size()
+        || !read.values().equals(longest.elements.subList(0, read.values().size()))) {
+      return;
+    }
+    Version next = history.version(key, longest.elements.get(read.values().size()));
+    if (next.writer != access.transaction && history.isCommitted(next.writer)) {
+      anomalies.add(
+          AnomalyType.LOST_UPDATE,
+          () ->
+              "T1 read "
+                  + StepText.key(key)
+                  + " = "
+                  + StepText.state(ObjectType.LIST, read.values())
+                  + " and then appended to it, but T2's append of "
+                  + StepText.value(next.value)
+                  + " came in between",
+          access.transaction,
+          next.writer,
+          longest.reader);
     }
   }
 

@@ -34,7 +34,9 @@ final class ReadChecks {
       if (history.isOk(access.transaction)) {
         checkReads(key, access);
         if (access.steps.size() > 1) {
-          checkInternal(key, access);
+          if (checkOwnWrites(key, access)) {
+            checkInternal(key, access);
+          }
           checkFutureRead(key, access);
           checkLostUpdate(key, access, updaters);
         }
@@ -95,6 +97,30 @@ final class ReadChecks {
     }
   }
 
+  /** Checks that reads end in the transaction's earlier writes, and returns whether they do. */
+  private boolean checkOwnWrites(KeyHistory key, Access access) {
+    List<Object> own = new ArrayList<>();
+    for (MicroOp step : access.steps) {
+      if (step instanceof MicroOp.Write write) {
+        if (!isList) {
+          own.clear();
+        }
+        own.add(write.value());
+      } else if (step instanceof MicroOp.Read read && !endsWith(read.values(), own)) {
+        anomalies.add(
+            AnomalyType.MISSED_OWN_WRITE,
+            () -> contradiction(key, read.values(), own, !isList),
+            access.transaction);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean endsWith(List<?> values, List<?> ending) {
+    return ending.equals(values.subList(Math.max(0, values.size() - ending.size()), values.size()));
+  }
+
   /** Axiom INT of Cerone, Bernardi and Gotsman (CONCUR 2015): reads follow from earlier steps. */
   private void checkInternal(KeyHistory key, Access access) {
     List<Object> expected = new ArrayList<>();
@@ -110,18 +136,10 @@ final class ReadChecks {
         }
         case MicroOp.Read read -> {
           List<?> values = read.values();
-          int from = isWhole ? 0 : Math.max(0, values.size() - expected.size());
-          if (!expected.equals(values.subList(from, values.size()))) {
-            String ending = isWhole ? "" : "a list that ends in ";
+          if (isWhole && !expected.equals(values)) {
             anomalies.add(
                 AnomalyType.INTERNAL,
-                () ->
-                    "T1 read "
-                        + state(key, values)
-                        + ", but its own earlier steps imply "
-                        + ending
-                        + StepText.state(history.type(), expected)
-                        + (looksEqual(values, expected) ? " (the omitted parts differ)" : ""),
+                () -> contradiction(key, values, expected, true),
                 access.transaction);
             return;
           }
@@ -131,6 +149,15 @@ final class ReadChecks {
         }
       }
     }
+  }
+
+  private String contradiction(KeyHistory key, List<?> values, List<?> expected, boolean isWhole) {
+    return "T1 read "
+        + state(key, values)
+        + ", but its own earlier steps imply "
+        + (isWhole ? "" : "a list that ends in ")
+        + StepText.state(history.type(), expected)
+        + (looksEqual(values, expected) ? " (the omitted parts differ)" : "");
   }
 
   private boolean looksEqual(List<?> one, List<?> other) {

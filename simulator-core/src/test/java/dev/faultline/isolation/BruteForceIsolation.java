@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Decides isolation levels without dependency graphs, by trying every commit order against the
@@ -60,7 +61,9 @@ final class BruteForceIsolation {
     }
     return level.implies(ConsistencyModel.SNAPSHOT_ISOLATION)
         ? readsASnapshot(transaction)
-        : readsCommittedStates(transaction);
+        : readsCommittedStates(transaction)
+            && (!level.implies(ConsistencyModel.MONOTONIC_ATOMIC_VIEW)
+                || readsAtomically(transaction));
   }
 
   private boolean readsASnapshot(Operation transaction) {
@@ -74,17 +77,55 @@ final class BruteForceIsolation {
     return true;
   }
 
-  /** As in Elle, read committed does not oblige a transaction to observe its own writes. */
   private boolean readsCommittedStates(Operation transaction) {
     List<Map<Object, List<Object>>> visible = new ArrayList<>(states);
+    List<Object> written = new ArrayList<>();
     for (MicroOp step : steps(transaction)) {
       visible.add(new HashMap<>(visible.getLast()));
+      if (step instanceof MicroOp.Write) {
+        written.add(step.key());
+      }
       if (!apply(visible.getLast(), step)
-          && visible.stream().noneMatch(state -> apply(state, step))) {
+          && (written.contains(step.key())
+              || visible.stream().noneMatch(state -> apply(state, step)))) {
         return false;
       }
     }
     return true;
+  }
+
+  /** No read is older than a write of a transaction that another, or an earlier, read observed. */
+  private boolean readsAtomically(Operation transaction) {
+    List<MicroOp> steps = steps(transaction);
+    List<MicroOp.Read> reads = new ArrayList<>();
+    for (MicroOp step : steps) {
+      if (step instanceof MicroOp.Read read && !wrote(transaction, read)) {
+        reads.add(read);
+      }
+    }
+    for (int i = 0; i < reads.size(); i++) {
+      int observed = writerOf(reads.get(i));
+      int from = level.implies(ConsistencyModel.READ_ATOMIC) ? 0 : i;
+      for (MicroOp.Read other : reads.subList(from, reads.size())) {
+        if (writerOf(other) < observed && writeSet(order.get(observed)).contains(other.key())) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Returns the position of the writer in the order, or -1 for the initial state. */
+  private int writerOf(MicroOp.Read read) {
+    return IntStream.range(0, order.size())
+        .filter(i -> wrote(order.get(i), read))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  private static boolean wrote(Operation transaction, MicroOp.Read read) {
+    return !read.values().isEmpty()
+        && steps(transaction).contains(new MicroOp.Write(read.key(), read.values().getLast()));
   }
 
   private boolean readsFrom(Map<Object, List<Object>> snapshot, Operation transaction) {

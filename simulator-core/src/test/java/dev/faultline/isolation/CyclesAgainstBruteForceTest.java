@@ -8,9 +8,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +24,16 @@ class CyclesAgainstBruteForceTest {
   private record Edge(int from, int to, char letter) {}
 
   private final List<Edge> edges = new ArrayList<>();
-  private boolean lostUpdate;
+
+  /** A read of the first elements of a key, which are the numbers of their writers. */
+  private record Read(int reader, List<Integer> writers, int length) {
+    boolean misses(int writer) {
+      return writers.indexOf(writer) >= length;
+    }
+  }
+
+  /** Those of one transaction are in its order. */
+  private final List<Read> reads = new ArrayList<>();
 
   @ParameterizedTest
   @CsvSource({
@@ -56,7 +63,8 @@ class CyclesAgainstBruteForceTest {
       List<Operation> history = generate(new SplittableRandom(seed));
       addOrder(history, level.contains("session"));
       boolean violated =
-          (forbidsLostUpdates && lostUpdate)
+          (forbidsLostUpdates && losesUpdate())
+              || (level.contains("atomic") && seesPartOfAWriter(level.startsWith("monotonic")))
               || IntStream.range(0, history.size())
                   .anyMatch(start -> closes(start, start, 0, "", forbidden));
 
@@ -73,6 +81,24 @@ class CyclesAgainstBruteForceTest {
     assertThat(violations).isBetween(SEEDS / 20, SEEDS * 19 / 20);
   }
 
+  private boolean losesUpdate() {
+    return reads.stream().anyMatch(read -> read.writers.indexOf(read.reader) > read.length);
+  }
+
+  private boolean seesPartOfAWriter(boolean onlyInLaterReads) {
+    for (int i = 0; i < reads.size(); i++) {
+      Read first = reads.get(i);
+      for (Read other : reads.subList(onlyInLaterReads ? i : 0, reads.size())) {
+        if (other.reader == first.reader
+            && first.length > 0
+            && other.misses(first.writers.get(first.length - 1))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   private boolean closes(int start, int at, int visited, String word, Pattern forbidden) {
     return edges.stream()
         .filter(edge -> edge.from == at && edge.to != at && (visited >> edge.to & 1) == 0)
@@ -85,7 +111,7 @@ class CyclesAgainstBruteForceTest {
   /** The last transaction reads everything, after all others, and so is on no cycle. */
   private List<Operation> generate(SplittableRandom random) {
     edges.clear();
-    lostUpdate = false;
+    reads.clear();
     String[] texts = new String[random.nextInt(3, 7)];
     int[] clocks = new int[3];
     for (int i = 0; i < texts.length - 1; i++) {
@@ -107,7 +133,6 @@ class CyclesAgainstBruteForceTest {
         new ArrayList<>(
             IntStream.range(0, last).filter(i -> random.nextInt(5) < 2).boxed().toList());
     Collections.shuffle(writers, random);
-    Set<Integer> updated = new HashSet<>();
     for (int reader = 0; reader <= last; reader++) {
       if (reader == last || random.nextInt(3) == 0) {
         int own = writers.indexOf(reader);
@@ -121,7 +146,7 @@ class CyclesAgainstBruteForceTest {
                     .limit(length)
                     .map(String::valueOf)
                     .collect(Collectors.joining(","));
-        lostUpdate |= own >= 0 && !updated.add(length);
+        reads.add(new Read(reader, writers, length));
         if (length > 0) {
           edges.add(new Edge(writers.get(length - 1), reader, 'r'));
         }

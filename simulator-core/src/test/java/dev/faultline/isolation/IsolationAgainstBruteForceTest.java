@@ -24,7 +24,13 @@ class IsolationAgainstBruteForceTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.MATCH_ANY,
-      names = {".*SERIALIZABLE", ".*SNAPSHOT_ISOLATION", ".*READ_COMMITTED"})
+      names = {
+        ".*SERIALIZABLE",
+        ".*SNAPSHOT_ISOLATION",
+        ".*READ_COMMITTED",
+        ".*_ATOMIC_VIEW",
+        "READ_ATOMIC"
+      })
   void agreesOnSmallHistories(ConsistencyModel level) {
     int valid = 0;
     for (int seed = 0; seed < SEEDS; seed++) {
@@ -37,11 +43,12 @@ class IsolationAgainstBruteForceTest {
           lists ? IsolationChecker.listAppend() : IsolationChecker.rwRegister(Set.of());
       boolean expected = BruteForceIsolation.satisfies(history, lists, level);
       HistoryReport exact = checker.exhaustive().check(history, level);
-      HistoryReport inferred = checker.check(history, level);
+      HistoryReport inferred = checker.elleCompatible().check(history, level);
 
       assertThat(exact.verdict())
           .as("seed %s: %s", seed, history)
           .isEqualTo(expected ? Verdict.PASS : Verdict.VIOLATION);
+      assertThat(checker.check(history, level).verdict()).isEqualTo(exact.verdict());
       if (inferred.verdict() != exact.verdict()) {
         assertThat(inferred.verdict()).as("seed %s", seed).isNotEqualTo(Verdict.VIOLATION);
         assertThat(inferred.warnings()).isNotEmpty();

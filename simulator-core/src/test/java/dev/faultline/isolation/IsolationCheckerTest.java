@@ -53,8 +53,8 @@ class IsolationCheckerTest {
         "x=1; x=2; x?1; x?2 | Incompatible order | read-committed",
         "x=1; x?1,1 | Duplicate elements | read-uncommitted",
         "x=1; x?7,1 | Garbage read | read-uncommitted",
-        "x?1 x=1 | Future read | read-committed",
-        "x=1 x? | Internal inconsistency | read-atomic"
+        "x?1 x=1 | Future read | read-uncommitted",
+        "x=1 x? | Missed own write (internal) | read-uncommitted"
       })
   void namesEachAnomalyAndTheWeakestLevelsThatItRulesOut(
       String history, String title, String ruledOut) {
@@ -133,25 +133,75 @@ class IsolationCheckerTest {
   void anAssumptionOrdersVersions(VersionOrderAssumption assumption, String text, String anomaly) {
     List<Operation> history = parse(text.split(";", -1));
 
-    assertThat(REGISTERS.check(history, SERIALIZABLE).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(REGISTERS.elleCompatible().check(history, SERIALIZABLE).verdict())
+        .isEqualTo(Verdict.PASS);
     assertThat(
             IsolationChecker.rwRegister(Set.of(assumption))
+                .elleCompatible()
                 .check(history, SERIALIZABLE)
                 .anomalyTypes())
         .containsExactly(anomaly);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          register | STRICT_SERIALIZABLE   | 0 0 1 ok: x=1; 1 2 3 ok: x=2; 2 4 5 ok: x?1 | G-single-item-realtime
+          register | READ_UNCOMMITTED      | x=1; x?1; x?7                     | garbage-read
+          register | READ_UNCOMMITTED      | x=1; x?1 x=2 x?1                  | internal
+          list     | REPEATABLE_READ       | x=1; x=2 x?1                      | internal
+          list     | READ_UNCOMMITTED      | y=1; y?1 x?1 x=1                  | future-read
+          list     | READ_ATOMIC           | x=1 y=1; y? x?1                   | fractured-read
+          register | UPDATE_ATOMIC         | x=1 y=1; x=2 y=2; x?1 y?2         | fractured-read
+          register | CONSISTENT_VIEW       | x=1 y=1; x=2 y=2; x?1 y?2         | fractured-read
+          register | CONSISTENT_VIEW       | x=1; x?1 x=2; x?2 y=1; x?1 y?1    | G-single-item
+          list     | MONOTONIC_ATOMIC_VIEW | x=1 y=1; x?1 y?                   | observed-transaction-vanishes
+          list     | CURSOR_STABILITY      | x? x=2; x=1; x?1,2                | lost-update
+          """)
+  void onlyElleCompatibilityPassesAViolationThatElleMisses(
+      String type, ConsistencyModel level, String text, String anomaly) {
+    IsolationChecker checker = type.equals("list") ? LISTS : REGISTERS;
+    List<Operation> history = parse(text.split(";", -1));
+
+    HistoryReport report = checker.check(history, level);
+    HistoryReport elle = checker.elleCompatible().check(history, level);
+
+    assertThat(report.anomalyTypes()).containsExactly(anomaly);
+    assertThat(report.warnings()).singleElement().asString().contains("--jepsen-compatible");
+    assertThat(elle.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(elle.warnings()).anyMatch(warning -> warning.contains("finds a violation"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "READ_COMMITTED | x=1; x? x?1",
+        "MONOTONIC_ATOMIC_VIEW | x=1 y=1; y? x?1",
+        "READ_ATOMIC | " + LONG_FORK,
+        "CURSOR_STABILITY | x? x?1 x=2; x=1; x?1,2",
+        "UPDATE_ATOMIC | x? y=1; y? x=1",
+        "CONSISTENT_VIEW | x? y=1; y? x=1"
+      })
+  void aWeakLevelPassesWhatItPermitsWithoutAWarning(ConsistencyModel level, String text) {
+    HistoryReport report = LISTS.check(parse(text.split(";", -1)), level);
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(report.warnings()).isEmpty();
+  }
+
   @Test
-  void warnsOfAViolationThatOnlyTheExhaustiveCheckFinds() {
-    List<Operation> stale = parse("0 0 1 ok: x=1", "1 2 3 ok: x=2", "2 4 5 ok: x?1");
+  void aPassSaysWhichCheckWasCompletedIfTheSearchReachesItsLimit() {
+    List<Operation> history =
+        SimulatedDatabase.history(Mode.STRICT_SERIALIZABLE, new Load(false, 500, 20, 4, 32, 0), 1);
 
-    HistoryReport inferred = REGISTERS.check(stale, STRICT_SERIALIZABLE);
+    HistoryReport report = REGISTERS.withMaxSteps(10).check(history, SERIALIZABLE);
 
-    assertThat(inferred.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(inferred.warnings()).singleElement().asString().contains("finds a violation");
-    assertThat(REGISTERS.exhaustive().check(stale, STRICT_SERIALIZABLE).findings())
-        .extracting(Finding::title)
-        .containsExactly("Stale read (G-single-item-realtime)");
+    assertThat(report.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(report.warnings())
+        .anySatisfy(each -> assertThat(each).contains("Only Elle's inference", "of 10 steps"));
   }
 
   @Test
@@ -277,7 +327,8 @@ class IsolationCheckerTest {
 
   @Test
   void nothingToEvaluateIsUndecided() {
-    assertUndecided(LISTS.check(parse("x=1", "y=1"), SERIALIZABLE), "empty-transaction-graph");
+    assertUndecided(
+        LISTS.elleCompatible().check(parse("x=1", "y=1"), SERIALIZABLE), "empty-transaction-graph");
     assertUndecided(LISTS.exhaustive().check(parse("0 0 1 info: x=1"), SERIALIZABLE), "committed");
   }
 
