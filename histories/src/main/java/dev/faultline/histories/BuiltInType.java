@@ -16,7 +16,8 @@ enum BuiltInType {
   SET,
   COUNTER,
   LIST_APPEND,
-  RW_REGISTER;
+  RW_REGISTER,
+  BANK;
 
   String key() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -36,10 +37,19 @@ enum BuiltInType {
     if (this != RW_REGISTER) {
       options.refuse("the model " + key(), Options.ASSUME);
     }
-    if (!EnumSet.of(REGISTER, CAS_REGISTER, MULTI_REGISTER, KV, COUNTER).contains(this)) {
+    if (!EnumSet.of(REGISTER, CAS_REGISTER, MULTI_REGISTER, KV, COUNTER, RW_REGISTER)
+        .contains(this)) {
       options.refuse("the model " + key(), Options.INITIAL);
     }
+    // Jepsen checks these without Knossos and Elle.
+    if (EnumSet.of(QUEUE, UNORDERED_QUEUE, SET, COUNTER, BANK).contains(this)) {
+      options.refuse("the model " + key(), Options.JEPSEN_COMPATIBLE);
+    }
+    if (this != BANK) {
+      options.refuseThoseOfBank("the model " + key());
+    }
     return switch (this) {
+      case BANK -> new BankDecoder(options);
       case REGISTER, CAS_REGISTER -> new RegisterDecoder(this == CAS_REGISTER, options, warnings);
       case MULTI_REGISTER -> new MultiRegisterDecoder(options, warnings);
       case MUTEX -> new MutexDecoder();
@@ -48,10 +58,20 @@ enum BuiltInType {
       case SET -> new SetDecoder();
       case COUNTER -> new CounterDecoder(options);
       case LIST_APPEND ->
-          new TransactionDecoder(new TransactionParser(true), IsolationChecker.listAppend());
+          new TransactionDecoder(
+              new TransactionParser(true), isolation(IsolationChecker.listAppend(), options));
       case RW_REGISTER ->
           new TransactionDecoder(
-              new TransactionParser(false), IsolationChecker.rwRegister(options.assumptions));
+              new TransactionParser(false), isolation(registers(options), options));
     };
+  }
+
+  private static IsolationChecker registers(Options options) {
+    return InitialValue.byKey(
+        options.initial, IsolationChecker.rwRegister(options.assumptions)::withInitialValues);
+  }
+
+  private static IsolationChecker isolation(IsolationChecker checker, Options options) {
+    return options.has(Options.JEPSEN_COMPATIBLE) ? checker.elleCompatible() : checker;
   }
 }

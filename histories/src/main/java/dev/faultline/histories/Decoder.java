@@ -27,6 +27,11 @@ interface Decoder {
     return false;
   }
 
+  /** Returns how to leave out the reads of nil among the events so far. */
+  default NilReads nilReads() {
+    return NilReads.NONE;
+  }
+
   /** Returns the specification, which may depend on the events so far. */
   Specification specification();
 

@@ -128,6 +128,7 @@ final class EventHistoryBuilder implements HistoryBuilder {
         operations,
         specification,
         decoder instanceof IndependentDecoder,
+        decoder.nilReads(),
         Stream.concat(warnings.toList().stream(), pairing.openOperations().stream()).toList());
   }
 }

@@ -6,9 +6,13 @@ import dev.faultline.histories.syntax.Values;
 import dev.faultline.isolation.VersionOrderAssumption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
@@ -74,9 +78,37 @@ public final class HistoryReader {
         : with(Options.ASSUME, changed -> changed.assumptions = Set.copyOf(assumptions));
   }
 
-  /** Returns a copy that also searches the version orders that transactions do not reveal. */
+  /**
+   * Returns a copy that is undecided if the search for the version orders of transactions reaches
+   * its limit. By default the verdict is then that of Elle's inference, with a warning.
+   */
   public HistoryReader exhaustive() {
     return with(Options.EXHAUSTIVE, changed -> {});
+  }
+
+  /**
+   * Returns a copy that gives the verdicts of Elle and Knossos, which pass some violations. Such a
+   * pass has a warning.
+   */
+  public HistoryReader jepsenCompatible() {
+    return with(Options.JEPSEN_COMPATIBLE, changed -> {});
+  }
+
+  /** Returns a copy for a bank whose balances add up to this amount, instead of a guessed one. */
+  public HistoryReader withTotalAmount(long amount) {
+    return with(Options.TOTAL_AMOUNT, changed -> changed.totalAmount = OptionalLong.of(amount));
+  }
+
+  /** Returns a copy for a bank with these accounts, which are compared as text. */
+  public HistoryReader withAccounts(Collection<?> accounts) {
+    Values.require(!accounts.isEmpty(), Options.ACCOUNTS + ": expected at least one account");
+    Set<String> names = accounts.stream().map(String::valueOf).collect(Collectors.toSet());
+    return with(Options.ACCOUNTS, changed -> changed.accounts = Optional.of(names));
+  }
+
+  /** Returns a copy for a bank whose accounts may be overdrawn. */
+  public HistoryReader allowingNegativeBalances() {
+    return with(Options.NEGATIVE_BALANCES, changed -> {});
   }
 
   /** Returns a copy for which a pass with a warning, of reading or of checking, is undecided. */
@@ -126,10 +158,12 @@ public final class HistoryReader {
     Options changed = options.copy();
     changed.given.add(option);
     change.accept(changed);
-    if (model.decoders().isPresent()) {
-      // Refuses the option now, and not after a long file has been read.
-      model.decoder(changed, new Warnings()).specification().configure(changed, model.name());
-    }
+    Values.require(
+        !(changed.has(Options.EXHAUSTIVE) && changed.has(Options.JEPSEN_COMPATIBLE)),
+        "--exhaustive contradicts --jepsen-compatible, which gives the verdict of Elle's"
+            + " inference; use one of them");
+    // Refuses the option now, and not after a long file has been read.
+    model.validate(changed);
     return new HistoryReader(model, changed);
   }
 }

@@ -52,6 +52,11 @@ record IndependentDecoder(Decoder values) implements Decoder {
   }
 
   @Override
+  public NilReads nilReads() {
+    return values.nilReads();
+  }
+
+  @Override
   public Specification specification() {
     return values.specification();
   }

@@ -1,14 +1,10 @@
 package dev.faultline.histories;
 
 import dev.faultline.histories.model.MultiRegisterModel;
-import dev.faultline.histories.syntax.Values;
 import dev.faultline.history.Outcome;
 import dev.faultline.isolation.MicroOp;
 import dev.faultline.isolation.Transaction;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** Decodes Knossos's transactions over registers, whose values need not be unique. */
 final class MultiRegisterDecoder implements Decoder {
@@ -22,7 +18,6 @@ final class MultiRegisterDecoder implements Decoder {
   @Override
   public Record request(Event event) {
     Transaction request = parser.request(event);
-    initial.invoked(event);
     noteWrites(request, event);
     return request;
   }
@@ -30,27 +25,34 @@ final class MultiRegisterDecoder implements Decoder {
   @Override
   public Outcome<?> ok(Record request, Event event) {
     Transaction result = parser.result((Transaction) request, event);
-    List<MicroOp> checked = new ArrayList<>();
     for (MicroOp step : result.steps()) {
-      if (!(step instanceof MicroOp.Read(Object key, List<?> values))
-          || initial.read(event, key, values.isEmpty() ? null : values.getFirst())) {
-        checked.add(step);
+      if (step instanceof MicroOp.Read(Object key, List<?> values)) {
+        initial.read(event, key, values.isEmpty() ? null : values.getFirst());
       }
     }
-    noteWrites(result, event);
-    return new Outcome.Ok<>(new Transaction(checked));
+    return new Outcome.Ok<>(result);
+  }
+
+  @Override
+  public NilReads nilReads() {
+    return new NilReads(initial.hasNilReads(), MultiRegisterDecoder::withoutNilReads);
+  }
+
+  private static Outcome<?> withoutNilReads(Outcome<?> outcome) {
+    if (!(outcome instanceof Outcome.Ok<?>(Transaction result))) {
+      return outcome;
+    }
+    return new Outcome.Ok<>(
+        new Transaction(
+            result.steps().stream()
+                .filter(step -> !(step instanceof MicroOp.Read read && read.values().isEmpty()))
+                .toList()));
   }
 
   @Override
   public Specification specification() {
-    Object value = initial.get();
-    if (value instanceof Map<?, ?> byKey) {
-      byKey.values().forEach(each -> Values.scalar(each, "a value of --initial"));
-      return Specification.of(new MultiRegisterModel(byKey, Optional.empty()));
-    }
-    return Specification.of(
-        new MultiRegisterModel(
-            Map.of(), Optional.ofNullable(value).map(all -> Values.scalar(all, Options.INITIAL))));
+    MultiRegisterModel model = InitialValue.byKey(initial.get(), MultiRegisterModel::new);
+    return Specification.of(model);
   }
 
   private void noteWrites(Transaction transaction, Event event) {

@@ -29,7 +29,9 @@ record NamedModel(
     return new NamedModel(
         new CustomDecoder(type).name(),
         Optional.of((options, warnings) -> {
-          options.refuse("the model " + type.name(), Options.INITIAL, Options.ASSUME);
+          String subject = "the model " + type.name();
+          options.refuse(subject, Options.INITIAL, Options.ASSUME, Options.JEPSEN_COMPATIBLE);
+          options.refuseThoseOfBank(subject);
           return new CustomDecoder(type);
         }),
         () -> service(type.name(), type.getClass().getClassLoader()));
@@ -67,6 +69,20 @@ record NamedModel(
                     + name
                     + " reads only the history.jsonl of a run; events need a built-in model or a DataType"))
         .apply(options, warnings);
+  }
+
+  /** Refuses an option that has an effect neither on events nor on the history of a run. */
+  void validate(Options options) {
+    if (decoders.isEmpty()) {
+      return;
+    }
+    Specification ofEvents = decoder(options, new Warnings()).specification();
+    try {
+      ofEvents.configure(options, name);
+    } catch (IllegalArgumentException refusal) {
+      Service ofRuns = service.get().orElseThrow(() -> refusal);
+      Specification.of(ofRuns.model(), ofRuns.checkers(), false).configure(options, name);
+    }
   }
 
   private static Optional<NamedModel> builtIn(String name, ClassLoader loader) {

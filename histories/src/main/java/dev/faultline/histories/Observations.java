@@ -24,11 +24,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares what successful operations read and wrote, to warn of a faulty test harness. */
 record Observations(Optional<Model<?, ?, ?>> model, List<Operation> operations) {
+  boolean hasResults() {
+    return operations.stream().anyMatch(each -> each.outcome() instanceof Outcome.Ok);
+  }
+
   /**
    * Returns why a pass proves little. A model without reads, such as a lock, needs only results.
    */
   Optional<String> vacuity() {
-    if (accesses().findAny().isEmpty()) {
+    if (!hasResults()) {
       return Optional.of("No operation returned a result, so there was nothing to check.");
     }
     if (accesses().flatMap(List::stream).noneMatch(Access::writes)

@@ -4,6 +4,8 @@ import dev.faultline.histories.syntax.Values;
 import dev.faultline.isolation.VersionOrderAssumption;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,10 @@ final class Options {
   static final String INDEPENDENT = "--independent";
   static final String COMPLETIONS_ONLY = "--completions-only";
   static final String STRICT = "--strict";
+  static final String JEPSEN_COMPATIBLE = "--jepsen-compatible";
+  static final String TOTAL_AMOUNT = "--total-amount";
+  static final String ACCOUNTS = "--accounts";
+  static final String NEGATIVE_BALANCES = "--negative-balances";
 
   /** The names of the options that are set, without the format. */
   final Set<String> given = new LinkedHashSet<>();
@@ -26,6 +32,8 @@ final class Options {
   Set<VersionOrderAssumption> assumptions = Set.of();
   long maxSteps;
   Duration settleTime = Duration.ZERO;
+  OptionalLong totalAmount = OptionalLong.empty();
+  Optional<Set<String>> accounts = Optional.empty();
 
   Options copy() {
     Options copy = new Options();
@@ -35,11 +43,18 @@ final class Options {
     copy.assumptions = assumptions;
     copy.maxSteps = maxSteps;
     copy.settleTime = settleTime;
+    copy.totalAmount = totalAmount;
+    copy.accounts = accounts;
     return copy;
   }
 
   boolean has(String option) {
     return given.contains(option);
+  }
+
+  /** Throws if an option of the bank workload is set. */
+  void refuseThoseOfBank(String subject) {
+    refuse(subject, TOTAL_AMOUNT, ACCOUNTS, NEGATIVE_BALANCES);
   }
 
   /** Throws if one of these options is set. */

@@ -10,6 +10,7 @@ import dev.faultline.histories.syntax.Limits;
 import dev.faultline.history.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -24,6 +25,8 @@ public final class RecordedHistory {
   private final LocatedOperations operations;
   private final Specification specification;
   private final Observations observations;
+  private final NilReads nilReads;
+  private final Optional<String> scope;
   private final List<String> warnings;
 
   RecordedHistory(
@@ -32,12 +35,15 @@ public final class RecordedHistory {
       LocatedOperations operations,
       Specification specification,
       boolean perKey,
+      NilReads nilReads,
       List<String> warnings) {
     this.source = source;
     this.options = options;
     this.operations = operations;
     this.specification = perKey ? specification.perKey() : specification;
     this.observations = new Observations(specification.model(), operations.list());
+    this.nilReads = nilReads;
+    this.scope = specification.scope();
     this.warnings = warnings;
   }
 
@@ -76,6 +82,11 @@ public final class RecordedHistory {
     return specification.models();
   }
 
+  /** Says what is checked, if the data type has only invariants that its models imply. */
+  public Optional<String> scope() {
+    return scope;
+  }
+
   /** Checks the strongest of the {@link #models}. */
   public HistoryReport check() {
     return check(models().getFirst());
@@ -98,7 +109,10 @@ public final class RecordedHistory {
 
   private HistoryReport check(HistoryChecker checker, ConsistencyModel model) {
     try {
-      return withObservations(checker.check(operations(), model));
+      Function<List<Operation>, HistoryReport> check = history -> checker.check(history, model);
+      return options.has(Options.JEPSEN_COMPATIBLE)
+          ? withObservations(nilReads.checkAsKnossos(operations(), check))
+          : requireResults(nilReads.check(operations(), check));
     } catch (IndexOutOfBoundsException | ClassCastException e) {
       if (e instanceof ClassCastException || !specification.custom()) {
         rejectMismatchedResult(model);
@@ -167,6 +181,14 @@ public final class RecordedHistory {
             e);
       }
     }
+  }
+
+  /** Knossos passes a history without results, in which there is nothing to check. */
+  private HistoryReport requireResults(HistoryReport report) {
+    return report.verdict() == Verdict.PASS && !observations.hasResults()
+        ? HistoryReport.undecided(
+            report.model(), report.operations(), "no operation returned a result")
+        : withObservations(report);
   }
 
   private HistoryReport withObservations(HistoryReport report) {

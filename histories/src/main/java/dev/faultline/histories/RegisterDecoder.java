@@ -30,10 +30,7 @@ final class RegisterDecoder implements Decoder {
   @Override
   public Record request(Event event) {
     return switch (event.function()) {
-      case "read" -> {
-        initial.invoked(event);
-        yield READ;
-      }
+      case "read" -> READ;
       case "write" -> new RegisterOperation.Write(written(event, event.value()));
       case "cas" -> {
         Values.require(hasCas, "f: expected read or write, got 'cas'; use --model cas-register");
@@ -50,9 +47,8 @@ final class RegisterDecoder implements Decoder {
   @Override
   public Outcome<?> ok(Record request, Event event) {
     if (request instanceof RegisterOperation.Read) {
-      return initial.read(event, ONLY_KEY, event.value())
-          ? new Outcome.Ok<>(new RegisterResult.Found(Optional.of(text(event.value()))))
-          : UNKNOWN;
+      initial.read(event, ONLY_KEY, event.value());
+      return found(event.value());
     }
     requireSameArgument(request, event);
     if (!(request instanceof RegisterOperation.CompareAndSet cas)) {
@@ -76,9 +72,20 @@ final class RegisterDecoder implements Decoder {
   }
 
   @Override
+  public NilReads nilReads() {
+    Outcome<?> nil = found(null);
+    // Unlike an unknown outcome, a failure does not end the session.
+    return new NilReads(initial.hasNilReads(), outcome -> outcome.equals(nil) ? FAILED : outcome);
+  }
+
+  @Override
   public Specification specification() {
     return Specification.of(
         new RegisterModel(Optional.of(text(initial.get()))).withBriefDescriptions());
+  }
+
+  private Outcome<?> found(@Nullable Object value) {
+    return new Outcome.Ok<>(new RegisterResult.Found(Optional.of(text(value))));
   }
 
   private String written(Event event, @Nullable Object value) {

@@ -31,7 +31,9 @@ final class RunHistoryBuilder implements HistoryBuilder {
         Options.INITIAL,
         Options.ASSUME,
         Options.INDEPENDENT,
-        Options.COMPLETIONS_ONLY);
+        Options.COMPLETIONS_ONLY,
+        Options.JEPSEN_COMPATIBLE);
+    options.refuseThoseOfBank("the history of a run");
     service =
         model
             .service()
@@ -138,6 +140,6 @@ final class RunHistoryBuilder implements HistoryBuilder {
   @Override
   public RecordedHistory build(String source) {
     return new RecordedHistory(
-        source, options, operations, specification, /* perKey= */ false, List.of());
+        source, options, operations, specification, /* perKey= */ false, NilReads.NONE, List.of());
   }
 }

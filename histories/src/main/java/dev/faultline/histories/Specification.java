@@ -6,6 +6,7 @@ import dev.faultline.check.HistoryReport;
 import dev.faultline.check.LinearizabilityChecker;
 import dev.faultline.check.Model;
 import dev.faultline.consistency.ConsistencyChecker;
+import dev.faultline.histories.model.BankChecker;
 import dev.faultline.histories.model.PerKeyChecker;
 import dev.faultline.histories.syntax.Values;
 import dev.faultline.history.Operation;
@@ -62,6 +63,13 @@ record Specification(Optional<Model<?, ?, ?>> model, List<HistoryChecker> checke
                 "--consistency",
                 wanted.key(),
                 models().stream().map(ConsistencyModel::key).toList()));
+  }
+
+  /** Says what is checked, if that is less than the models demand. */
+  Optional<String> scope() {
+    return checkers.getFirst() instanceof BankChecker bank
+        ? Optional.of(bank.scope())
+        : Optional.empty();
   }
 
   Specification perKey() {

@@ -80,10 +80,10 @@ class FormatsTest extends HistoryFileFixture {
   }
 
   @Test
-  void aHistoryWithoutOperationsPassesWithAWarning() {
+  void aHistoryWithoutOperationsIsUndecided() {
     HistoryReport report = read("mutex", "[{:process :nemesis :type :info :f :kill}]").check();
-    assertThat(report.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(report.warnings()).singleElement().asString().contains("nothing to check");
+    assertThat(report.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(report.reason()).hasValue("no operation returned a result");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,8 +59,11 @@ class ModelsTest extends HistoryFileFixture {
       textBlock =
           """
           register       | 0 did read 0                                | nil    | VIOLATION
-          register       | 0 did read 3; 0 did write 1; 0 did read nil | 3      | PASS
+          register       | 0 did read 3; 0 did write 1; 0 did read 1   | 3      | PASS
           multi-register | 0 did txn [[:read :x 2]]                    | {:x 2} | PASS
+          rw-register    | 0 did txn [[:r :x 2] [:w :x 3]]             | 2      | PASS
+          rw-register    | 0 did txn [[:r :x 2] [:r :y nil]]           | {:x 2} | PASS
+          rw-register    | 0 did txn [[:r :x nil]]                     | 2      | VIOLATION
           counter        | 0 did add 1; 0 did read 6                   | 5      | PASS
           """)
   void theInitialValueChangesTheVerdict(
@@ -78,7 +82,6 @@ class ModelsTest extends HistoryFileFixture {
           0 did read 0                                    | guessed the initial value 0
           0 did write 1; 0 invoke read 1; 1 invoke read 1 | line 3: this operation and 1 more never
           0 did read [1 nil]                              | jepsen.independent
-          0 did write 1; 0 did read nil                   | as Knossos does
           0 invoke write 1; 0 info write 1; 0 did read 1  | line 3: a process continues
           """)
   void everyGuessIsTold(String script, String warning) {
@@ -99,6 +102,27 @@ class ModelsTest extends HistoryFileFixture {
       assertThat(others.check(weaker).verdict()).isEqualTo(Verdict.PASS);
       assertThat(own.check(weaker).verdict()).isEqualTo(Verdict.VIOLATION);
     }
+  }
+
+  @Test
+  void aCounterDoesNotConvergeOnAValueThatIsNoSumOfItsAdditions() {
+    String script = "0 did add 2; 2 did add 1; 1 invoke add 5; 1 info add 5; 0 did read ?";
+    HistoryReader reader = HistoryReader.of("counter").withSettleTime(Duration.ZERO);
+
+    assertThat(Stream.of("3", "8", "4", "6"))
+        .map(value -> reader.read(file(events(script.replace("?", value)))))
+        .map(history -> history.check(ConsistencyModel.EVENTUAL).anomalyTypes())
+        .containsExactly(List.of(), List.of(), List.of("garbage-read"), List.of("lost-write"));
+  }
+
+  @Test
+  void theInitialValueOfARegisterIsItsFirstVersion() {
+    HistoryReader reader = HistoryReader.of("rw-register").withInitial("0");
+    Path stale = file(events("0 did txn [[:w :x 1]]; 1 did txn [[:r :x 0]]"));
+    assertThat(reader.read(stale).check().anomalyTypes()).containsExactly("G-single-item-realtime");
+
+    assertThatThrownBy(reader.read(file(events("0 did txn [[:w :x 0]]")))::check)
+        .hasMessageEndingWith(":1: expected unique writes, but 0 is the initial value of key x");
   }
 
   @Test

@@ -23,10 +23,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Compares verdicts with those of Porcupine, Knossos and Elle on their own histories. */
+/**
+ * Compares verdicts with those of Porcupine, Knossos and Elle on their own histories, and checks
+ * that the default reports each of their violations.
+ */
 class PublishedHistoriesTest {
   private static final Path DATA =
       Path.of(System.getProperty("faultline.data", "../../shared/data"));
+
+  /** The violations that Elle misses at some level. Its tests often read values that none wrote. */
+  private static final Map<String, String> MISSED =
+      Map.of(
+          "elle/rw-lost-update-test.jsonl", "garbage-read",
+          "elle/rw-checker-test-read-doesn-t-return-what-was-just-been-written.jsonl",
+              "garbage-read",
+          "elle/rw-checker-test-g2-item.jsonl", "garbage-read",
+          "elle/rw-checker-test-wfr.jsonl", "garbage-read",
+          "elle/rw-checker-test-wfr-2.jsonl", "garbage-read",
+          "elle/rw-checker-test-initial-state.jsonl", "fractured-read");
 
   @TestFactory
   Stream<DynamicTest> linearizability() throws IOException {
@@ -36,8 +50,11 @@ class PublishedHistoriesTest {
         entry -> {
           String model =
               entry.get("model").toString().replaceAll("^etcd-|-partitioned|-nopartition| .*", "");
-          assertThat(HistoryReader.of(model).read(file(entry)).check().verdict())
+          HistoryReader reader = HistoryReader.of(model);
+          HistoryReport compatible = reader.jepsenCompatible().read(file(entry)).check();
+          assertThat(compatible.verdict())
               .isEqualTo(entry.get("verdict").equals("Ok") ? Verdict.PASS : Verdict.VIOLATION);
+          compareDefault(entry, compatible, reader.read(file(entry)).check());
         });
   }
 
@@ -50,15 +67,29 @@ class PublishedHistoriesTest {
           Map<?, ?> assumed = (Map<?, ?>) entry.get("assumptions");
           Set<VersionOrderAssumption> assumptions = EnumSet.allOf(VersionOrderAssumption.class);
           assumptions.removeIf(assumption -> !assumed.containsKey(assumption.key()));
-          RecordedHistory history =
-              HistoryReader.of((String) entry.get("kind")).assuming(assumptions).read(file(entry));
+          HistoryReader reader = HistoryReader.of((String) entry.get("kind")).assuming(assumptions);
+          RecordedHistory compatible = reader.jepsenCompatible().read(file(entry));
+          RecordedHistory strongest = reader.read(file(entry));
           ((Map<?, ?>) entry.get("models"))
-              .forEach((level, expected) ->
-                  compare(
-                      history.check(model(level)),
-                      (Map<?, ?>) expected,
-                      entry.containsKey("note")));
+              .forEach((level, expected) -> {
+                HistoryReport report = compatible.check(model(level));
+                compare(report, (Map<?, ?>) expected, entry.containsKey("note"));
+                compareDefault(entry, report, strongest.check(model(level)));
+              });
         });
+  }
+
+  private static void compareDefault(
+      Map<?, ?> entry, HistoryReport compatible, HistoryReport report) {
+    if (compatible.verdict() == Verdict.VIOLATION) {
+      assertThat(report.verdict()).isEqualTo(Verdict.VIOLATION);
+    } else if (report.verdict() == Verdict.VIOLATION) {
+      assertThat(report.anomalyTypes())
+          .as(report.model().key())
+          .contains(MISSED.getOrDefault(entry.get("file"), "no other anomaly than Elle"));
+    } else if (report.verdict() == Verdict.UNDECIDED) {
+      assertThat(report.reason()).hasValue("no operation returned a result");
+    }
   }
 
   private static void compare(HistoryReport report, Map<?, ?> expected, boolean namesVary) {

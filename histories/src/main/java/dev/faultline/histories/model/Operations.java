@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Accessors and copies for the operations of a history. */
-final class Operations {
+public final class Operations {
   private Operations() {}
 
   static boolean isOk(Operation operation) {
@@ -39,7 +39,7 @@ final class Operations {
   }
 
   /** Returns an operation with the same id, process and times. */
-  static Operation derive(Operation from, Record request, Outcome<?> outcome) {
+  public static Operation derive(Operation from, Record request, Outcome<?> outcome) {
     return new Operation(
         from.id(),
         from.client(),

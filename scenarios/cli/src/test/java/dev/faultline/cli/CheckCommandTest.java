@@ -88,11 +88,57 @@ class CheckCommandTest {
 
   @Test
   void strictAcceptsOnlyAPassWithoutWarnings() {
-    String noResult = "{:process 0, :type :invoke, :f :write, :value 1}";
-    assertThat(check(noResult, "--model register").code()).isZero();
-    assertThat(check(noResult, "--model register --strict").code()).isEqualTo(2);
+    assertThat(check(op(0, "write", 1), "--model register").code()).isZero();
+    assertThat(check(op(0, "write", 1), "--model register --strict").code()).isEqualTo(2);
     assertThat(check(op(0, "read", 0), "--model register --strict").code()).isEqualTo(2);
     assertThat(check(op(0, "read", 0), "--model register --strict --initial 0").code()).isZero();
+  }
+
+  @Test
+  void aViolationThatElleMissesFailsInEveryOutput() {
+    String history =
+        """
+        {:process 1, :type :invoke, :f :txn, :value [[:w :k 1] [:r :j nil]]}
+        {:process 1, :type :ok, :f :txn, :value [[:w :k 1] [:r :j 8]]}
+        {:process 1, :type :invoke, :f :txn, :value [[:r :k nil]]}
+        {:process 1, :type :ok, :f :txn, :value [[:r :k 1]]}
+        """;
+
+    Answer answer = check(history, "--model rw-register");
+
+    assertThat(answer.code()).isEqualTo(1);
+    assertThat(answer.out()).contains("Garbage read", "--jepsen-compatible");
+    assertThat(result("result.json")).contains("\"verdict\": \"violation\"");
+    assertThat(xml()).contains("failures=\"1\"");
+    assertThat(check(history, "--model rw-register --jepsen-compatible").code()).isZero();
+  }
+
+  @Test
+  void theOptionsOfABankReachItsChecker() {
+    String history =
+        """
+        {:process 0, :type :invoke, :f :read}
+        {:process 0, :type :ok, :f :read, :value {:a -1, :b 4}}
+        """;
+    String bank = "--model bank --strict --negative-balances --total-amount ";
+
+    assertThat(check(history, bank + "3 --accounts :a,b").out())
+        .startsWith("PASS  snapshot-isolation")
+        .containsPattern("checked +only the invariants");
+    assertThat(check(history, bank + "4").out()).contains("Wrong total");
+    assertThat(check(history, bank + "3 --accounts a").out()).contains("Unexpected account");
+    assertThat(check(history, "--model bank").out()).contains("Negative balance");
+  }
+
+  @Test
+  void theBankOfARunIsCheckedForLinearizability() {
+    String history =
+        """
+        {"id":0,"client":"c1","process":0,"operation":"audit","accounts":["a"],"invokedNanos":1,"completedNanos":2,"outcome":"unknown"}
+        """;
+
+    assertThat(check(history, "--model bank --max-steps 99").out()).contains("  linearizable  ");
+    assertThat(check(history, "--model bank --total-amount 9").err()).contains("history of a run");
   }
 
   @Test
@@ -138,6 +184,8 @@ class CheckCommandTest {
           --model list-append --open --no-files          | --no-files forbids
           --model register --settle-time 1s              | needs --consistency eventual
           --model list-append --consistency ,            | there is no ','
+          --model list-append --exhaustive --jepsen-compatible | contradicts
+          --model list-append --negative-balances        | has no effect
           --model mutex                                  | h.edn:1:
           """)
   void badInputGetsOneLineAndNoVerdict(String options, String message) {

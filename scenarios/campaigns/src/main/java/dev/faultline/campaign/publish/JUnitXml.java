@@ -37,6 +37,9 @@ public final class JUnitXml {
   /** A check outside a campaign; a pass has no message, and its details become its output. */
   public record Case(String name, Verdict verdict, String message, String details) {}
 
+  /** The checks of one subject outside a campaign. */
+  public record Suite(String name, List<Case> cases, long wallNanos) {}
+
   private JUnitXml() throws XMLStreamException {
     xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
   }
@@ -49,9 +52,13 @@ public final class JUnitXml {
     });
   }
 
-  /** Returns one suite, in which a violation is a failure and an undecided check an error. */
-  public static String of(String suite, List<Case> cases, long wallNanos) {
-    return document(document -> document.suite(suite, cases, wallNanos));
+  /** Returns suites in which a violation is a failure and an undecided check an error. */
+  public static String ofSuites(List<Suite> suites) {
+    return document(document -> {
+      for (Suite suite : suites) {
+        document.suite(suite.name(), suite.cases(), suite.wallNanos());
+      }
+    });
   }
 
   private static String document(Suites suites) {

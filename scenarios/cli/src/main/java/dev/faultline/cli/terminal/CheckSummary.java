@@ -33,10 +33,7 @@ public final class CheckSummary {
   }
 
   private void report(CheckView check, ReportView report) {
-    String verdict =
-        check.passesWithWarnings(report)
-            ? ink.doubtful("PASS with warnings")
-            : verdict(report.verdict());
+    String verdict = verdict(report.verdict(), check.passesWithWarnings(report), ink);
     rows.line(0, verdict + "  " + ink.strong(report.model()) + "  " + check.file());
     report.findings().forEach(this::finding);
     if (!report.findings().isEmpty()) {
@@ -45,10 +42,11 @@ public final class CheckSummary {
     notes(report.notes());
   }
 
-  private String verdict(String verdict) {
+  /** Returns a verdict in capitals and in its colour. */
+  public static String verdict(String verdict, boolean warned, Ink ink) {
     String word = verdict.toUpperCase(Locale.ROOT);
     return switch (verdict) {
-      case "pass" -> ink.good(word);
+      case "pass" -> warned ? ink.doubtful("PASS with warnings") : ink.good(word);
       case "violation" -> ink.bad(word);
       default -> ink.doubtful(word);
     };

@@ -1,14 +1,18 @@
 package dev.faultline.cli.command.check;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CheckSummary;
 import dev.faultline.histories.HistoryInputException;
+import dev.faultline.histories.HistoryReader;
 import dev.faultline.histories.syntax.Limits;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,14 +21,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The {@code check} command: checks a history file against consistency models. */
+/** The {@code check} command: checks history files against consistency models. */
 @Command(
     name = "check",
-    description = "Checks a recorded history for consistency and isolation anomalies.",
+    description = "Checks recorded histories for consistency and isolation anomalies.",
     exitCodeList = {
       "0:every model passed",
       "1:a model is violated",
-      "2:undecided: a search reached its limit, or --strict refused a pass with a warning",
+      "2:undecided: a search reached its limit, there was nothing to check, or --strict refused"
+          + " a pass with a warning",
       "64:bad usage, or a history that is malformed or too large",
       "70:internal error, or results that could not be written"
     },
@@ -42,7 +47,8 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  faultline check history.edn --model cas-register",
-      "  faultline check history.edn --model list-append --consistency serializable --exhaustive",
+      "  faultline check history.edn --model list-append --consistency serializable",
+      "  faultline check store --model bank --total-amount 100 --junit-xml check.xml",
       "  faultline check faultline-out/raft-calm/latest/history.jsonl --model kv"
     })
 public final class CheckCommand implements Callable<Integer> {
@@ -50,8 +56,11 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "HISTORY",
-      description = "a history from a run, Jepsen or Porcupine; it may be compressed with gzip")
-  private Path file;
+      arity = "1..*",
+      description =
+          "a history from a run, Jepsen or Porcupine, which may be compressed with gzip; or a"
+              + " folder of Jepsen's, such as store/latest, store/NAME or store")
+  private List<Path> arguments;
 
   @Mixin private HistoryOptions options;
 
@@ -68,37 +77,91 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    files.validate(file, spec.commandLine());
-    files.removeEarlierResults(file);
+    List<HistorySource> sources = HistorySources.of(arguments);
+    files.validate(sources, spec.commandLine());
+    files.removeEarlierResults(sources);
+    HistoryReader reader = options.reader();
+    boolean foundNone = sources.size() == 1 && sources.getFirst().problem().isPresent();
+    return HistorySources.nameOneHistory(arguments) || foundNone
+        ? checkOne(sources.getFirst(), reader)
+        : checkAll(sources, reader);
+  }
+
+  private int checkOne(HistorySource source, HistoryReader reader) throws IOException {
+    CheckOutcome outcome =
+        check(source, reader, spec.root().commandLine().getParseResult().expandedArgs());
+    if (outcome instanceof CompletedCheck check) {
+      if (json) {
+        environment.print(CheckJson.of(check, environment.version()));
+        check.warnings().forEach(environment::warn);
+      }
+      printUnlessJson(CheckSummary.of(check.view(), environment.ink()));
+      files.writeJUnitXml(List.of(check));
+      files.write(check, environment.version());
+      printUnlessJson(files.present(source, false, environment));
+    }
+    return outcome.exitCode();
+  }
+
+  private int checkAll(List<HistorySource> sources, HistoryReader reader) throws IOException {
+    CheckList list = new CheckList(sources, environment.ink());
+    List<CheckOutcome> outcomes = new ArrayList<>();
+    for (HistorySource source : sources) {
+      CheckOutcome outcome = check(source, reader, argumentsForOnly(source));
+      outcomes.add(outcome);
+      printUnlessJson(list.line(outcome));
+      if (outcome instanceof CompletedCheck check) {
+        files.write(check, environment.version());
+      }
+    }
+    List<CompletedCheck> checks = CheckOutcome.completed(outcomes);
+    if (json) {
+      environment.print(CheckJson.ofAll(outcomes, environment.version()));
+      for (CompletedCheck check : checks) {
+        check.warnings().forEach(warning -> environment.warn(check.file() + ": " + warning));
+      }
+    }
+    Verdict verdict = CheckOutcome.worst(checks.stream().map(CompletedCheck::verdict).toList());
+    Optional<CompletedCheck> worst =
+        checks.stream().filter(check -> check.verdict() == verdict).findFirst();
+    printUnlessJson(list.total(outcomes, worst));
+    files.writeJUnitXml(outcomes);
+    if (worst.isPresent()) {
+      printUnlessJson(files.present(worst.get().source(), true, environment));
+    }
+    return ExitCode.mostSevere(outcomes.stream().map(CheckOutcome::exitCode).toList());
+  }
+
+  /** Checks a history, or prints the line that says why it cannot be read. */
+  private CheckOutcome check(HistorySource source, HistoryReader reader, List<String> again) {
     try {
-      return check();
+      return source.problem().isPresent()
+          ? unreadable(source, source.path() + ": " + source.problem().get())
+          : CompletedCheck.of(
+              source, reader, options, ShellCommand.of(environment.command(), again));
     } catch (HistoryInputException e) {
-      environment.complain(e.getMessage());
-      return ExitCode.BAD_INPUT;
+      return unreadable(source, String.valueOf(e.getMessage()));
     } catch (OutOfMemoryError e) {
-      environment.complain(file + ": " + Limits.heapTooSmall());
-      return ExitCode.BAD_INPUT;
+      return unreadable(source, source.path() + ": " + Limits.heapTooSmall());
     }
   }
 
-  private int check() throws IOException {
-    List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
-    CompletedCheck check =
-        CompletedCheck.of(file, options, ShellCommand.of(environment.command(), arguments));
-    if (json) {
-      environment.print(CheckJson.of(check, environment.version()));
-      check.warnings().forEach(environment::warn);
-    } else {
-      environment.print(CheckSummary.of(check.view(), environment.ink()));
-    }
-    String written = files.write(check, environment);
+  private CheckOutcome unreadable(HistorySource source, String message) {
+    environment.complain(message);
+    return new CheckOutcome.Unreadable(source, message);
+  }
+
+  /** Returns the arguments that check one of several histories, and replace no results. */
+  private List<String> argumentsForOnly(HistorySource source) {
+    List<String> words = new ArrayList<>(List.of(spec.name(), source.path().toString()));
+    words.addAll(options.arguments());
+    words.add("--no-files");
+    return words;
+  }
+
+  private void printUnlessJson(String text) {
     if (!json) {
-      environment.print(written);
+      environment.print(text);
     }
-    return switch (check.verdict()) {
-      case PASS -> ExitCode.AS_EXPECTED;
-      case VIOLATION -> ExitCode.NOT_AS_EXPECTED;
-      case UNDECIDED -> ExitCode.UNDECIDED;
-    };
   }
 }

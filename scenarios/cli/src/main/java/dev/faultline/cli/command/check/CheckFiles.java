@@ -1,7 +1,6 @@
 package dev.faultline.cli.command.check;
 
 import dev.faultline.campaign.publish.JUnitXml;
-import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.WholeFile;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -29,36 +29,42 @@ final class CheckFiles {
   @Option(
       names = "--junit-xml",
       paramLabel = "FILE",
-      description = "also writes a JUnit XML report, with a test for each consistency model")
+      description = "also writes a JUnit XML report, with a test for each history and model")
   private @Nullable Path junitXml;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "writes to DIR/check/<file name>/ (default: faultline-out)")
+      description = "writes to DIR/check/<history>/ (default: faultline-out)")
   private Path out = Path.of("faultline-out");
 
   @Option(names = "--no-files", description = "writes neither report.html nor result.json")
   private boolean noFiles;
 
-  @Option(names = "--open", description = "opens report.html in the browser")
+  @Option(
+      names = "--open",
+      description = "opens report.html in the browser; of several, the first of the worst")
   private boolean open;
 
-  /** Rejects contradictory options, and an output file that is the history itself. */
-  void validate(Path history, CommandLine command) throws IOException {
+  /** Rejects contradictory options, and an output file that is a history. */
+  void validate(List<HistorySource> histories, CommandLine command) {
     if (open && noFiles) {
       throw new ParameterException(command, "--open shows a file, which --no-files forbids");
     }
-    for (Path target : targets(history)) {
-      if (Files.exists(target) && Files.exists(history) && Files.isSameFile(target, history)) {
+    Set<Path> inputs =
+        histories.stream()
+            .map(history -> HistorySource.realPath(history.path()))
+            .collect(Collectors.toSet());
+    for (Path target : targets(histories)) {
+      if (Files.exists(target) && inputs.contains(HistorySource.realPath(target))) {
         throw new ParameterException(command, "writing " + target + " would replace the history");
       }
     }
   }
 
   /** Removes earlier results, which would pass for those of a check that ends in bad input. */
-  void removeEarlierResults(Path history) throws IOException {
-    for (Path target : targets(history)) {
+  void removeEarlierResults(List<HistorySource> histories) throws IOException {
+    for (Path target : targets(histories)) {
       try {
         // With swapped arguments, --junit-xml names the history.
         if (!Files.isRegularFile(target) || (target.equals(junitXml) && !isXml(target))) {
@@ -81,11 +87,13 @@ final class CheckFiles {
     }
   }
 
-  private List<Path> targets(Path history) {
+  private List<Path> targets(List<HistorySource> histories) {
     List<Path> targets = new ArrayList<>();
     if (!noFiles) {
-      targets.add(folder(history).resolve(RunFolder.RESULT));
-      targets.add(folder(history).resolve(ReportPage.FILE));
+      for (HistorySource history : histories) {
+        targets.add(folder(history).resolve(RunFolder.RESULT));
+        targets.add(page(history));
+      }
     }
     if (junitXml != null) {
       targets.add(junitXml);
@@ -93,41 +101,70 @@ final class CheckFiles {
     return targets;
   }
 
-  private Path folder(Path history) {
-    return RunFolder.ofScenario(out.resolve("check"), String.valueOf(history.getFileName()));
+  private Path root() {
+    return out.resolve("check");
   }
 
-  /** Writes the files, and returns the rows that list them. */
-  String write(CompletedCheck check, CliEnvironment environment) throws IOException {
-    if (junitXml != null) {
-      List<JUnitXml.Case> cases =
-          check.reports().stream().map(report -> testCase(check, report)).toList();
-      replace(junitXml, JUnitXml.of(check.file().toString(), cases, check.wallNanos()));
+  private Path folder(HistorySource history) {
+    return RunFolder.ofScenario(root(), history.name());
+  }
+
+  private Path page(HistorySource history) {
+    return folder(history).resolve(ReportPage.FILE);
+  }
+
+  /** Writes the result and the page of one history. */
+  void write(CompletedCheck check, String version) throws IOException {
+    if (!noFiles) {
+      replace(folder(check.source()).resolve(RunFolder.RESULT), CheckJson.of(check, version));
+      replace(page(check.source()), ReportPage.of(check.view(), "Faultline " + version));
     }
+  }
+
+  /** Writes one report, with a suite for each history. */
+  void writeJUnitXml(List<? extends CheckOutcome> outcomes) throws IOException {
+    if (junitXml != null) {
+      replace(junitXml, JUnitXml.ofSuites(outcomes.stream().map(CheckFiles::suite).toList()));
+    }
+  }
+
+  /** Opens the page of a history if that was asked for, and returns the rows that list files. */
+  String present(HistorySource history, boolean oneOfSeveral, CliEnvironment environment)
+      throws IOException {
     if (noFiles) {
       return "";
     }
-    Path folder = folder(check.file());
-    Path page = folder.resolve(ReportPage.FILE);
-    replace(folder.resolve(RunFolder.RESULT), CheckJson.of(check, environment.version()));
-    replace(page, ReportPage.of(check.view(), "Faultline " + environment.version()));
     if (open) {
-      BrowserLauncher.show(page, environment);
+      BrowserLauncher.show(page(history), environment);
     }
     return new Rows(environment.ink())
-        .whole("report", page.toString())
-        .whole("files", folder.toString())
+        .whole("report", page(history).toString())
+        .whole("files", (oneOfSeveral ? root() : folder(history)).toString())
         .toString();
   }
 
+  private static JUnitXml.Suite suite(CheckOutcome outcome) {
+    String name = outcome.source().path().toString();
+    return switch (outcome) {
+      case CompletedCheck check ->
+          new JUnitXml.Suite(
+              name,
+              check.reports().stream().map(report -> testCase(check, report)).toList(),
+              check.wallNanos());
+      case CheckOutcome.Unreadable bad ->
+          new JUnitXml.Suite(
+              name,
+              List.of(new JUnitXml.Case("input", bad.verdict(), bad.message(), bad.message())),
+              0);
+    };
+  }
+
   private static JUnitXml.Case testCase(CompletedCheck check, HistoryReport report) {
-    String titles =
-        report.findings().stream().map(Finding::title).collect(Collectors.joining(", "));
     String details = CheckSummary.of(check.viewOf(report), new Ink(false, true));
     return new JUnitXml.Case(
         report.model().key(),
         report.verdict(),
-        report.reason().orElse(titles),
+        CompletedCheck.cause(report),
         details + "run again  " + check.command() + "\n");
   }
 

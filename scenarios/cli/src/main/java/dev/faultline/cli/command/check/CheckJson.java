@@ -1,10 +1,12 @@
 package dev.faultline.cli.command.check;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.HistoryReportJson;
 import dev.faultline.cli.record.JsonText;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.StalenessJson;
 import dev.faultline.history.Operation;
+import java.util.List;
 import tools.jackson.core.JsonGenerator;
 
 /** The result of {@code check} as one JSON object, for {@code --json} and {@code result.json}. */
@@ -13,32 +15,53 @@ record CheckJson(CompletedCheck check, JsonGenerator json) {
     return JsonText.document(json -> new CheckJson(check, json).write(version));
   }
 
+  /** Returns the worst verdict of several histories, and the result of each. */
+  static String ofAll(List<CheckOutcome> outcomes, String version) {
+    Verdict worst = CheckOutcome.worst(outcomes.stream().map(CheckOutcome::verdict).toList());
+    return JsonText.document(json -> {
+      json.writeStringProperty("version", version);
+      json.writeStringProperty("verdict", ResultJson.word(worst));
+      JsonText.objects(json, "histories", outcomes, outcome -> write(outcome, json, version));
+    });
+  }
+
+  private static void write(CheckOutcome outcome, JsonGenerator json, String version) {
+    switch (outcome) {
+      case CompletedCheck check -> new CheckJson(check, json).write(version);
+      case CheckOutcome.Unreadable(HistorySource source, String message) -> {
+        json.writeStringProperty("history", source.path().toString());
+        json.writeStringProperty("verdict", ResultJson.word(outcome.verdict()));
+        json.writeStringProperty("error", message);
+      }
+    }
+  }
+
   private void write(String version) {
-    json.writeStringProperty("history", check.file().toString());
-    json.writeStringProperty("format", check.format().key());
+    json.writeStringProperty("history", check.file());
+    json.writeStringProperty("format", check.input().format().key());
     json.writeStringProperty("model", check.model());
+    check.input().scope().ifPresent(scope -> json.writeStringProperty("checked", scope));
     JsonText.strings(json, "assumptions", check.assumptions());
     json.writeStringProperty("version", version);
     json.writeStringProperty("verdict", ResultJson.word(check.verdict()));
     json.writeNumberProperty("wallMillis", check.wallNanos() / 1_000_000);
     json.writeObjectPropertyStart("operations");
-    check.outcomes().forEach((outcome, count) -> json.writeNumberProperty(outcome, count));
+    check.input().outcomes().forEach((outcome, count) -> json.writeNumberProperty(outcome, count));
     json.writeEndObject();
     check
         .staleness()
-        .ifPresent(reads -> StalenessJson.write(json, reads, check.history().hasRealTimes()));
+        .ifPresent(reads -> StalenessJson.write(json, reads, check.input().hasRealTimes()));
     JsonText.objects(
         json, "checks", check.reports(), new HistoryReportJson(json, this::location)::members);
-    JsonText.strings(json, "warnings", check.history().warnings());
+    JsonText.strings(json, "warnings", check.input().warnings());
     json.writeStringProperty("replay", check.command());
   }
 
   private void location(Operation operation) {
-    long line = check.history().line(operation);
-    long completion = check.history().completionLine(operation);
-    json.writeNumberProperty("line", line);
-    if (completion > line) {
-      json.writeNumberProperty("completionLine", completion);
+    CompletedCheck.Lines lines = check.input().linesOf(operation);
+    json.writeNumberProperty("line", lines.first());
+    if (lines.last() > lines.first()) {
+      json.writeNumberProperty("completionLine", lines.last());
     }
   }
 }

@@ -1,13 +1,16 @@
 package dev.faultline.cli.command.check;
 
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
+import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.StalenessText;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.histories.HistoryFormat;
+import dev.faultline.histories.HistoryReader;
 import dev.faultline.histories.RecordedHistory;
 import dev.faultline.history.Operation;
 import dev.faultline.isolation.VersionOrderAssumption;
@@ -15,11 +18,12 @@ import dev.faultline.reports.anomaly.CheckView;
 import dev.faultline.reports.anomaly.OperationLocator;
 import dev.faultline.reports.anomaly.ReportView;
 import dev.faultline.reports.anomaly.ReportView.Note;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,28 +32,72 @@ import java.util.stream.Stream;
  * A history file that has been read and checked.
  *
  * @param model the name of its data type
+ * @param input what reading it found
  * @param reports one for each consistency model
  * @param command the command that repeats the check
  */
 record CompletedCheck(
-    Path file,
+    HistorySource source,
     String model,
     List<String> assumptions,
-    RecordedHistory history,
+    Input input,
     List<HistoryReport> reports,
     Optional<Staleness> staleness,
     long wallNanos,
-    String command) {
-  static CompletedCheck of(Path file, HistoryOptions options, String command) {
+    String command)
+    implements CheckOutcome {
+  /** The lines of an operation's invocation and completion. */
+  record Lines(long first, long last) {}
+
+  /**
+   * What the results need of a history.
+   *
+   * @param outcomes the number of operations of each outcome
+   * @param lines those of the operations that the findings show, by id
+   */
+  record Input(
+      HistoryFormat format,
+      boolean hasRealTimes,
+      Map<String, Long> outcomes,
+      Map<Long, Lines> lines,
+      Optional<String> scope,
+      List<String> warnings) {
+    static Input of(RecordedHistory history, List<HistoryReport> reports) {
+      Map<String, Long> outcomes = new LinkedHashMap<>();
+      Stream.of("ok", "failed", "unknown").forEach(outcome -> outcomes.put(outcome, 0L));
+      history.operations().forEach(each -> outcomes.merge(ReportView.outcome(each), 1L, Long::sum));
+      Map<Long, Lines> lines = new HashMap<>();
+      reports.stream()
+          .flatMap(report -> Stream.concat(report.findings().stream(), report.allowed().stream()))
+          .flatMap(finding -> finding.witnesses().stream())
+          .map(Finding.Witness::operation)
+          .forEach(each ->
+              lines.put(each.id(), new Lines(history.line(each), history.completionLine(each))));
+      return new Input(
+          history.format().orElseThrow(),
+          history.hasRealTimes(),
+          outcomes,
+          lines,
+          history.scope(),
+          history.warnings());
+    }
+
+    Lines linesOf(Operation witness) {
+      return Objects.requireNonNull(lines.get(witness.id()));
+    }
+  }
+
+  static CompletedCheck of(
+      HistorySource source, HistoryReader reader, HistoryOptions options, String command) {
     long start = System.nanoTime();
-    RecordedHistory history = options.reader().read(file);
+    RecordedHistory history = reader.read(source.path());
     List<HistoryReport> reports =
         options.consistency(history.models()).stream().map(history::check).toList();
     return new CompletedCheck(
-        file,
+        source,
         options.model(),
         options.assumptions().stream().map(VersionOrderAssumption::key).toList(),
-        history,
+        Input.of(history, reports),
         reports,
         staleness(history, reports),
         System.nanoTime() - start,
@@ -68,45 +116,47 @@ record CompletedCheck(
   }
 
   /** Returns the worst verdict of the reports. */
-  Verdict verdict() {
-    List<Verdict> all = reports.stream().map(HistoryReport::verdict).toList();
-    return Stream.of(Verdict.VIOLATION, Verdict.UNDECIDED)
-        .filter(all::contains)
-        .findFirst()
-        .orElse(Verdict.PASS);
+  @Override
+  public Verdict verdict() {
+    return CheckOutcome.worst(reports.stream().map(HistoryReport::verdict).toList());
   }
 
-  HistoryFormat format() {
-    return history.format().orElseThrow();
+  @Override
+  public int exitCode() {
+    return switch (verdict()) {
+      case PASS -> ExitCode.AS_EXPECTED;
+      case VIOLATION -> ExitCode.NOT_AS_EXPECTED;
+      case UNDECIDED -> ExitCode.UNDECIDED;
+    };
+  }
+
+  String file() {
+    return source.path().toString();
+  }
+
+  /** Returns why a report is no pass: its reason, or the titles of its findings. */
+  static String cause(HistoryReport report) {
+    return report
+        .reason()
+        .orElseGet(
+            () -> report.findings().stream().map(Finding::title).collect(Collectors.joining(", ")));
   }
 
   /** Returns the warnings of reading and of all checks. */
   List<String> warnings() {
     Stream<String> ofChecks = reports.stream().flatMap(report -> report.warnings().stream());
-    return Stream.concat(history.warnings().stream(), ofChecks).distinct().toList();
-  }
-
-  /** Counts the operations of each outcome. */
-  Map<String, Long> outcomes() {
-    Map<String, Long> counts = new LinkedHashMap<>();
-    Stream.of("ok", "failed", "unknown").forEach(outcome -> counts.put(outcome, 0L));
-    history.operations().forEach(each -> counts.merge(ReportView.outcome(each), 1L, Long::sum));
-    return counts;
+    return Stream.concat(input.warnings().stream(), ofChecks).distinct().toList();
   }
 
   CheckView view() {
     List<ReportView> views = reports.stream().map(this::view).toList();
-    return new CheckView(file.toString(), ResultJson.word(verdict()), command, views, notes());
+    return new CheckView(file(), ResultJson.word(verdict()), command, views, notes());
   }
 
   /** Returns the view of the check as if it had only this report. */
   CheckView viewOf(HistoryReport report) {
     return new CheckView(
-        file.toString(),
-        ResultJson.word(report.verdict()),
-        command,
-        List.of(view(report)),
-        notes());
+        file(), ResultJson.word(report.verdict()), command, List.of(view(report)), notes());
   }
 
   private ReportView view(HistoryReport report) {
@@ -114,32 +164,34 @@ record CompletedCheck(
   }
 
   private String process(Operation operation) {
-    return format() == HistoryFormat.FAULTLINE
+    return input.format() == HistoryFormat.FAULTLINE
         ? operation.client().name()
         : "process " + operation.process();
   }
 
   private String lines(Operation operation) {
-    long first = history.line(operation);
-    long last = history.completionLine(operation);
-    return last > first ? "lines " + first + ", " + last : "line " + first;
+    Lines lines = input.linesOf(operation);
+    return lines.last > lines.first
+        ? "lines " + lines.first + ", " + lines.last
+        : "line " + lines.first;
   }
 
   private List<Note> notes() {
     List<Note> notes = new ArrayList<>();
-    notes.add(new Note("read as", model + " · " + format().key()));
+    notes.add(new Note("read as", model + " · " + input.format().key()));
+    input.scope().ifPresent(scope -> notes.add(new Note("checked", scope)));
     String counts =
-        outcomes().entrySet().stream()
+        input.outcomes().entrySet().stream()
             .map(each -> Figures.count(each.getValue()) + " " + each.getKey())
             .collect(Collectors.joining(" · "));
     notes.add(new Note("operations", counts));
     staleness
-        .map(history.hasRealTimes() ? StalenessText::of : StalenessText::inVersions)
+        .map(input.hasRealTimes() ? StalenessText::of : StalenessText::inVersions)
         .ifPresent(text -> notes.add(new Note("staleness", text)));
     if (!assumptions.isEmpty()) {
       notes.add(new Note("assumed", String.join(", ", assumptions)));
     }
-    history.warnings().forEach(warning -> notes.add(Note.warning(warning)));
+    input.warnings().forEach(warning -> notes.add(Note.warning(warning)));
     return notes;
   }
 }

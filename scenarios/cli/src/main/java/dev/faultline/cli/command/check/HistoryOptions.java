@@ -14,7 +14,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of {@code check} that say how to read a history and what to demand of it. */
 final class HistoryOptions {
@@ -27,8 +30,8 @@ final class HistoryOptions {
       paramLabel = "MODEL",
       description =
           "the data type: register, cas-register, multi-register, mutex, kv, queue,"
-              + " unordered-queue, set, counter, list-append, rw-register, the service of a run"
-              + " such as decision, or your own from --classpath")
+              + " unordered-queue, set, counter, list-append, rw-register, bank, the service of a"
+              + " run such as decision, or your own from --classpath")
   private String model;
 
   @Option(
@@ -51,7 +54,7 @@ final class HistoryOptions {
   @Option(
       names = "--initial",
       paramLabel = "VALUE",
-      description = "the initial value, in EDN, such as 0 or nil")
+      description = "the initial value, in EDN, such as 0, nil or {:x 0}")
   private @Nullable String initial;
 
   @Option(
@@ -75,14 +78,39 @@ final class HistoryOptions {
   private List<String> assume = new ArrayList<>();
 
   @Option(
+      names = "--total-amount",
+      paramLabel = "N",
+      description = "for bank, the sum of all balances (default: guessed from the reads)")
+  private @Nullable Long totalAmount;
+
+  @Option(
+      names = "--accounts",
+      split = SEPARATOR,
+      splitSynopsisLabel = ",",
+      paramLabel = "ID",
+      description = "for bank, all accounts, such as 0,1,2 (default: guessed from the history)")
+  private List<String> accounts = new ArrayList<>();
+
+  @Option(names = "--negative-balances", description = "for bank, allows negative balances")
+  private boolean negativeBalances;
+
+  @Option(
       names = "--exhaustive",
-      description = "for transactions, also searches the version orders that cannot be inferred")
+      description =
+          "for transactions, is undecided if the search for a version order reaches its limit"
+              + " (default: the verdict of Elle's inference, with a warning)")
   private boolean exhaustive;
 
   @Option(
-      names = "--strict",
+      names = "--jepsen-compatible",
       description =
-          "makes a pass with a warning undecided, such as that of a history without results")
+          "gives the verdicts of Elle and Knossos, which pass some violations, such as a lost"
+              + " value that is read as nil")
+  private boolean jepsenCompatible;
+
+  @Option(
+      names = "--strict",
+      description = "makes a pass with a warning undecided, such as one that rests on a guess")
   private boolean strict;
 
   @Option(
@@ -103,6 +131,24 @@ final class HistoryOptions {
       paramLabel = "PATH",
       description = "jars and folders with your own models; DIR/* stands for all jars in DIR")
   private @Nullable String classPath;
+
+  @Spec private CommandSpec spec;
+
+  /** Returns these options as they were given. */
+  List<String> arguments() {
+    List<String> words = new ArrayList<>();
+    for (OptionSpec option : spec.options()) {
+      for (String value : option.originalStringValues()) {
+        boolean isFlag = option.arity().max() == 0;
+        if (!isFlag) {
+          words.addAll(List.of(option.longestName(), value));
+        } else if (Boolean.TRUE.equals(option.getValue())) {
+          words.add(option.longestName());
+        }
+      }
+    }
+    return words;
+  }
 
   String model() {
     return model;
@@ -132,7 +178,7 @@ final class HistoryOptions {
     ClassLoader loader =
         classPath == null ? getClass().getClassLoader() : ClassPathOption.loader(classPath);
     try {
-      return withSearch(withSyntax(HistoryReader.of(model, loader)));
+      return withSearch(withBank(withSyntax(HistoryReader.of(model, loader))));
     } catch (IllegalArgumentException e) {
       throw new ScenarioException("faultline: " + e.getMessage());
     }
@@ -153,6 +199,19 @@ final class HistoryOptions {
     return initial == null ? reader : reader.withInitial(initial);
   }
 
+  private HistoryReader withBank(HistoryReader reader) {
+    if (totalAmount != null) {
+      reader = reader.withTotalAmount(totalAmount);
+    }
+    if (!accounts.isEmpty()) {
+      // A keyword equals the string of its name.
+      reader =
+          reader.withAccounts(
+              accounts.stream().map(each -> each.strip().replaceFirst("^:", "")).toList());
+    }
+    return negativeBalances ? reader.allowingNegativeBalances() : reader;
+  }
+
   private HistoryReader withSearch(HistoryReader reader) {
     if (!assume.isEmpty()) {
       reader = reader.assuming(EnumSet.copyOf(assumptions()));
@@ -168,6 +227,9 @@ final class HistoryOptions {
     }
     if (exhaustive) {
       reader = reader.exhaustive();
+    }
+    if (jepsenCompatible) {
+      reader = reader.jepsenCompatible();
     }
     return maxSteps == null ? reader : reader.withMaxSteps(maxSteps);
   }

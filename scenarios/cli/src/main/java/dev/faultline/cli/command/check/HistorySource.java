@@ -1,0 +1,27 @@
+package dev.faultline.cli.command.check;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * A history that the command line names.
+ *
+ * @param path the file, or the folder of a test that has none
+ * @param name the name of the folder for its results
+ * @param problem why there is no file to read
+ */
+record HistorySource(Path path, String name, Optional<String> problem) {
+  HistorySource named(String other) {
+    return new HistorySource(path, other, problem);
+  }
+
+  /** Resolves symbolic links, if the path exists and is no pipe. */
+  static Path realPath(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      return path.toAbsolutePath().normalize();
+    }
+  }
+}
