@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
 import dev.faultline.cli.InProcess.Done;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.sweep.RunSummary;
 import java.io.File;
 import java.io.IOException;
@@ -11,30 +13,49 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the release wrote, and what was written against it, works with this build. */
+/** What the releases wrote, and what was written against them, works with this build. */
 class StoredRunsTest {
   private static final String SAME_RUN = "the same run: the fingerprint is the recorded one";
+  private static final ScenarioLoader LOADER = new ScenarioLoader(Protocols.installed());
 
   @TempDir private Path folder;
 
-  static List<String> recordings() throws IOException {
-    return namesIn("recordings");
+  static Stream<Arguments> recordings() {
+    return entriesOf("recordings");
   }
 
-  static List<String> failures() throws IOException {
-    return namesIn("failures");
+  static Stream<Arguments> failures() {
+    return entriesOf("failures");
   }
 
-  private static List<String> namesIn(String name) throws IOException {
-    try (Stream<Path> files = Files.list(Release.FIRST.file(name))) {
-      return files.map(file -> file.getFileName().toString()).sorted().toList();
-    }
+  static Stream<Arguments> sweeps() {
+    return entriesOf("sweep");
+  }
+
+  private static Stream<Arguments> entriesOf(String folder) {
+    return Release.ALL.stream()
+        .flatMap(release ->
+            release.files(folder).stream()
+                .map(entry -> Arguments.of(release, Named.of(name(entry), entry))));
+  }
+
+  private static String name(Path entry) {
+    return entry.getFileName().toString();
+  }
+
+  private static List<String> namesIn(String folder) {
+    return Release.ALL.stream()
+        .flatMap(release -> release.files(folder).stream())
+        .map(entry -> name(entry).replace(".yaml", ""))
+        .toList();
   }
 
   private static String stored(String name) {
@@ -42,58 +63,89 @@ class StoredRunsTest {
   }
 
   @Test
-  void everyProtocolOfTheReleaseHasARecordingAndAFailure() throws IOException {
+  void everyReleasedProtocolHasARecordingAndAFailure() {
     List<String> protocols =
-        PinnedFingerprints.read(Release.FIRST.file(PinnedFingerprints.FILE)).keySet().stream()
+        PinnedFingerprints.read(Release.LATEST.file(PinnedFingerprints.FILE)).keySet().stream()
             .map(scenario -> scenario.substring(0, scenario.indexOf('/')))
             .distinct()
             .toList();
-    assertThat(recordings()).containsAll(protocols);
-    assertThat(failures()).map(name -> name.replace(".yaml", "")).containsAll(protocols);
+    assertThat(namesIn("recordings")).containsAll(protocols);
+    assertThat(namesIn("failures")).containsAll(protocols);
   }
 
-  @ParameterizedTest(name = "{0}")
+  @ParameterizedTest(name = "{0} {1}")
   @MethodSource("recordings")
-  void aRecordingReplaysWithItsFingerprint(String name) {
-    Done done = InProcess.run("replay", stored("recordings/" + name));
+  void aRecordingReplaysWithItsFingerprint(Release release, Path recording) {
+    Done done = InProcess.run("replay", recording.toString());
 
     assertThat(done.output()).contains(SAME_RUN);
     assertThat(done.exit()).as(done.output()).isZero();
+    assertThat(LOADER.load(recording.resolve("scenario.yaml"), List.of()).semantics())
+        .isEqualTo(release.semantics());
   }
 
-  @ParameterizedTest(name = "{0}")
+  @ParameterizedTest(name = "{0} {1}")
   @MethodSource("failures")
-  void aMinimalFailureIsTheSameRunAndStillFails(String name) {
+  void aMinimalFailureIsTheSameRunAndStillFails(Release release, Path failure) {
     String fingerprint =
-        Release.lines(Release.FIRST.file("failure-fingerprints.txt")).stream()
-            .filter(line -> line.startsWith(name + " "))
-            .map(line -> line.substring(name.length() + 1))
-            .findFirst()
-            .orElseThrow();
-    Done done = InProcess.run("replay", stored("failures/" + name));
+        PinnedFingerprints.read(release.file("failure-fingerprints.txt"))
+            .get(name(failure))
+            .fingerprint();
+    Done done = InProcess.run("replay", failure.toString());
 
     assertThat(done.output()).containsIgnoringWhitespaces("is broken, as it was found");
     assertThat(done.output()).contains(fingerprint);
     assertThat(done.exit()).as(done.output()).isEqualTo(1);
+    assertThat(LOADER.load(failure, List.of()).semantics()).isEqualTo(release.semantics());
   }
 
   @Test
-  void theEntriesOfASweepJournalCanBeRead() {
-    List<RunSummary> runs =
-        Release.lines(Release.FIRST.file("sweep/runs.journal")).stream()
-            .map(line -> JsonMapper.shared().readValue(line.split(" ", 3)[2], RunSummary.class))
-            .toList();
+  void aCampaignRerunsTheRegressionCorpusOfARelease() throws IOException {
+    Path entry = Release.LATEST.files("graveyard").getFirst();
+    Path copy = folder.resolve("link-calm/fuzz/graveyard").resolve(name(entry));
+    copyFiles(entry, copy);
 
-    assertThat(runs).hasSize(2).allSatisfy(run -> assertThat(run.succeeded()).isPositive());
+    Done campaign =
+        InProcess.run(
+            "fuzz", "link/calm", "--seeds=1", "--no-canary", "--jobs=1", "--out=" + folder);
+
+    assertThat(campaign.output()).containsPattern("still fails +link/exactly-once-in-order");
+    assertThat(campaign.exit()).as(campaign.output()).isEqualTo(1);
+    assertThat(InProcess.run("replay", copy.resolve("found.yaml").toString()).output())
+        .contains(SAME_RUN);
+  }
+
+  private static void copyFiles(Path from, Path to) throws IOException {
+    Files.createDirectories(to);
+    try (Stream<Path> files = Files.list(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(name(file)));
+      }
+    }
+  }
+
+  /** The JSON reader ignores unknown fields, so reading alone would not notice a lost figure. */
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("sweeps")
+  void theEntriesOfASweepJournalAreReadWithAllTheirFields(Release release, Path sweep) {
+    JsonMapper json = JsonMapper.shared();
+    List<String> lines = Release.lines(sweep.resolve("runs.journal"));
+
+    assertThat(lines).hasSize(2);
+    for (String line : lines) {
+      String stored = line.split(" ", 3)[2];
+      RunSummary run = json.readValue(stored, RunSummary.class);
+      assertThat(run.succeeded()).isPositive();
+      assertThat(Fields.ofJson(json.writeValueAsString(run)).paths())
+          .containsAll(Fields.ofJson(stored).paths());
+    }
   }
 
   /** A journal's keys include a digest of the code, so another build repeats the runs. */
   @Test
   void aSweepContinuesInTheFolderOfTheReleaseAndKeepsItsEntries() throws IOException {
-    Path sweep = Files.createDirectories(folder.resolve("balancer-calm/sweep-policy"));
-    for (String journal : namesIn("sweep")) {
-      Files.copy(Path.of(stored("sweep/" + journal)), sweep.resolve(journal));
-    }
+    Path sweep = folder.resolve("balancer-calm/sweep-policy");
+    copyFiles(Release.FIRST.file("sweep/balancer"), sweep);
     List<String> before = Release.lines(sweep.resolve("runs.journal"));
 
     Done done =
