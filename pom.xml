@@ -396,6 +396,7 @@
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
+            <sourceFileIncludes>${faultline.documentedSources}</sourceFileIncludes>
             <additionalJOptions>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </additionalJOptions>
@@ -488,6 +489,9 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
                 <style>GOOGLE</style>
@@ -622,13 +626,13 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- When this build began. The program carries the file along; ./faultline compares the sources with it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <inherited>false</inherited>
         <executions>
           <execution>
+            <!-- When this build began. The program carries the file along; ./faultline compares the sources with it. -->
             <id>note-start</id>
+            <inherited>false</inherited>
             <phase>validate</phase>
             <goals>
               <goal>run</goal>
@@ -640,12 +644,75 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- The Javadoc shows only the types whose signatures are pinned, so that nobody relies on the others.
+                 The export warns of every Maven property, so .mvn/jvm.config silences this plugin's warnings. -->
+            <id>list-documented-sources</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.javadoc.skip}</skip>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <loadresource property="faultline.documentedSources">
+                  <concat>
+                    <fileset dir="${maven.multiModuleProjectDirectory}/src-test/compat" includes="*/api.txt" />
+                  </concat>
+                  <filterchain>
+                    <tokenfilter delimoutput=" ">
+                      <containsregex pattern="^(dev[.\w]+)\.(\w+)$" replace="\1/\2 \1/package-info" />
+                      <replacestring from="." to="/" />
+                    </tokenfilter>
+                    <tokenfilter>
+                      <replacestring from=" " to=".java," />
+                      <replaceregex pattern=",$" replace="" />
+                    </tokenfilter>
+                  </filterchain>
+                </loadresource>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- Deprecated types that a release promised. They are in the same jar, but apart from the code in use. -->
+    <profile>
+      <id>compat-sources</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/compat/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- The compiler plugin could add the folder for itself, but not for the source jar and the Javadoc. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.0</version>
+            <executions>
+              <execution>
+                <id>compat-sources</id>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>src/compat/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- mvn test -Dtest=…: a test that is asked for by name runs whichever tier it is in. -->
     <profile>
       <id>named-tests</id>
@@ -736,7 +803,7 @@
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
       <build>
-        <defaultGoal>javadoc:aggregate</defaultGoal>
+        <defaultGoal>validate javadoc:aggregate</defaultGoal>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

@@ -100,6 +100,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void onlyDeprecatedCodeUsesCompatTypes() {
+    Rules.onlyDeprecatedCodeUsesCompatTypes().check(CLASSES);
+  }
+
+  @Test
   void onlyTheCommandLinePrints() {
     Rules.noPrinting(ROOT, ROOT + ".cli..").check(CLASSES.that(DescribedPredicate.not(WORKERS)));
   }

@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -137,6 +138,38 @@ final class Rules {
                 type -> data.contains(type.getName())))
         .should(ImmutableData.required())
         .allowEmptyShould(true);
+  }
+
+  /** The deprecated top-level types are those in {@code src/compat/java}. */
+  static ArchRule onlyDeprecatedCodeUsesCompatTypes() {
+    return classes()
+        .that(describe("are not in src/compat/java", type -> !isCompat(type)))
+        .should(
+            new ArchCondition<>("use the types in src/compat/java only in deprecated members") {
+              @Override
+              public void check(JavaClass type, ConditionEvents events) {
+                type.getDirectDependenciesFromSelf().stream()
+                    .filter(use -> isCompat(use.getTargetClass().getBaseComponentType()))
+                    .filter(use -> !isFromDeprecatedMember(use))
+                    .forEach(use ->
+                        events.add(SimpleConditionEvent.violated(use, use.getDescription())));
+              }
+            })
+        .allowEmptyShould(true);
+  }
+
+  private static boolean isCompat(JavaClass type) {
+    return type.getEnclosingClass()
+        .map(Rules::isCompat)
+        .orElseGet(() ->
+            type.getName().startsWith("dev.faultline.") && type.isAnnotatedWith(Deprecated.class));
+  }
+
+  /** ArchUnit names the member of a dependency only in its description. */
+  private static boolean isFromDeprecatedMember(Dependency use) {
+    return use.getOriginClass().getMembers().stream()
+        .filter(member -> member.isAnnotatedWith(Deprecated.class))
+        .anyMatch(member -> use.getDescription().startsWith(member.getDescription()));
   }
 
   static ArchRule noPrinting(String root, String except) {

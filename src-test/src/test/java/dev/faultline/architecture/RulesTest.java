@@ -47,6 +47,14 @@ class RulesTest {
   }
 
   @Test
+  void useOfACompatTypeIsCaughtOutsideADeprecatedOverload() {
+    assertThat(violations(Rules.onlyDeprecatedCodeUsesCompatTypes(), "deprecated"))
+        .singleElement()
+        .asString()
+        .contains("Caller.stillInUse()", "OldName");
+  }
+
+  @Test
   void cycleIsCaught() {
     assertThat(violations(Rules.noCycles(FIXTURE + ".cycle"), "cycle")).hasSize(1);
     assertThat(violations(Rules.noCycles(FIXTURE + ".world"), "world")).isEmpty();

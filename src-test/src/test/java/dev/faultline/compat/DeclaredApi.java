@@ -21,13 +21,19 @@ import org.apiguardian.api.API;
 final class DeclaredApi {
   static final String PREFIX = "dev.faultline.";
 
+  static final String MAIN = "src/main/java";
+
+  /** The source root of deprecated types. */
+  static final String COMPAT = "src/compat/java";
+
   /** Whether tests rewrite the files that list the stable API. */
   static final boolean UPDATE = Boolean.getBoolean("faultline.api.update");
 
   static final String HOW_TO_UPDATE = "run StableApiTest with -Dfaultline.api.update=true";
 
-  /** The qualified name of every main source file of the product, {@code package-info} included. */
-  static final List<String> SOURCES = sources();
+  /** The qualified name of every source file of the product, {@code package-info} included. */
+  static final List<String> SOURCES =
+      Stream.of(MAIN, COMPAT).flatMap(root -> sources(root).stream()).toList();
 
   /** Every type that users can name, nested ones included, sorted by name. */
   static final List<Class<?>> TYPES =
@@ -95,12 +101,13 @@ final class DeclaredApi {
         Stream.of(type), Arrays.stream(type.getDeclaredClasses()).flatMap(DeclaredApi::withNested));
   }
 
-  private static List<String> sources() {
+  /** Returns the qualified names of the source files in this source root of every module. */
+  static List<String> sources(String root) {
     List<String> names = new ArrayList<>();
     try {
       for (Path module : Modules.ofDefaultBuild()) {
         if (!module.endsWith("testkit")) {
-          Path folder = Release.ROOT.resolve(module).resolve("src/main/java");
+          Path folder = Release.ROOT.resolve(module).resolve(root);
           for (Path file : files(folder, ".java")) {
             String path = folder.relativize(file).toString();
             names.add(path.replaceFirst("\\.java$", "").replaceAll("[/\\\\]", "."));

@@ -8,6 +8,7 @@ import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,18 @@ public class PublicApiTest {
 
     List<String> broken = promised.incompatibilities();
     assertThat(broken).withFailMessage(() -> String.join("\n", broken)).isEmpty();
+  }
+
+  @Test
+  void deprecatedTypesAndNoOthersAreInTheCompatSources() {
+    Predicate<String> isDeprecated =
+        name ->
+            DeclaredApi.find(name)
+                .filter(type -> type.isAnnotationPresent(Deprecated.class))
+                .isPresent();
+
+    assertThat(DeclaredApi.sources(DeclaredApi.MAIN)).filteredOn(isDeprecated).isEmpty();
+    assertThat(DeclaredApi.sources(DeclaredApi.COMPAT)).isNotEmpty().allMatch(isDeprecated);
   }
 
   public interface Original {

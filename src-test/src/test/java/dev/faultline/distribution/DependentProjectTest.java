@@ -46,6 +46,9 @@ class DependentProjectTest {
     for (Path module : Modules.ofDefaultBuild()) {
       Path from = ROOT.resolve(module);
       Path to = checkout.resolve(module);
+      if (Files.exists(from.resolve("src/compat"))) {
+        copy(from.resolve("src/compat"), to.resolve("src/compat"));
+      }
       if (Files.exists(from.resolve("src/main"))) {
         copy(from.resolve("src/main"), to.resolve("src/main"));
         // This build has compiled the same sources; what is tested is how they are installed.

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Programs that know nothing of what public classes learned since can use them as before. */
 class EarlierFormsTest {
   @Test
+  @SuppressWarnings("deprecation")
   void countsOfClientsThatHadTime() {
     assertThat(new OperationCounts(5, 2, 1).total()).isEqualTo(8);
   }

@@ -8,12 +8,13 @@ import java.util.List;
 
 /**
  * The number of client operations with each outcome in the fault phase, without the writes of the
- * recovery phase. This class remains for compatibility; prefer {@link Traffic#outcomes}, which
- * needs no history.
+ * recovery phase.
  *
  * @param clientBusy operations that never started because their client was busy with successful
  *     ones
+ * @deprecated Use {@link Traffic#outcomes}, which needs no history.
  */
+@Deprecated
 public record OperationCounts(long ok, long failed, long unknown, long clientBusy) {
   /** Creates counts in which no operation was skipped by a busy client. */
   public OperationCounts(long ok, long failed, long unknown) {
