@@ -13,5 +13,5 @@ faults:
   # A ballot begins, its members have been called to vote, and their votes are in flight to a leader that has crashed.
   - { on: { fact: BallotStarted, nth: 10, after: 3ms }, for: 2s, crash: { target: n4 } }
   - { on: { fact: BallotStarted, nth: 60, after: 3ms }, for: 2s, crash: { target: [n1, n7] } }
-checks: [linearizable, consensus, { availability: { atLeast: 99.9% } }, { latency: { max: "< 300ms" } }]
+checks: [linearizable, consensus, { availability: { atLeast: 100% } }, { latency: { max: "< 300ms" } }]
 expect: pass

@@ -6,5 +6,5 @@ duration: 10s
 system: { protocol: discovery, nodes: { servers: 3, instances: 3 } }
 workload: { service: endpoints, clients: 5, rate: 100/s }
 measure: { from: 2s }
-checks: [discovery, { availability: { atLeast: 99.9% } }]
+checks: [discovery, { availability: { atLeast: 100% } }]
 expect: pass

@@ -9,5 +9,5 @@ workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 16, distributio
 faults:
   # No group holds a majority: whoever leads cannot commit, and nobody can be elected.
   - { at: 10s, for: 10s, partition: [[n1, n2], [n3, n4], [n5]] }
-checks: [linearizable, raft, { outcomes: { succeeded: ">= 65%" } }]
+checks: [linearizable, raft, { availability: { atLeast: 65% } }]
 expect: pass

@@ -11,5 +11,5 @@ network:
 workload: { service: kv, clients: 30, rate: 15/s, timeout: 3s }
 faults:
   - { at: 20s, for: 20s, partition: [west-europe, [east-us, japan-east]] }
-checks: [linearizable, raft, { outcomes: { succeeded: ">= 70%" } }]
+checks: [linearizable, raft, { availability: { atLeast: 70% } }]
 expect: pass

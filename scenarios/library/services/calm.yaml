@@ -46,7 +46,7 @@ system:
 workload: { clients: 1, rate: 5/s, timeout: 2s }
 checks:
   - services
-  - { availability: { atLeast: 99.9% } }
+  - { availability: { atLeast: 100% } }
   - { latency: { p99: "< 100ms" } }
   - { falsePages: "<= 0" }
 expect: pass

@@ -1,6 +1,7 @@
 package dev.faultline.figures;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The definition of a number that a system measures in a run.
@@ -28,6 +29,21 @@ public record Figure(String key, String description, FigureUnit unit) {
 
   /** Returns the quotient, which is unmeasured if the denominator is zero. */
   public FigureValue ratio(long numerator, long denominator, String reasonIfZero) {
-    return denominator == 0 ? unmeasured(reasonIfZero) : exactly((double) numerator / denominator);
+    if (denominator == 0) {
+      return unmeasured(reasonIfZero);
+    }
+    return new FigureValue.Exact(
+        this,
+        (double) numerator / denominator,
+        Optional.of(new FigureValue.Sample(denominator, OptionalInt.empty()))
+            .filter(sample -> unit == FigureUnit.SHARE));
+  }
+
+  /** Returns the value of a percentile, such as 99, of this many observations. */
+  public FigureValue percentile(int percent, Number amount, long observations) {
+    return new FigureValue.Exact(
+        this,
+        amount.doubleValue(),
+        Optional.of(new FigureValue.Sample(observations, OptionalInt.of(percent))));
   }
 }

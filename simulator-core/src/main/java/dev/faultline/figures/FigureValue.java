@@ -3,6 +3,7 @@ package dev.faultline.figures;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** What one run measured for a figure. */
 public sealed interface FigureValue {
@@ -39,7 +40,23 @@ public sealed interface FigureValue {
     };
   }
 
-  record Exact(Figure figure, double amount) implements FigureValue {}
+  /**
+   * A value that the run measured in full.
+   *
+   * @param sample what a share or a quantile was computed from; empty for other figures
+   */
+  record Exact(Figure figure, double amount, Optional<Sample> sample) implements FigureValue {
+    public Exact(Figure figure, double amount) {
+      this(figure, amount, Optional.empty());
+    }
+  }
+
+  /**
+   * The observations behind a share or a quantile. A gate passes only if there are enough.
+   *
+   * @param percentile such as 99; empty for a share
+   */
+  record Sample(long size, OptionalInt percentile) {}
 
   /** A lower bound, such as the duration of a move that had not finished when the run ended. */
   record AtLeast(Figure figure, double amount, String reason) implements FigureValue {}

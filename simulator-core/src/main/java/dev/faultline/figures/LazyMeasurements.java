@@ -1,16 +1,24 @@
 package dev.faultline.figures;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Measurements that are computed on first use, since most runs of a campaign never read them. */
 public final class LazyMeasurements {
   private final long end;
+  private final Optional<Figure> lostWrites;
   private @Nullable Meter meter;
   private Measurements measurements = Measurements.NONE;
 
   public LazyMeasurements(Meter meter, long end) {
     this.meter = meter;
     this.end = end;
+    this.lostWrites = LostWritesMeter.in(meter).map(LostWritesMeter::lostWrites);
+  }
+
+  /** Returns the figure that counts lost acknowledged writes, if the system has one. */
+  public Optional<Figure> lostWrites() {
+    return lostWrites;
   }
 
   /** Returns the measurements. Like the rest of a run, the first call is not thread-safe. */

@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Disruptions;
@@ -18,13 +17,13 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * A gate that requires at least this share of the fault phase's operations to succeed. It is
- * undecided if none was scheduled, or if the share is met although some never started.
+ * A gate that requires at least this share of the fault phase's operations to succeed. Those that
+ * never started count as lost. A pass needs a {@linkplain SampleSize large enough sample}.
  *
  * @param of only operations of the kind with this name count
  */
 @About("The minimum share of operations that must succeed.")
-public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Validation {
+public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements WorstCaseGate {
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -37,6 +36,16 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
   @Override
   public boolean readsHistory() {
     return false;
+  }
+
+  @Override
+  public Optional<String> assumption(Ending ending) {
+    return ThresholdResults.unstarted(ending, "as lost");
+  }
+
+  @Override
+  public boolean countsUnstarted() {
+    return of.isEmpty();
   }
 
   @Override
@@ -62,8 +71,10 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     reading = reading.onAppliedLoad(stats, ending.readings());
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     reading = byTime(omitted.limit(reading, tolerated()), omitted, omitted.measured());
-    return PassVerdictDowngrader.ifOnlyRefusals(
-        reading.judgement(name(), expected(), ending), ending);
+    Judgement judgement =
+        PassVerdictDowngrader.ifOnlyRefusals(reading.judgement(name(), expected(), ending), ending);
+    return PassVerdictDowngrader.downgradeIf(
+        judgement, () -> sample().shortfall(served.get().due(), "operations"));
   }
 
   /**
@@ -81,6 +92,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return new SloGate(
         expected(),
         tolerated(),
+        sample(),
         entry -> covers(entry, readings),
         (stats, span) ->
             served(stats)
@@ -124,6 +136,10 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
   /** Returns the share of operations that may be lost. */
   private double tolerated() {
     return 1 - atLeast.value();
+  }
+
+  private SampleSize sample() {
+    return SampleSize.tolerating(tolerated());
   }
 
   private String expected() {

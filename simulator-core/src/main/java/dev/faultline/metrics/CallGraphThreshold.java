@@ -1,11 +1,9 @@
 package dev.faultline.metrics;
 
 import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
 import dev.faultline.check.Ending;
-import dev.faultline.check.Validation;
 import dev.faultline.metrics.Threshold.Unit;
 import java.util.Optional;
 
@@ -16,7 +14,7 @@ import java.util.Optional;
  */
 public record CallGraphThreshold(
     Optional<String> caller, String service, Measure measure, Threshold threshold)
-    implements Validation {
+    implements WorstCaseGate {
 
   /** The figures that can be gated. */
   public enum Measure {
@@ -69,12 +67,9 @@ public record CallGraphThreshold(
 
   @Override
   public Judgement judge(Ending ending) {
-    Optional<CallGraphFigures> figures = ending.readings().callGraph();
-    Optional<ServiceFigures> callee = figures.flatMap(all -> all.service(service));
-    Optional<CallStats> calls =
-        caller.isPresent()
-            ? figures.flatMap(all -> all.edge(caller.get(), service))
-            : callee.map(ServiceFigures::calls);
+    Optional<ServiceFigures> callee =
+        ending.readings().callGraph().flatMap(all -> all.service(service));
+    Optional<CallStats> calls = calls(ending);
     if (callee.isEmpty() || calls.isEmpty()) {
       return ThresholdResults.undecided("the system has no " + subject());
     }
@@ -83,7 +78,67 @@ public record CallGraphThreshold(
       return ThresholdResults.undecided(
           "no call of " + subject() + (isLatency ? " succeeded" : " ended"));
     }
-    return judge(callee.get(), calls.get(), ending);
+    Judgement judgement = judge(callee.get(), calls.get(), ending);
+    return measure.isOfCalls()
+        ? PassVerdictDowngrader.downgradeIf(judgement, () -> caveat(calls.get(), ending))
+        : judgement;
+  }
+
+  @Override
+  public Optional<String> assumption(Ending ending) {
+    return missing(ending).map(missing -> missing.describe() + ", which the limit tolerates");
+  }
+
+  private Optional<CallStats> calls(Ending ending) {
+    return ending
+        .readings()
+        .callGraph()
+        .flatMap(all ->
+            caller.isPresent()
+                ? all.edge(caller.get(), service)
+                : all.service(service).map(ServiceFigures::calls));
+  }
+
+  private Optional<MissingCalls> missing(Ending ending) {
+    return calls(ending)
+        .filter(calls -> measure.isOfCalls())
+        .flatMap(calls ->
+            MissingCalls.find(
+                calls, ending.readings().callGraph().orElseThrow().windowNanos(), ending));
+  }
+
+  /** Returns the first reason why a pass is inconclusive. */
+  private Optional<String> caveat(CallStats calls, Ending ending) {
+    Optional<String> gap =
+        missing(ending)
+            .filter(missing -> !holdsWithout(calls, missing.count()))
+            .map(missing ->
+                missing.describe()
+                    + ", as when the caller is down; limit the caller's or the clients' availability");
+    SampleSize sample = SampleSize.tolerating(tolerated());
+    return measure.unit == Unit.DURATION
+        ? gap.or(() -> SampleSize.tooFewSuccesses(calls.succeeded(), calls.calls(), "calls"))
+            .or(() -> sample.shortfall(calls.succeeded(), "successful calls"))
+        : gap.or(() -> sample.shortfall(calls.calls(), "calls"));
+  }
+
+  /** Returns whether the limit tolerates this many more calls that miss it. */
+  private boolean holdsWithout(CallStats calls, long missing) {
+    double all = (double) (calls.calls() + missing);
+    return measure == Measure.AVAILABILITY
+        ? threshold.admits((double) calls.succeeded() / all)
+            && threshold.admits((double) (calls.succeeded() + missing) / all)
+        : (double) missing <= tolerated() * all;
+  }
+
+  /** Returns the share of calls that may miss the limit; a mean is treated like a median. */
+  private double tolerated() {
+    return switch (measure) {
+      case AVAILABILITY -> threshold.toleratedShare();
+      case P99 -> 0.01;
+      case P50, ATTEMPTS_PER_CALL -> 0.5;
+      case READY_PODS, RESTARTS -> 0;
+    };
   }
 
   private Judgement judge(ServiceFigures callee, CallStats calls, Ending ending) {

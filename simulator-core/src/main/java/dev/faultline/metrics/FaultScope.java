@@ -5,6 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally.Span;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -64,8 +65,29 @@ record FaultScope(
   }
 
   /** Returns the first reason why a pass is inconclusive. */
-  Optional<String> caveat() {
-    return faultInWarmUp().or(this::interrupted).or(this::dilution);
+  Optional<String> caveat(SampleSize sample) {
+    return faultInWarmUp()
+        .or(this::interrupted)
+        .or(this::dilution)
+        .or(() ->
+            sample.shortfall(
+                operations(),
+                "operations during the faults",
+                "workload.rate or the faults' length"));
+  }
+
+  /** Counts the operations that the gate evaluates, each once although intervals overlap. */
+  private long operations() {
+    long operations = 0;
+    long counted = 0;
+    for (Span span : spans().sorted(Comparator.comparingLong(Span::from)).toList()) {
+      if (span.to() > counted) {
+        Span rest = new Span(Math.max(counted, span.from()), span.to());
+        operations += reader.read(rest).map(SloGateMeasurement::operations).orElse(0L);
+        counted = span.to();
+      }
+    }
+    return operations;
   }
 
   private Optional<String> faultInWarmUp() {

@@ -7,7 +7,9 @@ import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.FigureValue;
 import dev.faultline.values.About;
 import java.math.MathContext;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A gate on one of a system's own figures, which has to meet all the limits. */
@@ -31,6 +33,11 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
 
   @Override
   public Judgement judge(Ending ending) {
+    return judgeAs(name(), ending);
+  }
+
+  /** Evaluates the gate, and reports a violation under the given name. */
+  Judgement judgeAs(String check, Ending ending) {
     if (ending.end() < ending.readings().period().until()) {
       return ThresholdResults.undecided("the run stopped early");
     }
@@ -38,11 +45,11 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
         .readings()
         .measurements()
         .value(key)
-        .map(value -> evaluate(value, ending))
+        .map(value -> evaluate(check, value, ending))
         .orElseGet(() -> ThresholdResults.undecided("the system does not measure " + key));
   }
 
-  private Judgement evaluate(FigureValue value, Ending ending) {
+  private Judgement evaluate(String check, FigureValue value, Ending ending) {
     if (value instanceof FigureValue.Unmeasured none) {
       return ThresholdResults.undecided(none.reason());
     }
@@ -60,7 +67,27 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
     }
     String expected =
         limits.stream().map(FigureLimit::toString).collect(Collectors.joining(" and "));
-    return ThresholdResults.judgement(name(), missed.isEmpty(), 1, words, expected, ending);
+    return PassVerdictDowngrader.downgradeIf(
+        ThresholdResults.judgement(check, missed.isEmpty(), 1, words, expected, ending),
+        () ->
+            value instanceof FigureValue.Exact exact
+                ? exact.sample().flatMap(this::shortfall)
+                : Optional.empty());
+  }
+
+  private Optional<String> shortfall(FigureValue.Sample sample) {
+    return limits.stream()
+        .map(limit -> SampleSize.tolerating(tolerated(limit, sample)))
+        .max(Comparator.comparingLong(SampleSize::required))
+        .flatMap(size -> size.shortfall(sample.size(), "samples"));
+  }
+
+  private static double tolerated(FigureLimit limit, FigureValue.Sample sample) {
+    if (sample.percentile().isPresent()) {
+      return 1 - sample.percentile().getAsInt() / 100.0;
+    }
+    double share = limit.in(FigureUnit.SHARE);
+    return limit.isUpper() ? share : 1 - share;
   }
 
   /**

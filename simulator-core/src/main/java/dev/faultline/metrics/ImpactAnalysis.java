@@ -147,6 +147,14 @@ final class ImpactAnalysis {
         : 0;
   }
 
+  /** Returns how many losses no fault is charged with, although one may have caused them. */
+  long unattributedLosses() {
+    long inDips = unexplained().stream().mapToLong(UnexplainedLoss::lost).sum();
+    long outside = lossesOutsidePeriods();
+    // The dips lie outside the impact periods too.
+    return Math.max(inDips, outside < UnexplainedLoss.MIN_LOST ? 0 : outside);
+  }
+
   boolean hidesDips() {
     return baseline.isPeak();
   }

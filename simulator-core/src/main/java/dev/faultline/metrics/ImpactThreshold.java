@@ -7,9 +7,12 @@ import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.figures.Figure;
+import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.history.Symptoms;
 import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.values.About;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -116,7 +119,7 @@ public sealed interface ImpactThreshold extends Validation {
 
   /** A gate on the number of operations that did not succeed because of the worst fault. */
   @About("A limit on the number of operations lost to the worst fault.")
-  record RequestsLost(Threshold threshold) implements ImpactThreshold {
+  record RequestsLost(Threshold threshold) implements ImpactThreshold, WorstCaseGate {
     public RequestsLost {
       threshold.require(Threshold.Unit.NUMBER);
     }
@@ -127,13 +130,32 @@ public sealed interface ImpactThreshold extends Validation {
     }
 
     @Override
+    public boolean readsHistory() {
+      return false;
+    }
+
+    @Override
+    public Optional<String> assumption(Ending ending) {
+      return ImpactAnalysis.of(ending)
+          .map(ImpactAnalysis::unattributedLosses)
+          .filter(lost -> lost > 0)
+          .map(lost ->
+              ThresholdResults.count(lost)
+                  + " losses that no fault explains counted for the worst fault");
+    }
+
+    @Override
     public Judgement judge(Ending ending) {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
       Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
       List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
-      Judgement judgement = downgradeIf(worst(impacts, ending), () -> carriedOver(impacts));
+      Judgement judgement = downgradeIf(worst(impacts, ending), () -> carriedOver(impacts, 0));
+      long unattributed = analysis.map(ImpactAnalysis::unattributedLosses).orElse(0L);
+      boolean holdsAnyway = carriedOver(impacts, unattributed).isEmpty();
       return downgradeIf(
-          ifUnattributedLosses(judgement, analysis, ending),
+          holdsAnyway
+              ? PassVerdictDowngrader.ifOnlyRefusals(judgement, ending)
+              : ifUnattributedLosses(judgement, analysis, ending),
           () ->
               Optional.of(CoordinatedOmission.WHY)
                   .filter(why -> omitted.exceeds(0, omitted.measured())));
@@ -142,12 +164,14 @@ public sealed interface ImpactThreshold extends Validation {
     /**
      * Returns a reason for an undecided verdict if consecutive faults together lost more operations
      * than the limit allows, and service was not back between them.
+     *
+     * @param more further losses, which may be due to any of the faults
      */
-    private Optional<String> carriedOver(List<FaultImpact> impacts) {
+    private Optional<String> carriedOver(List<FaultImpact> impacts, long more) {
       long lost = 0;
       for (FaultImpact impact : impacts) {
         lost += impact.lost();
-        if (!threshold.admits((double) lost)) {
+        if (!threshold.admits((double) (lost + more))) {
           return Optional.of(
               "service was not back between faults, which lost "
                   + lost
@@ -220,6 +244,13 @@ public sealed interface ImpactThreshold extends Validation {
     public Judgement judge(Ending ending) {
       if (ending.readings().log().isPresent()) {
         return new LogThreshold(LogMeasure.LOST, Optional.empty(), threshold)
+            .judgeAs(name(), ending);
+      }
+      Optional<Figure> own = ending.readings().figures().flatMap(LazyMeasurements::lostWrites);
+      if (own.isPresent()) {
+        String amount = BigDecimal.valueOf(threshold.limit()).stripTrailingZeros().toPlainString();
+        return new FigureThreshold(
+                own.get().key(), List.of(new FigureLimit(threshold.comparison(), amount)))
             .judgeAs(name(), ending);
       }
       return downgradeIf(

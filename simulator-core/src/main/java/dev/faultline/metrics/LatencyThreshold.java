@@ -1,9 +1,10 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Latencies;
+import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally.Span;
@@ -14,13 +15,13 @@ import java.util.Optional;
 /**
  * A gate on a latency quantile of the fault phase's operations. An unanswered operation counts with
  * the time that it waited, so that dropping slow requests does not help. The gate is undecided if
- * there are no operations, some never started, or the verdict depends on the unanswered ones.
+ * the verdict depends on the unanswered ones, or if {@linkplain SampleSize too few} succeeded.
  *
  * @param quantile the quantile to check
  * @param threshold the limit, a duration
  */
 @About("A limit on a latency quantile or on the mean latency.")
-public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Validation {
+public record LatencyThreshold(Quantile quantile, Threshold threshold) implements WorstCaseGate {
   /** The latency statistics that can be gated: quantiles and the mean. */
   public enum Quantile {
     P50,
@@ -69,12 +70,26 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   }
 
   @Override
+  public Optional<String> assumption(Ending ending) {
+    return ThresholdResults.unstarted(
+        ending, quantile == Quantile.MEAN ? "with the time waited" : "as missing the limit");
+  }
+
+  @Override
+  public boolean countsUnstarted() {
+    return threshold.admits(0);
+  }
+
+  @Override
   public Judgement judge(Ending ending) {
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     return read(Traffic.of(ending).measured(), omitted.measured(), ending.readings())
         .map(reading -> omitted.limit(reading, tolerated()))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
         .map(judgement -> PassVerdictDowngrader.ifOnlyRefusals(judgement, ending))
+        .map(judgement ->
+            PassVerdictDowngrader.downgradeIf(
+                judgement, () -> sample().shortfall(judgement.evaluations(), "operations")))
         .orElseGet(() ->
             ThresholdResults.undecided(
                 "no operation succeeded" + ThresholdResults.afterWarmUp(ending)));
@@ -85,6 +100,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     return new SloGate(
         threshold.toString(),
         tolerated(),
+        sample(),
         entry -> true,
         (stats, span) -> read(stats, span, readings));
   }
@@ -94,13 +110,24 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     return (100 - quantile.percent()) / 100.0;
   }
 
-  /** Evaluates the latency limit on a set of operations; empty if none of them has a latency. */
+  private SampleSize sample() {
+    return quantile == Quantile.MEAN ? SampleSize.ANY : SampleSize.tolerating(tolerated());
+  }
+
+  /** Evaluates the latency limit on a set of operations; empty if they say nothing about it. */
   private Optional<SloGateMeasurement> read(OperationStats stats, Span span, Readings readings) {
     Latencies all = Latencies.fine();
     all.addAll(stats.latencies());
     all.addAll(stats.unanswered());
+    ClassCounts counts = stats.counts();
+    long succeeded = counts.of(OperationClass.SUCCEEDED);
+    Optional<String> tooFew =
+        SampleSize.tooFewSuccesses(
+            succeeded,
+            succeeded + counts.of(OperationClass.FAILED) + counts.of(OperationClass.REFUSED),
+            "answered operations");
     if (all.count() == 0) {
-      return Optional.empty();
+      return tooFew.map(why -> new SloGateMeasurement(Verdict.UNDECIDED, 0, why));
     }
     long nanos = quantile.of(all);
     long unanswered = stats.unanswered().count();
@@ -118,7 +145,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
     SloGateMeasurement reading =
         new SloGateMeasurement(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
-            .onAppliedLoad(stats, readings);
+            .onAppliedLoad(stats, readings)
+            .undecidedIf(tooFew);
     double loopNanos =
         (double) readings.ledger().closedLoops() * (double) (span.to() - span.from());
     return Optional.of(

@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
@@ -10,15 +9,16 @@ import dev.faultline.history.OperationStats;
 import dev.faultline.values.About;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A gate on the number or share of operations after the warm-up that end in a given way, such as
- * timed out or compensated. It is undecided if no operation was scheduled.
+ * timed out or compensated. An operation that never started may have ended in any way.
  */
 @About("Limits on the number or share of operations with each outcome.")
-public record OutcomeThreshold(List<Bound> bounds) implements Validation {
+public record OutcomeThreshold(List<Bound> bounds) implements WorstCaseGate {
   /**
    * A limit on the operations that end in one way.
    *
@@ -51,10 +51,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
      * number of operations, because such a number is exact even in a closed loop.
      */
     private double tolerated() {
-      if (threshold.unit() != Threshold.Unit.SHARE) {
-        return 1;
-      }
-      return threshold.admits(0) ? threshold.limit() : 1 - threshold.limit();
+      return threshold.unit() == Threshold.Unit.SHARE ? threshold.toleratedShare() : 1;
     }
 
     private long count(ClassCounts counts) {
@@ -123,6 +120,18 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
   }
 
   @Override
+  public Optional<String> assumption(Ending ending) {
+    return sees(OperationClass.NEVER_STARTED)
+        ? Optional.empty()
+        : ThresholdResults.unstarted(ending, "against the limit");
+  }
+
+  @Override
+  public boolean countsUnstarted() {
+    return bounds.stream().anyMatch(bound -> bound.demandsSuccess() || bound.threshold().admits(0));
+  }
+
+  @Override
   public Judgement judge(Ending ending) {
     OperationStats stats = Traffic.of(ending).measured();
     ClassCounts counts = stats.counts();
@@ -147,16 +156,22 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     SloGateMeasurement reading =
         new SloGateMeasurement(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), measured);
+    long unstarted =
+        sees(OperationClass.NEVER_STARTED) ? 0 : counts.of(OperationClass.NEVER_STARTED);
+    if (unstarted > 0) {
+      reading = reading.withUnstarted(stats, ending.readings());
+    }
     for (Bound bound : bounds) {
       long unresolved = unresolved(bound, counts, ending);
       if (reading.verdict() == Verdict.PASS && !bound.holds(counts, unresolved)) {
         reading = reading.undecided(unresolved + " more got no answer, and may be " + bound.key());
+      } else if (reading.verdict() == Verdict.PASS
+          && !bound.holds(counts, unresolved + unstarted)) {
+        reading = reading.undecided("those might have been " + bound.key());
       }
     }
     reading = withWarmUp(reading, Traffic.of(ending).classes());
-    if (!sees(OperationClass.NEVER_STARTED)) {
-      reading = reading.onStartedLoad(stats, ending.readings());
-    }
+
     if (!sees(OperationClass.CLIENT_DIED)) {
       reading = reading.onLiveClients(stats);
     }
@@ -168,6 +183,11 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       if (part > 0) {
         reading = omitted.limitLosses(reading, bound.tolerated() / part, omitted.measured());
       }
+    }
+    for (Bound bound : bounds) {
+      reading =
+          reading.undecidedIf(
+              SampleSize.tolerating(bound.tolerated()).shortfall(counts.total(), "operations"));
     }
     Judgement judgement = reading.judgement(name(), expected, ending);
     return sees(OperationClass.REFUSED)

@@ -12,6 +12,7 @@ import dev.faultline.history.Tally.Span;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * @param gate an {@link AvailabilityThreshold} or a {@link LatencyThreshold}
  * @param window the length of the sliding window; empty for the impact period of each fault
  */
-public record ScopedThreshold(Validation gate, Optional<Duration> window) implements Validation {
+public record ScopedThreshold(Validation gate, Optional<Duration> window) implements WorstCaseGate {
   /** A window slides by its length in this many steps, so no boundary splits an incident. */
   private static final int STEPS = 10;
 
@@ -52,6 +53,16 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
   }
 
   @Override
+  public Optional<String> assumption(Ending ending) {
+    return ((WorstCaseGate) gate).assumption(ending);
+  }
+
+  @Override
+  public boolean countsUnstarted() {
+    return window.isPresent() && ((WorstCaseGate) gate).countsUnstarted();
+  }
+
+  @Override
   public Judgement judge(Ending ending) {
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     SloGate limit =
@@ -60,15 +71,21 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
             : ((LatencyThreshold) gate).gate(ending.readings());
     SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, omitted, ending);
     if (window.isPresent()) {
-      return worst(windows(window.get().toNanos(), ending), reader)
-          .map(worst -> judgement(worst, limit, ending, plain -> ifOnlyRefusals(plain, ending)))
+      List<Map.Entry<Span, SloGateMeasurement>> readings =
+          read(windows(window.get().toNanos(), ending), reader);
+      UnaryOperator<Judgement> downgrade =
+          plain -> downgradeIf(ifOnlyRefusals(plain, ending), () -> shortfall(limit, readings));
+      return worst(readings)
+          .map(worst -> judgement(worst, limit, ending, downgrade))
           .orElseGet(() -> ThresholdResults.undecided("no window has an operation to check"));
     }
     Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
     FaultScope faults = new FaultScope(gate, reader, ImpactAnalysis.perFault(analysis), ending);
     UnaryOperator<Judgement> downgrade =
-        plain -> downgradeIf(ifUnattributedLosses(plain, analysis, ending), faults::caveat);
-    return worst(faults.spans(), reader)
+        plain ->
+            downgradeIf(
+                ifUnattributedLosses(plain, analysis, ending), () -> faults.caveat(limit.sample()));
+    return worst(read(faults.spans(), reader))
         .map(worst -> judgement(worst, limit, ending, downgrade))
         .orElseGet(() -> ThresholdResults.undecided("no fault affected an operation"));
   }
@@ -83,11 +100,26 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         .mapToObj(from -> new Span(from, from + length));
   }
 
+  /** Uses the mean over the windows, so that one quiet window does not make the gate undecided. */
+  private static Optional<String> shortfall(
+      SloGate limit, List<Map.Entry<Span, SloGateMeasurement>> windows) {
+    double mean =
+        windows.stream().mapToLong(each -> each.getValue().operations()).average().orElse(0);
+    return limit
+        .sample()
+        .shortfall((long) mean, "operations in an average window", "workload.rate or window");
+  }
+
   private static Optional<Map.Entry<Span, SloGateMeasurement>> worst(
+      List<Map.Entry<Span, SloGateMeasurement>> readings) {
+    return readings.stream().max(Map.Entry.comparingByValue(SEVERITY));
+  }
+
+  private static List<Map.Entry<Span, SloGateMeasurement>> read(
       Stream<Span> spans, SloGateIntervalEvaluator reader) {
     return spans
         .flatMap(span -> reader.read(span).map(reading -> Map.entry(span, reading)).stream())
-        .max(Map.Entry.comparingByValue(SEVERITY));
+        .toList();
   }
 
   private Judgement judgement(

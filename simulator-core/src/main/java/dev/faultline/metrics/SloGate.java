@@ -14,12 +14,14 @@ import java.util.function.Predicate;
  *
  * @param expected the limit as text
  * @param tolerated the share of operations that may miss the limit
+ * @param sample the operations that a pass needs
  * @param covers selects the operations to which the limit applies
  * @param reader evaluates those operations; empty if they have no such metric
  */
 record SloGate(
     String expected,
     double tolerated,
+    SampleSize sample,
     Predicate<LedgerEntry> covers,
     BiFunction<OperationStats, Span, Optional<SloGateMeasurement>> reader) {
 

@@ -6,6 +6,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
+import java.util.Optional;
 
 /**
  * The availability or latency that a gate measured on a set of operations.
@@ -39,12 +40,17 @@ record SloGateMeasurement(
         otherVerdict, operations, figure, severity, otherWords, isLowerBound);
   }
 
+  /** Turns a pass into undecided if there is a reason. */
+  SloGateMeasurement undecidedIf(Optional<String> why) {
+    return verdict == Verdict.PASS ? why.map(this::undecided).orElse(this) : this;
+  }
+
   /**
-   * Turns a pass into undecided if the intended load was not applied: some operations never
-   * started, or most were lost because their clients crashed.
+   * Mentions the operations that never started, and turns a pass into undecided if most operations
+   * were lost because their clients crashed.
    */
   SloGateMeasurement onAppliedLoad(OperationStats stats, Readings readings) {
-    return onStartedLoad(stats, readings).onLiveClients(stats);
+    return withUnstarted(stats, readings).onLiveClients(stats);
   }
 
   SloGateMeasurement onLiveClients(OperationStats stats) {
@@ -54,16 +60,14 @@ record SloGateMeasurement(
         : this;
   }
 
-  SloGateMeasurement onStartedLoad(OperationStats stats, Readings readings) {
+  SloGateMeasurement withUnstarted(OperationStats stats, Readings readings) {
     long neverStarted = stats.counts().of(OperationClass.NEVER_STARTED);
     if (neverStarted == 0) {
       return this;
     }
     String cause =
         readings.saturated().isPresent() ? "the system is saturated" : "their clients were busy";
-    return with(
-        verdict == Verdict.PASS ? Verdict.UNDECIDED : verdict,
-        words + ", " + neverStarted + " never started because " + cause);
+    return withText(words + ", " + neverStarted + " never started because " + cause);
   }
 
   Validation.Judgement judgement(String check, String expected, Ending ending) {

@@ -69,7 +69,23 @@ public record StalenessThreshold(
             + (statistic == Statistic.SHARE
                 ? ": " + ThresholdResults.percent(staleness.staleReads(), staleness.reads())
                 : ", with a " + statistic.key() + " age of " + ThresholdResults.time((long) value));
-    return ThresholdResults.judgement(
-        name(), threshold.admits(value), staleness.reads(), measured, threshold.toString(), ending);
+    return PassVerdictDowngrader.downgradeIf(
+        ThresholdResults.judgement(
+            name(),
+            threshold.admits(value),
+            staleness.reads(),
+            measured,
+            threshold.toString(),
+            ending),
+        () -> SampleSize.tolerating(tolerated()).shortfall(staleness.reads(), "reads"));
+  }
+
+  private double tolerated() {
+    return switch (statistic) {
+      case P50 -> 0.5;
+      case P99 -> 0.01;
+      case MAX -> 0;
+      case SHARE -> threshold.toleratedShare();
+    };
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.trace.Detection;
 import dev.faultline.trace.Effectuation;
 import dev.faultline.trace.Escalation;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.GroupElection;
 import dev.faultline.trace.Leadership;
 import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
@@ -53,6 +54,10 @@ public final class SymptomWatch implements FactObserver {
   private final Map<NodeId, Long> suspected = new HashMap<>();
 
   private final SortedMap<Long, Long> writesLost = new TreeMap<>();
+
+  /** The last leader of each group that holds its own elections; never iterated. */
+  private final Map<List<NodeId>, NodeId> groupLeaders = new HashMap<>();
+
   private long escalations;
   private boolean detects;
   private @Nullable NodeId leader;
@@ -103,6 +108,9 @@ public final class SymptomWatch implements FactObserver {
     if (Leadership.class.isAssignableFrom(type)) {
       route.add((fact, node, time, event) -> leader = node);
     }
+    if (type == GroupElection.class) {
+      route.add((fact, node, time, event) -> election((GroupElection) fact, node, time));
+    }
     if (Escalation.class.isAssignableFrom(type)) {
       route.add((fact, node, time, event) -> escalations++);
     }
@@ -114,6 +122,15 @@ public final class SymptomWatch implements FactObserver {
         .ifPresent(
             lost -> route.add((fact, node, time, event) -> lostWrites(time, lost.on(fact, node))));
     return route.toArray(FactObserver[]::new);
+  }
+
+  /** A leader that stands again, after a restart or in a minority, does not suspect itself. */
+  private void election(GroupElection election, NodeId node, long time) {
+    if (election.won()) {
+      groupLeaders.put(election.members(), node);
+    } else if (!node.equals(groupLeaders.get(election.members()))) {
+      suspects(node, groupLeaders.get(election.members()), time);
+    }
   }
 
   /** Records that one node suspects another; only a suspect's first suspicion per slot is kept. */
@@ -155,10 +172,21 @@ public final class SymptomWatch implements FactObserver {
   }
 
   public Symptoms symptoms() {
+    return symptomsWith(lostWrites.map(counted -> new Symptoms.Counts(writesLost)));
+  }
+
+  /** Returns the symptoms of a system whose meter found that writes were lost at these times. */
+  public Symptoms symptoms(List<Long> lossTimes) {
+    SortedMap<Long, Long> bySlot = new TreeMap<>();
+    lossTimes.forEach(time -> bySlot.merge(slotOf(time), 1L, Long::sum));
+    return symptomsWith(Optional.of(new Symptoms.Counts(bySlot)));
+  }
+
+  private Symptoms symptomsWith(Optional<Symptoms.Counts> lost) {
     return new Symptoms(
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
         Optional.ofNullable(executed).map(keys -> new Symptoms.Counts(keys.counts())),
-        lostWrites.map(counted -> new Symptoms.Counts(writesLost)),
+        lost,
         unsettledWrites(),
         escalations);
   }

@@ -109,6 +109,11 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
     return comparison.holds(measured, limit);
   }
 
+  /** Returns the share of operations that may count against this limit on a share. */
+  double toleratedShare() {
+    return admits(0) ? limit : 1 - limit;
+  }
+
   @Override
   public String toString() {
     return comparison.symbol

@@ -4,6 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.figures.FigureUnit;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -24,6 +25,21 @@ final class ThresholdResults {
   /** Returns the phrase " after the warm-up" if the run has one. */
   static String afterWarmUp(Ending ending) {
     return ending.readings().period().from() > 0 ? " after the warm-up" : "";
+  }
+
+  /** Says how a gate counts the operations after the warm-up that never started, if any. */
+  static Optional<String> unstarted(Ending ending, String countedAs) {
+    long count = Traffic.of(ending).neverStarted();
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(
+            (count == 1 ? "1 operation" : count(count) + " operations")
+                + " that never started counted "
+                + countedAs);
+  }
+
+  static String count(long count) {
+    return FigureUnit.COUNT.format((double) count);
   }
 
   /** Returns a pass or a violation with the description of the measured value. */

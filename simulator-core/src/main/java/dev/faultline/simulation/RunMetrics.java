@@ -6,6 +6,7 @@ import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Meter;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
@@ -167,7 +168,11 @@ final class RunMetrics {
         List.copyOf(servers.values()),
         servers.isEmpty() ? List.of() : groups(system, servers),
         severalOpen,
-        watch.symptoms(),
+        figures
+            .flatMap(LostWritesMeter::in)
+            .flatMap(LostWritesMeter::lossTimes)
+            .map(watch::symptoms)
+            .orElseGet(watch::symptoms),
         kinds(),
         network.hasIdleBandwidth(),
         new LedgerContext(

@@ -269,7 +269,9 @@ public record RunResult(
     return PagingReport.of(ending());
   }
 
-  private Ending ending() {
+  /** Returns the run as its checks saw it. */
+  @API(status = API.Status.INTERNAL)
+  public Ending ending() {
     return new Ending(history, measured(), end, messages, syncs, levels, readings, faults);
   }
 

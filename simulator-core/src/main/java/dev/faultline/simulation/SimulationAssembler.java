@@ -217,6 +217,7 @@ final class SimulationAssembler {
         calls.on(measurement, node, time);
       }
       passToMeters(fact, node, time);
+      metrics.watch().on(fact, pooled ? node.machine() : node, time, event);
       int before = judges.violationCount();
       judges.on(fact, node, time, event);
       Tape tape = recorder.tape();

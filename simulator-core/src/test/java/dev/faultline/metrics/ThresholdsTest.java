@@ -67,7 +67,7 @@ class ThresholdsTest {
   }
 
   @Test
-  @DisplayName("where operations never started, a gate is broken or undecided, never met")
+  @DisplayName("operations that never started count as lost, and as slower than any limit")
   void clientsBusy() {
     Ending ending = ending(new Histories().ok(0, 1).busy(2, 300).busy(3, 300).ok(500, 512), 0);
     assertThat(new AvailabilityThreshold(Share.parse("51%")).judge(ending))
@@ -77,9 +77,10 @@ class ThresholdsTest {
                 "50% of 4 operations succeeded, 2 never started because their clients were busy,"
                     + " expected at least 51%"),
             Judgement::why);
-    assertThat(new AvailabilityThreshold(Share.parse("10%")).judge(ending).verdict())
-        .isEqualTo(Verdict.UNDECIDED);
-    assertThat(latency(Quantile.P50, "< 1s", ending)).isEqualTo(Verdict.UNDECIDED);
+    assertThat(new AvailabilityThreshold(Share.parse("50%")).judge(ending).verdict())
+        .isEqualTo(Verdict.PASS);
+    assertThat(latency(Quantile.P50, "< 1s", ending)).isEqualTo(Verdict.PASS);
+    assertThat(latency(Quantile.MAX, "< 1s", ending)).isEqualTo(Verdict.UNDECIDED);
     assertThat(latency(Quantile.P90, "< 200ms", ending)).isEqualTo(Verdict.VIOLATION);
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -72,7 +73,10 @@ final class Differences {
     differences.gates("", List.of(differences.measured), gates);
     List<Span> stretches = differences.faults(run);
     differences.counts(run, "executedTwice", facts.secondExecutions());
-    differences.counts(run, "writesLost", facts.lostWrites());
+    run.meteredLostWrites()
+        .ifPresentOrElse(
+            lost -> differences.number("/writesLost", lost.longValue()),
+            () -> differences.counts(run, "writesLost", facts.lostWrites()));
     if (run.completed().result().hasHistory()) {
       differences.gates(".window", differences.windows(gates.window() * MILLI), gates);
       if (!stretches.isEmpty()) {
@@ -237,28 +241,43 @@ final class Differences {
 
   private void gates(String scope, List<Span> spans, Case.Gates gates) {
     boolean ofFaults = scope.equals(".faults");
+    boolean ofWindows = scope.equals(".window");
     long below = gates.below() * MILLI;
+    BiFunction<List<Span>, ToLongFunction<Span>, List<Span>> withSlow =
+        (parts, next) ->
+            Stream.concat(
+                    parts.stream(),
+                    parts.stream()
+                        .filter(part -> ofFaults)
+                        .map(part ->
+                            gateReference.withSlowBuckets(
+                                part, next.applyAsLong(part), gates.percentile(), below)))
+                .toList();
     verdict(
         "availability" + scope,
         spans,
-        (parts, next) -> gateReference.availabilityGate(parts, gates.atLeastPercent() / 100.0));
+        (parts, next) -> gateReference.availabilityGate(parts, gates.atLeastPercent() / 100.0),
+        (parts, next) ->
+            gateReference.hasSample(
+                parts, ofWindows, op -> op.served() || op.lost(), gates.atLeastPercent()));
     verdict(
         "latency.p" + gates.percentile() + scope,
         spans,
-        (parts, next) -> {
-          Stream<Span> slow =
-              parts.stream()
-                  .filter(part -> ofFaults)
-                  .map(part ->
-                      gateReference.withSlowBuckets(
-                          part, next.applyAsLong(part), gates.percentile(), below));
-          return gateReference.latencyGate(
-              Stream.concat(parts.stream(), slow).toList(), gates.percentile(), below);
-        });
+        (parts, next) ->
+            gateReference.latencyGate(withSlow.apply(parts, next), gates.percentile(), below),
+        (parts, next) ->
+            gateReference.hasSample(
+                withSlow.apply(parts, next),
+                ofWindows,
+                GateReference::hasLatency,
+                gates.percentile()));
   }
 
   private void verdict(
-      String check, List<Span> spans, BiFunction<List<Span>, ToLongFunction<Span>, String> gate) {
+      String check,
+      List<Span> spans,
+      BiFunction<List<Span>, ToLongFunction<Span>, String> gate,
+      BiPredicate<List<Span>, ToLongFunction<Span>> hasSample) {
     Stream<Span> more = check.endsWith(".faults") ? lasted.stream() : Stream.empty();
     List<Span> all = Stream.concat(spans.stream(), more).toList();
     ToLongFunction<Span> next =
@@ -273,7 +292,8 @@ final class Differences {
                 || !gate.apply(withOpen(all), next).equals("pass")
                 || gate.apply(withOpen(endless), span -> Reference.NEVER).equals("violation")
                 || gate.apply(endless, span -> Reference.NEVER).equals("violation"));
-    String expected = doubtful && plain.equals("pass") ? "undecided" : plain;
+    String expected =
+        (doubtful || !hasSample.test(all, next)) && plain.equals("pass") ? "undecided" : plain;
     List<String> verdicts =
         json.path("checks")
             .valueStream()

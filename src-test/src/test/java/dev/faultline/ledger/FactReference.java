@@ -9,6 +9,7 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
 import dev.faultline.trace.Candidacy;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Effectuation;
+import dev.faultline.trace.GroupElection;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
@@ -52,9 +53,17 @@ final class FactReference {
   private List<Suspicion> suspicions() {
     List<Suspicion> suspicions = new ArrayList<>();
     NodeId leader = null;
+    Map<List<NodeId>, NodeId> groupLeaders = new HashMap<>();
     for (Reported reported : facts) {
       if (reported.fact() instanceof Leadership) {
         leader = reported.node();
+      } else if (reported.fact() instanceof GroupElection(List<NodeId> group, boolean won)) {
+        NodeId last = groupLeaders.getOrDefault(group, reported.node());
+        if (won) {
+          groupLeaders.put(group, reported.node());
+        } else if (!last.equals(reported.node())) {
+          suspicions.add(new Suspicion(reported.time(), reported.node(), last));
+        }
       } else if (reported.fact() instanceof Detection detection) {
         suspicions.add(new Suspicion(reported.time(), reported.node(), detection.suspect()));
       } else if (reported.fact() instanceof Candidacy && leader != null) {

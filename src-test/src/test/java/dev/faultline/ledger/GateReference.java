@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The verdicts of availability and latency gates. */
 final class GateReference {
@@ -94,10 +95,11 @@ final class GateReference {
     boolean open = false;
     boolean any = false;
     for (Span span : spans) {
-      List<Op> sample =
-          reference.dueIn(span).stream()
-              .filter(op -> op.served() || (op.lost() && UNANSWERED.contains(op.type())))
-              .toList();
+      List<Op> due = reference.dueIn(span);
+      List<Op> sample = due.stream().filter(GateReference::hasLatency).toList();
+      long answered =
+          count(due, op -> op.served() || Set.of("failed", "refused").contains(op.type()));
+      open |= answered >= 10 && 10 * count(due, Op::served) < answered;
       if (!sample.isEmpty()) {
         long[] least = sample.stream().mapToLong(op -> op.end() - op.due()).toArray();
         long[] most =
@@ -112,6 +114,25 @@ final class GateReference {
       }
     }
     return verdict(spans, broken, open || !any || omits((100 - percent) / 100.0, spans));
+  }
+
+  static boolean hasLatency(Op op) {
+    return op.served() || (op.lost() && UNANSWERED.contains(op.type()));
+  }
+
+  /** Do the spans together, or an average window, have enough operations for a limit? */
+  boolean hasSample(List<Span> spans, boolean areWindows, Predicate<Op> inSample, int percent) {
+    Stream<List<Op>> parts = spans.stream().map(reference::dueIn);
+    long size =
+        areWindows
+            ? (long)
+                parts
+                    .mapToLong(part -> count(part, inSample))
+                    .filter(each -> each > 0)
+                    .average()
+                    .orElse(0)
+            : count(parts.flatMap(List::stream).distinct().toList(), inSample);
+    return percent == 100 || 10 * size >= 9L * Math.ceilDiv(100, 100 - percent);
   }
 
   /** Did a closed loop wait for more than a share of any span, all of it or its average client? */
@@ -167,17 +188,14 @@ final class GateReference {
     if (broken) {
       return "violation";
     }
-    boolean applied =
-        spans.stream()
-            .flatMap(span -> reference.dueIn(span).stream())
-            .noneMatch(op -> op.type().equals("neverStarted"));
+
     boolean mostlyDead =
         spans.stream()
             .map(reference::dueIn)
             .anyMatch(part ->
                 counted(part) > 0
                     && count(part, op -> op.type().equals("clientDied")) > counted(part));
-    return open || !applied || mostlyDead || hasOnlyRefusals() ? "undecided" : "pass";
+    return open || mostlyDead || hasOnlyRefusals() ? "undecided" : "pass";
   }
 
   /** Did 100 refusals end, over a tenth of the fault phase, without a success between them? */

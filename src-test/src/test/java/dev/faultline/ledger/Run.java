@@ -1,5 +1,8 @@
 package dev.faultline.ledger;
 
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
 import dev.faultline.cli.record.HistoryText;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
@@ -8,12 +11,24 @@ import dev.faultline.execution.Execution.Witness;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRequest;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.GroupElection;
+import dev.faultline.trace.SilentDetection;
 import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -35,7 +50,39 @@ record Run(CompletedRun completed, JsonNode json) {
             facts.add(fact);
           }
         };
-    return of(execution(drawn, true).run(RunRequest.witnessedBy(witness), Progress.NONE));
+    Run run = of(execution(drawn, true).run(RunRequest.witnessedBy(witness), Progress.NONE));
+    if (run.detectsFailures()) {
+      run.addSilentSuspicions(facts);
+    }
+    return run;
+  }
+
+  /** Traces omit silent facts, so an invariant collects them in a second run. */
+  private void addSilentSuspicions(List<Reported> facts) {
+    Invariant collector =
+        new Invariant() {
+          @Override
+          public String name() {
+            return "collector";
+          }
+
+          @Override
+          public List<Class<? extends Fact>> observes() {
+            return List.of(SilentDetection.class, GroupElection.class);
+          }
+
+          @Override
+          public void on(Fact fact, NodeId node, Verdicts verdicts) {
+            Sighting seen = verdicts.sighting();
+            if (seen.time() <= measured()) {
+              facts.add(new Reported(seen.event(), seen.time(), node.machine(), fact));
+            }
+          }
+        };
+    PreparedRun run = completed.scenario().prepare(PROTOCOLS);
+    Options options = Options.DEFAULT.checking(Optional.of(List.of(collector)), List.of());
+    new Simulation(run.deployment(), run.settings(), options)
+        .runUntil(Duration.ofNanos(measured()));
   }
 
   static Run summarised(Case drawn) {
@@ -75,6 +122,17 @@ record Run(CompletedRun completed, JsonNode json) {
 
   boolean detectsFailures() {
     return completed.scenario().prepare(PROTOCOLS).deployment().detectsFailures();
+  }
+
+  /** Returns the figure in which the system's own meter counts lost writes, if it has one. */
+  Optional<Double> meteredLostWrites() {
+    RunResult result = completed.result();
+    return result
+        .readings()
+        .figures()
+        .flatMap(LazyMeasurements::lostWrites)
+        .flatMap(figure -> result.measurements().value(figure.key()))
+        .flatMap(FigureValue::knownAmount);
   }
 
   double availability() {

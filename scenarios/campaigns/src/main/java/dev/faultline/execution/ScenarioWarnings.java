@@ -62,6 +62,7 @@ public final class ScenarioWarnings {
     return Stream.of(
             settings.stream(),
             consistency.stream(),
+            GateWarnings.of(scenario, run.deployment(), protocols).stream(),
             historyWarning(scenario, run).stream(),
             restarts.stream(),
             network.stream(),

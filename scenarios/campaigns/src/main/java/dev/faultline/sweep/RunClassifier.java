@@ -3,6 +3,7 @@ package dev.faultline.sweep;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.metrics.WorstCaseGate;
 import dev.faultline.reports.Units;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
@@ -25,7 +26,10 @@ final class RunClassifier {
 
   RunClassifier(CompletedRun run) {
     this.run = run;
-    this.neverStarted = Math.min(run.result().clientBusy(), run.result().traffic().neverStarted());
+    this.neverStarted =
+        toleratesUnstarted(run)
+            ? 0
+            : Math.min(run.result().clientBusy(), run.result().traffic().neverStarted());
     this.limit = run.result().readings().saturated().isPresent() ? SATURATED : TOO_FEW_CLIENTS;
     run.result()
         .violations()
@@ -39,6 +43,13 @@ final class RunClassifier {
    */
   private static boolean isCollapse(Violation violation) {
     return violation.isOfOverload() && violation.standstill().isEmpty();
+  }
+
+  /** Returns whether the run passed a gate that counted unstarted operations against it. */
+  private static boolean toleratesUnstarted(CompletedRun run) {
+    return run.result().verdict() == Verdict.PASS
+        && run.scenario().thresholds().stream()
+            .anyMatch(check -> check instanceof WorstCaseGate gate && gate.countsUnstarted());
   }
 
   private boolean isOfThreshold(Violation violation) {

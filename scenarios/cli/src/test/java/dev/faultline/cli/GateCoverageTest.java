@@ -24,6 +24,13 @@ class GateCoverageTest extends GateScenarios {
         .contains("perhaps a late effect", "attributed to no fault");
   }
 
+  @Test
+  void requestsLostHoldsIfItDoesWithTheLossesThatBelongToNoFault() {
+    assertThat(run(LATE_READMISSION, "checks=[{ requestsLost: \"< 3000\" }]"))
+        .startsWith("PASS")
+        .contains("requestsLost held in the worst case");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -46,7 +53,7 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[]",
                 "system.config.opening=100000",
                 "system.config.steps[1].refuses=90%",
-                "checks=[{ availability: { atLeast: 99% } }]"))
+                "checks=[{ availability: { atLeast: 95% } }]"))
         .startsWith("PASS");
   }
 

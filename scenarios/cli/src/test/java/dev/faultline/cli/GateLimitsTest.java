@@ -103,7 +103,7 @@ class GateLimitsTest {
           - { at: 2s, client: c1, get: { key: a } }
           - { at: 3s, client: c1, put: { key: a, value: one } }
         faults: [{ at: 2500ms, for: 2s, crash: { target: all } }]
-        checks: [{ availability: { atLeast: 50%%, of: %s, window: 5s } }]
+        checks: [{ availability: { atLeast: 100%%, of: %s, window: 5s } }]
         """;
 
     assertThat(result(lostWrite.formatted(kind)).get("verdict").asString()).isEqualTo(verdict);

@@ -434,9 +434,8 @@ class GatesTest {
   }
 
   @Test
-  void aLowLimitIsNotMetOnLoadThatWasNotApplied() {
-    assertThat(verdict(OVERLOAD, "checks=[{ availability: { atLeast: 30% } }]"))
-        .isEqualTo("undecided");
+  void loadThatWasNotAppliedCountsAgainstALimit() {
+    assertThat(verdict(OVERLOAD, "checks=[{ availability: { atLeast: 30% } }]")).isEqualTo("pass");
     assertThat(verdict(OVERLOAD, "checks=[{ outcomes: { timedOut: \"<= 0\" } }]"))
         .isEqualTo("undecided");
   }

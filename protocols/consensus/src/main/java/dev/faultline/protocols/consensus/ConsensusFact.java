@@ -2,6 +2,7 @@ package dev.faultline.protocols.consensus;
 
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.Proposal;
+import dev.faultline.trace.Detection;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -39,7 +40,12 @@ public sealed interface ConsensusFact extends Fact {
   }
 
   /** A member took over as group leader because the previous one did not respond. */
-  record TookOver(int group, NodeId silent) implements ConsensusFact {
+  record TookOver(int group, NodeId silent) implements ConsensusFact, Detection {
+    @Override
+    public NodeId suspect() {
+      return silent;
+    }
+
     @Override
     public String inWords() {
       return "took over group " + group + " from " + silent + ", which was silent";

@@ -20,6 +20,7 @@ import dev.faultline.protocols.mqtt.Packet.SubAck;
 import dev.faultline.protocols.mqtt.Packet.Subscribe;
 import dev.faultline.protocols.mqtt.SessionState.Begun;
 import dev.faultline.protocols.mqtt.SessionState.Granted;
+import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeTable;
@@ -211,6 +212,9 @@ public final class Broker
         return;
       }
       context.report(new Closed(client, cause, context.nanoTime()));
+      if (cause != Cause.TAKEOVER) {
+        context.report(new SilentDetection(client));
+      }
       if (cause != Cause.RESET) {
         context.send(client, new Reset(connection.clientNonce()));
       }

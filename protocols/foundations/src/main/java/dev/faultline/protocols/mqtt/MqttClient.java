@@ -20,6 +20,7 @@ import dev.faultline.protocols.mqtt.Packet.PingResp;
 import dev.faultline.protocols.mqtt.Packet.SubAck;
 import dev.faultline.protocols.mqtt.Packet.Subscribe;
 import dev.faultline.protocols.mqtt.SessionState.Begun;
+import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.NodeId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +166,7 @@ abstract class MqttClient
 
   private void close(Cause cause) {
     context.report(new Closed(broker, cause, context.nanoTime()));
+    context.report(new SilentDetection(broker));
     if (cause != Cause.RESET) {
       context.send(broker, new Reset(nonce));
     }

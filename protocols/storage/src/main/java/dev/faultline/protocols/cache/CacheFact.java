@@ -2,6 +2,7 @@ package dev.faultline.protocols.cache;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.kit.RequestId;
+import dev.faultline.trace.Detection;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 
@@ -61,7 +62,12 @@ public sealed interface CacheFact extends Fact {
   /** The holder of a key's lease returned it. */
   record RefillAbandoned(String key) implements CacheFact {}
 
-  record CacheUnreachable(NodeId node) implements CacheFact {}
+  record CacheUnreachable(NodeId node) implements CacheFact, Detection {
+    @Override
+    public NodeId suspect() {
+      return node;
+    }
+  }
 
   /** A client began a read that the cache may answer. */
   record LookupStarted(RequestId id) implements CacheFact {}

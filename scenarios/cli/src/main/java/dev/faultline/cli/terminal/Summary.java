@@ -302,6 +302,7 @@ public final class Summary {
       lines.add("none");
     }
     rows.row("checks", lines);
+    rows.sentences("note", GateNotes.of(run));
     run.consistency().shortfall().ifPresent(words -> rows.row("guarantees", words));
     rows.row(
         "worst span", WorstSloGateMeasurement.of(result).stream().map(Summary::worstSpan).toList());

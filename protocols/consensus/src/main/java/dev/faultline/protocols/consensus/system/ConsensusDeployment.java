@@ -50,6 +50,11 @@ record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosR
   }
 
   @Override
+  public boolean detectsFailures() {
+    return true;
+  }
+
+  @Override
   public List<Invariant> invariants() {
     List<Invariant> all =
         new ArrayList<>(PaxosInvariants.of(ConsensusProtocol.NAME, acceptorGroups.quorums()));

@@ -10,7 +10,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What became of each message at each subscriber, from the clients' facts alone. */
@@ -18,6 +20,7 @@ public final class DeliveryHistory {
   /** The life of a connection or a subscription, as its client sees it. */
   private static final class Lifetime {
     boolean hasEnded;
+    long endedAt;
   }
 
   private static final class ClientState {
@@ -72,6 +75,19 @@ public final class DeliveryHistory {
     /** Returns whether it is missing although it is guaranteed. */
     public boolean isOutstanding() {
       return isMissing() && isGuaranteed();
+    }
+
+    /**
+     * Returns when a missing message ceased to be guaranteed, or was published if that is later.
+     */
+    public long lostAt() {
+      long ended =
+          Stream.of(subscription, firstHop)
+              .filter(lifetime -> lifetime != null && lifetime.hasEnded)
+              .mapToLong(lifetime -> Objects.requireNonNull(lifetime).endedAt)
+              .min()
+              .orElse(0);
+      return Math.max(publishedAt(), ended);
     }
 
     private boolean isAwaited() {
@@ -144,9 +160,10 @@ public final class DeliveryHistory {
     client.isReceiving = true;
   }
 
-  public void disconnected(NodeId node) {
+  public void disconnected(NodeId node, long time) {
     ClientState client = client(node);
     client.connection.hasEnded = true;
+    client.connection.endedAt = time;
     client.connection = new Lifetime();
     client.isReceiving = false;
   }

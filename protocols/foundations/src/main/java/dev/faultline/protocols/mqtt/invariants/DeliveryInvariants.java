@@ -91,8 +91,8 @@ public final class DeliveryInvariants implements SharedChecker {
       case Published(ApplicationMessage message) -> history.published(message, verdicts.sighting());
       case PublishCompleted(ApplicationMessage message) -> history.completed(message, node);
       case Subscribed() -> history.subscribed(node);
-      case Closed closed -> history.disconnected(node);
-      case Crashed() -> crashed(node);
+      case Closed closed -> history.disconnected(node, verdicts.sighting().time());
+      case Crashed() -> crashed(node, verdicts.sighting().time());
       default -> {}
     }
     return false;
@@ -111,8 +111,8 @@ public final class DeliveryInvariants implements SharedChecker {
   }
 
   /** A subscriber cannot call its application and store the packet identifier atomically. */
-  private void crashed(NodeId node) {
-    history.disconnected(node);
+  private void crashed(NodeId node, long time) {
+    history.disconnected(node, time);
     SubscriberState subscriber = subscribers.get(node);
     if (subscriber != null) {
       subscriber.unacknowledged.values().forEach(delivery -> mayRepeat.set(delivery.position));

@@ -3,8 +3,8 @@ package dev.faultline.protocols.mqtt.system;
 import dev.faultline.check.Sighting;
 import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
@@ -23,9 +23,10 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What became of the messages that were published during the load, counted for each subscriber. */
-final class DeliveryMeter implements Meter {
+final class DeliveryMeter implements LostWritesMeter {
   private static final Figure DELIVERED =
       new Figure("delivered", "messages delivered", FigureUnit.COUNT);
   private static final Figure LOST = new Figure("lost", "messages lost", FigureUnit.COUNT);
@@ -66,6 +67,20 @@ final class DeliveryMeter implements Meter {
   }
 
   @Override
+  public Figure lostWrites() {
+    return LOST;
+  }
+
+  @Override
+  public Optional<List<Long>> lossTimes() {
+    return Optional.of(
+        history.all().stream()
+            .filter(each -> each.isMissing() && !each.isOutstanding())
+            .map(Delivery::lostAt)
+            .toList());
+  }
+
+  @Override
   public void on(Fact fact, NodeId node, long time) {
     switch (fact) {
       case PacketSent sent -> packets += sent.packet() instanceof DeliveryPacket ? 1 : 0;
@@ -85,8 +100,8 @@ final class DeliveryMeter implements Meter {
       case Enqueued(int length) when time >= from && time < to ->
           longestQueue = Math.max(longestQueue, length);
       case Subscribed() -> history.subscribed(node);
-      case Closed closed -> history.disconnected(node);
-      case Crashed() -> history.disconnected(node);
+      case Closed closed -> history.disconnected(node, time);
+      case Crashed() -> history.disconnected(node, time);
       default -> {}
     }
   }

@@ -97,6 +97,11 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, Meter.Pro
   }
 
   @Override
+  public boolean detectsFailures() {
+    return true;
+  }
+
+  @Override
   public List<Meter> meters(long warmUpNanos, long durationNanos) {
     return List.of(
         new DeliveryMeter(setup, warmUpNanos, durationNanos),

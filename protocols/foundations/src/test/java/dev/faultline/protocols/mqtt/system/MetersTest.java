@@ -32,7 +32,7 @@ class MetersTest {
     return meter.measure(1000).values().stream()
         .map(value ->
             switch (value) {
-              case FigureValue.Exact(Figure figure, double amount) ->
+              case FigureValue.Exact(Figure figure, double amount, var sample) ->
                   figure.key() + " = " + (long) amount;
               case FigureValue.AtLeast(Figure figure, double amount, String why) ->
                   figure.key() + " >= " + (long) amount;

@@ -14,6 +14,7 @@ import dev.faultline.protocols.blocks.BlockMessage.TailEdits;
 import dev.faultline.protocols.blocks.BlockMessage.ToEditLog;
 import dev.faultline.protocols.blocks.BlockMessage.ToJournalNode;
 import dev.faultline.protocols.blocks.Edit;
+import dev.faultline.trace.GroupElection;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -173,6 +174,7 @@ public final class EditLog {
   }
 
   private void beginFencing() {
+    context.report(new GroupElection(cluster.nameNodes(), /* won= */ false));
     state = State.FENCING;
     epoch++;
     candidate = context.random().nextLong();
@@ -211,6 +213,7 @@ public final class EditLog {
   }
 
   private void activate() {
+    context.report(new GroupElection(cluster.nameNodes(), /* won= */ true));
     state = State.ACTIVE;
     listener.caughtUp();
     listener.becameActive(epoch);

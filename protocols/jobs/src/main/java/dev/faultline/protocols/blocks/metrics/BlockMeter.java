@@ -2,8 +2,8 @@ package dev.faultline.protocols.blocks.metrics;
 
 import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact;
 import dev.faultline.protocols.blocks.BlockFact.BlockCommitted;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Measures repair and loss from the start of the run to the end of the load. The recovery phase
  * does not count, because it restarts dead nodes and lifts the limits of the network.
  */
-public final class BlockMeter implements Meter {
+public final class BlockMeter implements LostWritesMeter {
   private final BlockCluster cluster;
   private final int failures;
   private final long durationNanos;
@@ -59,6 +59,16 @@ public final class BlockMeter implements Meter {
   @Override
   public List<Figure> figures() {
     return BlockFigure.ALL;
+  }
+
+  @Override
+  public Figure lostWrites() {
+    return BlockFigure.LOST_BLOCKS;
+  }
+
+  @Override
+  public Optional<List<Long>> lossTimes() {
+    return Optional.of(repairs.lossTimes());
   }
 
   @Override
@@ -126,9 +136,11 @@ public final class BlockMeter implements Meter {
 
   /** A stale node would count from its last heartbeat if a longer run declared it dead. */
   private FigureValue allowForSuspects(FigureValue value) {
-    return nodes.hasSuspect() && value instanceof FigureValue.Exact(Figure figure, double amount)
+    return nodes.hasSuspect() && value instanceof FigureValue.Exact exact
         ? new FigureValue.AtLeast(
-            figure, amount, "a data node was stale but not yet dead when the load ended")
+            exact.figure(),
+            exact.amount(),
+            "a data node was stale but not yet dead when the load ended")
         : value;
   }
 

@@ -7,9 +7,10 @@ import dev.faultline.figures.Panel;
 import dev.faultline.protocols.blocks.history.BlockHistory;
 import dev.faultline.protocols.blocks.placement.NodeSets;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /** How long blocks lack replicas: first unnoticed by the name node, and then under repair. */
@@ -20,7 +21,9 @@ final class RepairLog {
   private final BlockPeriods repairing;
   private final BlockPeriods belowTwo;
   private final BlockPeriods missing;
-  private final BitSet lost = new BitSet();
+
+  /** When each lost block lost its last replica. */
+  private final Map<Integer, Long> lost = new TreeMap<>();
 
   RepairLog(int replication, long durationNanos) {
     this.replication = replication;
@@ -36,9 +39,11 @@ final class RepairLog {
     int id = block.id();
     int[] holders = block.holders();
     int live = NodeSets.filter(holders, isAvailable).length;
-    if (block.exists()) {
+    if (block.exists() && holders.length == 0) {
+      lost.putIfAbsent(id, since);
+    } else if (block.exists()) {
       // A copy in flight can bring a block back.
-      lost.set(id, holders.length == 0);
+      lost.remove(id);
     }
     boolean needsRepair = holders.length > 0 && live < replication;
     if (!needsRepair) {
@@ -80,7 +85,11 @@ final class RepairLog {
   }
 
   int lostBlocks() {
-    return lost.cardinality();
+    return lost.size();
+  }
+
+  List<Long> lossTimes() {
+    return List.copyOf(lost.values());
   }
 
   List<FigureValue> values(long end) {

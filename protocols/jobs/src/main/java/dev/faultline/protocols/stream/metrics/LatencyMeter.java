@@ -4,7 +4,6 @@ import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.FigureValue.AtLeast;
-import dev.faultline.figures.FigureValue.Exact;
 import dev.faultline.figures.FigureValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.history.Latencies;
@@ -89,7 +88,7 @@ final class LatencyMeter {
     }
     double amount = (double) withOverdue.percentile(percent);
     return 100 * latencies.count() >= percent * withOverdue.count()
-        ? new Exact(figure, amount)
+        ? figure.percentile(percent, amount, withOverdue.count())
         : new AtLeast(figure, amount, "results were lost, or overdue when the load ended");
   }
 

@@ -17,12 +17,16 @@ import dev.faultline.protocols.stream.history.KeyedWindow;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.protocols.stream.history.WindowedEventSet;
 import dev.faultline.protocols.stream.history.Windows;
+import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +34,7 @@ import java.util.stream.Stream;
 final class OutputMeter {
   private static final Figure DUPLICATES =
       new Figure("duplicateResults", "duplicate results", FigureUnit.COUNT);
-  private static final Figure LOST = new Figure("lostResults", "lost results", FigureUnit.COUNT);
+  static final Figure LOST = new Figure("lostResults", "lost results", FigureUnit.COUNT);
   private static final Figure COUNTED_TWICE =
       new Figure("recordsCountedTwice", "records counted twice", FigureUnit.COUNT);
   private static final Figure LATE = new Figure("lateRecords", "late records", FigureUnit.COUNT);
@@ -38,7 +42,7 @@ final class OutputMeter {
   static final List<Figure> FIGURES = List.of(DUPLICATES, LOST, COUNTED_TWICE, LATE, RESULTS);
 
   /** A result that only checkpoints after {@code afterCheckpoint} cover. */
-  private record Written(long attempt, long afterCheckpoint, WindowResult result) {}
+  private record Written(long attempt, long afterCheckpoint, WindowResult result, long time) {}
 
   private record Dropped(long afterCheckpoint, LateRecord fact) {}
 
@@ -53,6 +57,7 @@ final class OutputMeter {
   /** The results that no restart has rolled back, so that the job does not compute them again. */
   private final List<Written> written = new ArrayList<>();
 
+  private final NavigableSet<Long> crashes = new TreeSet<>();
   private final long[] lastSnapshots;
   private long completedCheckpoint;
   private long results;
@@ -67,12 +72,14 @@ final class OutputMeter {
     this.lastSnapshots = new long[setup.parallelism()];
   }
 
-  void on(Fact fact) {
+  void on(Fact fact, long time) {
     switch (fact) {
       case ResultWritten write when write.attempt() == job.attempt() ->
-          written.add(new Written(write.attempt(), lastSnapshots[write.subtask()], write.result()));
+          written.add(
+              new Written(write.attempt(), lastSnapshots[write.subtask()], write.result(), time));
       case SinkSnapshot snapshot when snapshot.attempt() == job.attempt() ->
           lastSnapshots[snapshot.subtask()] = snapshot.checkpoint();
+      case Crashed() -> crashes.add(time);
       case CheckpointCompleted completed -> completedCheckpoint = completed.checkpoint();
       case JobStarted started -> {
         completedCheckpoint = started.checkpoint();
@@ -112,14 +119,13 @@ final class OutputMeter {
   }
 
   /** Returns the results that nobody has read or will read. */
-  private List<WindowResult> lost(TopicHistory topics) {
+  private List<Written> lost(TopicHistory topics) {
     WindowedEventSet unstable = new WindowedEventSet(setup);
     topics.forEachUnstable(unstable::addAll);
     boolean isReplicated = topics.isFullyCommitted();
     return written.stream()
         .filter(each -> isFinal(each, isReplicated))
-        .map(Written::result)
-        .filter(result -> !read.containsAll(result) && !unstable.containsAll(result))
+        .filter(each -> !read.containsAll(each.result()) && !unstable.containsAll(each.result()))
         .toList();
   }
 
@@ -148,7 +154,17 @@ final class OutputMeter {
   }
 
   Set<KeyedWindow> lostWindows(TopicHistory topics) {
-    return lost(topics).stream().map(KeyedWindow::of).collect(Collectors.toSet());
+    return lost(topics).stream()
+        .map(Written::result)
+        .map(KeyedWindow::of)
+        .collect(Collectors.toSet());
+  }
+
+  /** Dates each lost result by the crash that followed it, or else by when it was written. */
+  List<Long> lossTimes(TopicHistory topics) {
+    return lost(topics).stream()
+        .map(each -> Objects.requireNonNullElse(crashes.ceiling(each.time()), each.time()))
+        .toList();
   }
 
   List<FigureValue> values(TopicHistory topics, boolean hasRecovered, boolean hasReadAll) {

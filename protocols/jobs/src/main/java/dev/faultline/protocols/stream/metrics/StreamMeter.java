@@ -5,8 +5,8 @@ import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.FigureValue.AtLeast;
 import dev.faultline.figures.FigureValue.Exact;
 import dev.faultline.figures.FigureValue.Unmeasured;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
@@ -23,13 +23,14 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The figures of a job. Times, lag and checkpoints are measured during the load. Records and
  * results are counted over the whole run, because the effects of a fault can come after the load.
  */
-public final class StreamMeter implements Meter, TopicHistory.Listener {
+public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener {
   private final Promises promises;
   private final JobStatus job;
   private final TopicHistory topics;
@@ -59,6 +60,16 @@ public final class StreamMeter implements Meter, TopicHistory.Listener {
   }
 
   @Override
+  public Figure lostWrites() {
+    return OutputMeter.LOST;
+  }
+
+  @Override
+  public Optional<List<Long>> lossTimes() {
+    return topics.loss().isPresent() ? Optional.empty() : Optional.of(output.lossTimes(topics));
+  }
+
+  @Override
   public void on(Fact fact, NodeId node, long time) {
     now = time;
     switch (fact) {
@@ -71,7 +82,7 @@ public final class StreamMeter implements Meter, TopicHistory.Listener {
       default -> {
         job.on(fact, node);
         sources.on(fact, node, time);
-        output.on(fact);
+        output.on(fact, time);
         checkpoints.on(fact, node, time);
       }
     }

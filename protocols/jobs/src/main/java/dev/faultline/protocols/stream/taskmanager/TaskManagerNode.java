@@ -22,6 +22,7 @@ import dev.faultline.protocols.stream.rpc.StreamMessage.Segment;
 import dev.faultline.protocols.stream.rpc.StreamMessage.TaskFrame;
 import dev.faultline.protocols.stream.rpc.StreamMessage.TasksStopped;
 import dev.faultline.protocols.stream.rpc.TaskMessage.DeployTasks;
+import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,9 @@ public final class TaskManagerNode
       ended = new TasksStopped(tasks.attempt(), cause);
       tasks = null;
       context.report(new TaskStopped(ended.attempt(), cause));
+      if (cause == FailureCause.HEARTBEAT_TIMEOUT) {
+        context.report(new SilentDetection(setup.jobManager()));
+      }
       context.send(setup.jobManager(), ended);
     }
   }

@@ -71,7 +71,11 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
     this.context = context;
     this.setup = setup;
     this.metadata = new MetadataStateMachine(setup, this::applied);
-    this.log = quorum.server(new QuorumContext<>(context.embed(QuorumFrame::new)), metadata, this);
+    this.log =
+        quorum.server(
+            new QuorumContext<>(context.embed(QuorumFrame::new), setup.plan().controllers()),
+            metadata,
+            this);
     this.server = new SocketServer(context, this::handle);
     this.fetchWait = context.timer("metadata fetch wait", () -> completeFetches(StatusResponse.OK));
     this.imbalanceCheck = context.timer("leader imbalance check", this::electPreferredLeaders);

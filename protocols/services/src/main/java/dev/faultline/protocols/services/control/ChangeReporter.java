@@ -12,6 +12,7 @@ import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.watch.ClusterState;
+import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.NodeId;
 import java.util.BitSet;
 import java.util.List;
@@ -73,6 +74,11 @@ final class ChangeReporter {
     }
     if ((before.routing() == Routing.READY) != (pod.routing() == Routing.READY)) {
       context.report(new ServicesFact.EndpointChanged(pod.name(), pod.routing(), revision));
+    }
+    if (before.routing() == Routing.READY && pod.routing() != Routing.READY && pod.isActive()) {
+      context.report(new SilentDetection(pod.name()));
+      // A fault on a whole service names the service, not its pods.
+      context.report(new SilentDetection(state.deployment(pod.service()).name()));
     }
   }
 

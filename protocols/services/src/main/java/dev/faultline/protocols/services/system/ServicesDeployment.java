@@ -119,6 +119,11 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
   }
 
   @Override
+  public boolean detectsFailures() {
+    return true;
+  }
+
+  @Override
   public List<Invariant> invariants() {
     return List.of(
         new RequestConservationInvariant(plan.graph()),

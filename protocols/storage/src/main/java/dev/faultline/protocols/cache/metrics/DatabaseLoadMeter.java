@@ -123,10 +123,7 @@ public final class DatabaseLoadMeter implements Meter {
   @Override
   public Measurements measure(long end) {
     long until = Math.min(end, period.until());
-    FigureValue hitRate =
-        lookups.measured == 0
-            ? new FigureValue.Unmeasured(HIT_RATE, "no read used the cache")
-            : new FigureValue.Exact(HIT_RATE, (double) hits / lookups.measured);
+    FigureValue hitRate = HIT_RATE.ratio(hits, lookups.measured, "no read used the cache");
     FigureValue peakRate =
         until - period.from() < SECOND
             ? new FigureValue.Unmeasured(PEAK, "less than a second was measured")

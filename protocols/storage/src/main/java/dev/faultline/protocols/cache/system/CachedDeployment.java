@@ -225,9 +225,10 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
     return backend.mostClients();
   }
 
+  /** Clients suspect a cache node that does not answer. */
   @Override
   public boolean detectsFailures() {
-    return backend.detectsFailures();
+    return true;
   }
 
   @Override

@@ -4,8 +4,8 @@ import dev.faultline.check.Sighting;
 import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.leaderless.QuorumFact;
 import dev.faultline.protocols.leaderless.QuorumFact.ChunkSent;
@@ -25,9 +25,11 @@ import dev.faultline.protocols.leaderless.Source;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.invariants.Auditor;
 import dev.faultline.protocols.leaderless.invariants.Findings;
+import dev.faultline.protocols.leaderless.invariants.Findings.Excuse;
 import dev.faultline.protocols.leaderless.invariants.Promises;
 import dev.faultline.protocols.leaderless.invariants.Property;
 import dev.faultline.protocols.leaderless.ring.RingState;
+import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -35,7 +37,11 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * many show. Requests are counted only between the warm-up and the end of the load. Range movements
  * are timed only until then, because the recovery phase lifts the limits of the network.
  */
-public final class QuorumMeter implements Meter {
+public final class QuorumMeter implements LostWritesMeter {
   private static final int CHART_POINTS = 500;
 
   private enum Measure {
@@ -96,6 +102,8 @@ public final class QuorumMeter implements Meter {
   private final BlockedRingChange blockedChange = new BlockedRingChange();
   private final Map<Measure, Long> amounts = new EnumMap<>(Measure.class);
   private final List<Panel.Point> pendingHints = new ArrayList<>(List.of(new Panel.Point(0, 0)));
+  private final NavigableSet<Long> crashes = new TreeSet<>();
+  private final List<Long> lossTimes = new ArrayList<>();
   private OptionalLong movingSince = OptionalLong.empty();
   private long appends;
   private boolean finished;
@@ -124,7 +132,10 @@ public final class QuorumMeter implements Meter {
     public void found(
         Property property, Excuse excuse, @Nullable Sighting earlier, String message) {
       switch (property) {
-        case NO_LOST_WRITES -> count(Measure.LOST_WRITES);
+        case NO_LOST_WRITES -> {
+          count(Measure.LOST_WRITES);
+          lossTimes.add(lossTime(Objects.requireNonNull(earlier).time(), excuse));
+        }
         case NO_LOST_UPDATES -> count(Measure.LOST_UPDATES);
         case NO_RESURRECTION -> count(Measure.RESURRECTED);
         case REPLICAS_CONVERGE -> count(Measure.DIVERGENT);
@@ -139,7 +150,34 @@ public final class QuorumMeter implements Meter {
   }
 
   @Override
+  public Figure lostWrites() {
+    return Measure.LOST_WRITES.figure();
+  }
+
+  @Override
+  public Optional<List<Long>> lossTimes() {
+    finish();
+    return Optional.of(List.copyOf(lossTimes));
+  }
+
+  /** A write with a stale timestamp is lost at once; any other needs a crash or an expired hint. */
+  private long lossTime(long acknowledged, Excuse excuse) {
+    Long crash = crashes.ceiling(acknowledged);
+    return crash == null || excuse == Excuse.TIMESTAMPS ? acknowledged : crash;
+  }
+
+  private void finish() {
+    if (!finished) {
+      finished = true;
+      auditor.finish();
+    }
+  }
+
+  @Override
   public void on(Fact fact, NodeId node, long time) {
+    if (fact instanceof Crashed) {
+      crashes.add(time);
+    }
     auditor.on(new Sighting(fact, node, time, 0));
     sampleHints(time);
     blockedChange.on(fact, node, /* inRecovery= */ time >= durationNanos);
@@ -214,10 +252,7 @@ public final class QuorumMeter implements Meter {
 
   @Override
   public Measurements measure(long end) {
-    if (!finished) {
-      finished = true;
-      auditor.finish();
-    }
+    finish();
     List<Panel> panels =
         pendingHints.size() == 1
             ? List.of()
@@ -272,12 +307,10 @@ public final class QuorumMeter implements Meter {
     Figure figure = measure.figure();
     return switch (measure) {
       case LOST_UPDATES, LOST_UPDATE_SHARE ->
-          appends == 0
-              ? new FigureValue.Unmeasured(figure, "no append was acknowledged")
-              : new FigureValue.Exact(
-                  figure,
-                  amount(Measure.LOST_UPDATES)
-                      / (measure == Measure.LOST_UPDATES ? 1 : (double) appends));
+          measure == Measure.LOST_UPDATES && appends > 0
+              ? figure.exactly(amount(measure))
+              : figure.ratio(
+                  (long) amount(Measure.LOST_UPDATES), appends, "no append was acknowledged");
       case MOVE_TIME -> moveTime(figure, end);
       default -> new FigureValue.Exact(figure, amount(measure));
     };

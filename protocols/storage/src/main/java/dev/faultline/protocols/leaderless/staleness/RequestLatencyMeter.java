@@ -54,6 +54,6 @@ public final class RequestLatencyMeter implements Meter {
     return latencies.count() < MIN_REQUESTS
         ? new FigureValue.Unmeasured(
             figure, "needs " + MIN_REQUESTS + " successful requests, got " + latencies.count())
-        : new FigureValue.Exact(figure, (double) latencies.percentile(99));
+        : figure.percentile(99, latencies.percentile(99), latencies.count());
   }
 }

@@ -20,6 +20,7 @@ import dev.faultline.protocols.sharded.ShardMessage;
 import dev.faultline.protocols.sharded.ShardMessage.OfReplicaLog;
 import dev.faultline.protocols.sharded.ShardMessage.Wake;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.GroupElection;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -244,6 +245,7 @@ public final class ReplicaLog<O, R> {
 
   private void report(Fact fact) {
     context.report(new OfLog<>(replicas, fact));
+    GroupElection.of(replicas, fact).ifPresent(context::report);
     if (fact instanceof RaftFact.BecameLeader elected) {
       replicas.forEach(node -> followers.add(new Follower()));
       context.report(new LeadsReplicaSet(replicas, elected.term()));

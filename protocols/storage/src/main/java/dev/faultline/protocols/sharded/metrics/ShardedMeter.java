@@ -178,7 +178,7 @@ public final class ShardedMeter implements Meter {
             figure.figure(),
             (double) latencies.percentile(99),
             "more than 1% of the operations did not succeed")
-        : figure.exactly(latencies.percentile(99));
+        : figure.figure().percentile(99, latencies.percentile(99), latencies.count());
   }
 
   private Panel latencyOverTime() {

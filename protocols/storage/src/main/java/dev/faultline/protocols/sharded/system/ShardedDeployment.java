@@ -143,6 +143,11 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
   }
 
   @Override
+  public boolean detectsFailures() {
+    return true;
+  }
+
+  @Override
   public List<Meter> meters(long warmUpNanos, long durationNanos) {
     return List.of(
         new ShardedMeter(cluster.config(), cluster.servers(), warmUpNanos, durationNanos));

@@ -1,0 +1,28 @@
+package dev.faultline.figures;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A meter with a figure that counts lost acknowledged writes. The gate {@code writesLost} limits
+ * that figure, and summaries attribute the losses to faults.
+ */
+public interface LostWritesMeter extends Meter {
+  /** Returns the part of a system's meter that counts lost writes, if any. */
+  static Optional<LostWritesMeter> in(Meter meter) {
+    List<Meter> parts = meter instanceof CombinedMeter all ? all.meters() : List.of(meter);
+    return parts.stream()
+        .filter(LostWritesMeter.class::isInstance)
+        .map(LostWritesMeter.class::cast)
+        .findFirst();
+  }
+
+  /** Returns the one of its {@link #figures} that counts them. */
+  Figure lostWrites();
+
+  /**
+   * Returns when each write that the figure counts was lost; empty if the figure is unmeasured.
+   * Called after the run has ended.
+   */
+  Optional<List<Long>> lossTimes();
+}

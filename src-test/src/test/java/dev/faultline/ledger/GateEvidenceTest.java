@@ -1,0 +1,190 @@
+package dev.faultline.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Summary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A gate passes if it holds in the worst case, and is undecided if its sample cannot show it. */
+@Tag("system")
+class GateEvidenceTest {
+  /** About 600 operations, 180 of them during the fault; none is lost. */
+  private static final String HEALTHY =
+      """
+      duration: 10s
+      system: { protocol: quorum-store, nodes: 3, config: { readConsistency: QUORUM, writeConsistency: QUORUM } }
+      workload: { clients: 2, rate: 60/s, open: unlimited, mix: { get: 50%, put: 50% } }
+      faults: [{ at: 4s, for: 3s, clock: { target: n3, jump: 1us } }]
+      """;
+
+  /** The only client is blocked for 2 s of 20 s, so up to a tenth of its operations never start. */
+  private static final String BLOCKED_CLIENT =
+      """
+      duration: 20s
+      system: { protocol: raft, nodes: 1 }
+      workload: { service: kv, clients: 1, rate: 50/s, timeout: 300ms }
+      faults: [{ at: 8s, for: 2s, pause: { target: n1 } }]
+      """;
+
+  private static final String CALL_GRAPH =
+      """
+      duration: 60s
+      system:
+        protocol: services
+        config:
+          services:
+            web: { replicas: 2, endpoints: { page: { calls: [store] } } }
+            store: { replicas: 2 }
+      workload: { clients: 1, rate: 20/s }
+      """;
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          availability: { atLeast: 99.5% }                  | PASS      | 100% of
+          availability: { atLeast: 100% }                   | PASS      | 100% of
+          availability: { atLeast: 99.9% }                  | UNDECIDED | needs 1 000 operations
+          availability: { atLeast: 99.8%, of: get }         | UNDECIDED | needs 500 operations
+          availability: { atLeast: 99%, window: 2s }        | PASS      | 100% of
+          availability: { atLeast: 99.5%, window: 2s }      | UNDECIDED | needs 200 operations in an average window
+          availability: { atLeast: 99%, during: faults }    | PASS      | 100% of
+          availability: { atLeast: 99.7%, during: faults }  | UNDECIDED | needs 334 operations during the faults
+          latency: { p99: '< 1s' }                          | PASS      | p99 of
+          latency: { p99: '< 1s', window: 1s }              | UNDECIDED | raise workload.rate or window
+          latency: { p99: '< 1us', window: 1s }             | VIOLATION | expected < 1us
+          latency: { max: '< 1s', window: 1s }              | PASS      | max of
+          outcomes: { failed: '< 1%' }                      | PASS      | failed 0
+          outcomes: { failed: '< 0.01%' }                   | UNDECIDED | needs 10 000 operations
+          staleness: { share: '< 1%' }                      | PASS      | reads were stale
+          staleness: { share: '< 0.1%' }                    | UNDECIDED | needs 1 000 reads
+          """)
+  void aShareOrQuantileNeedsASampleThatCanShowIt(String gate, Verdict verdict, String why) {
+    assertGate(run(HEALTHY, gate), verdict, why);
+  }
+
+  @Test
+  void aShareOfASystemsOwnNeedsASampleToo() {
+    String mqtt =
+        """
+        duration: 4s
+        system: { protocol: mqtt, config: { qos: 1 } }
+        network: { tcp: true }
+        workload: { clients: 2, rate: 50/s }
+        measure: { from: 1s }
+        """;
+
+    assertGate(run(mqtt, "figure: { deliveredShare: '>= 99%' }"), Verdict.PASS, "100 %");
+    assertGate(
+        run(mqtt, "figure: { deliveredShare: '>= 99.9%' }"),
+        Verdict.UNDECIDED,
+        "needs 1 000 samples");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          availability: { atLeast: 85% }               | PASS      | never started
+          availability: { atLeast: 95% }               | VIOLATION | never started
+          availability: { atLeast: 70%, window: 10s }  | PASS      | never started
+          latency: { p50: '< 100ms' }                  | PASS      | never started
+          latency: { p95: '< 5s' }                     | UNDECIDED | unanswered
+          outcomes: { failed: '< 20%' }                | PASS      | never started
+          outcomes: { failed: '< 1%' }                 | UNDECIDED | those might have been failed
+          """)
+  void operationsThatNeverStartedCountAgainstTheLimit(String gate, Verdict verdict, String why) {
+    Run run = run(BLOCKED_CLIENT, gate);
+
+    assertGate(run, verdict, why);
+    assertThat(summary(run).contains("held in the worst case")).isEqualTo(verdict == Verdict.PASS);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          edge: { from: web, to: store, availability: '>= 99%' }  | UNDECIDED | calls were not made
+          edge: { from: web, to: store, availability: '>= 50%' }  | PASS      | is 100%
+          service: { name: store, p99: '< 1s' }                   | UNDECIDED | calls were not made
+          service: { name: store, p99: '< 1us' }                  | VIOLATION | expected < 1us
+          service: { name: store, restarts: '<= 0' }              | PASS      | is 0
+          """)
+  void callsThatADeadCallerDidNotMakeCountAgainstTheLimit(
+      String gate, Verdict verdict, String why) {
+    assertGate(
+        run(CALL_GRAPH + "faults: [{ at: 45s, kill: { target: web } }]\n", gate), verdict, why);
+  }
+
+  @Test
+  void aCallerWithASurvivingPodGivesEvidence() {
+    String scenario = CALL_GRAPH + "faults: [{ at: 20s, kill: { target: web-1 } }]\n";
+
+    assertGate(
+        run(scenario, "edge: { from: web, to: store, availability: '>= 99%' }"),
+        Verdict.PASS,
+        "is 100%");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "latency: { p50: '< 1s' }",
+        "latency: { p50: '< 1s', window: 10s }",
+        "service: { name: web, p50: '< 1s' }"
+      })
+  void fastErrorsDoNotMeetALatencyGate(String gate) {
+    String scenario = CALL_GRAPH + "faults: [{ at: 3s, kill: { target: store } }]\n";
+
+    assertGate(run(scenario, gate), Verdict.UNDECIDED, "succeeded, and a latency limit needs");
+  }
+
+  /** These are the gates of release 587f5d9e. */
+  @ParameterizedTest
+  @CsvSource({"raft/burst-loss, 97%", "raft/majority-lost, 65%", "raft/three-regions, 70%"})
+  void releasedGatesHoldAlthoughOperationsNeverStarted(String name, String share)
+      throws IOException {
+    Path file =
+        Path.of(System.getProperty("faultline.root", "."), "scenarios/library", name + ".yaml");
+    Run run =
+        Run.of(Files.readString(file), "checks=[{ availability: { atLeast: " + share + " } }]");
+
+    assertGate(run, Verdict.PASS, "never started");
+  }
+
+  private static Run run(String scenario, String gate) {
+    return Run.of(scenario + "checks: [{ " + gate + " }]\n");
+  }
+
+  private static String summary(Run run) {
+    return Summary.of(run.completed(), Ink.PLAIN).replaceAll("\\s+", " ");
+  }
+
+  private static void assertGate(Run run, Verdict verdict, String why) {
+    List<CheckResult> gates =
+        run.completed().result().checks().stream()
+            .filter(check -> !check.name().equals("liveness"))
+            .toList();
+
+    assertThat(gates)
+        .singleElement()
+        .satisfies(gate -> {
+          assertThat(gate.why().orElseThrow()).contains(why);
+          assertThat(gate.verdict()).as(gate.why().orElseThrow()).isEqualTo(verdict);
+        });
+  }
+}
