@@ -8,6 +8,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.values.Require;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,7 +150,7 @@ public final class IsolationChecker implements HistoryChecker {
 
   private HistoryReport checkWithinLimits(List<Operation> history, ConsistencyModel level) {
     HistoryReport exact = analyze(history, level, true);
-    if (exact.verdict() == Verdict.PASS) {
+    if (exact.verdict() == Verdict.PASS || hasInferredCycle(exact)) {
       return exact;
     }
     HistoryReport inferred = analyze(history, level, false);
@@ -167,6 +168,14 @@ public final class IsolationChecker implements HistoryChecker {
                   + exact.reason().orElseThrow()
                   + ". With --exhaustive this is undecided.");
     };
+  }
+
+  /** Where lists need no search, both checks have the same dependencies, and so these cycles. */
+  private boolean hasInferredCycle(HistoryReport report) {
+    return type == ObjectType.LIST
+        && AnomalyType.G2_ITEM.isForbiddenBy(report.model())
+        && EnumSet.range(AnomalyType.G0, AnomalyType.G2_ITEM).stream()
+            .anyMatch(cycle -> report.anomalyTypes().contains(cycle.key));
   }
 
   private String missedByElle(HistoryReport violation) {

@@ -48,7 +48,11 @@ class IsolationAgainstBruteForceTest {
       assertThat(exact.verdict())
           .as("seed %s: %s", seed, history)
           .isEqualTo(expected ? Verdict.PASS : Verdict.VIOLATION);
-      assertThat(checker.check(history, level).verdict()).isEqualTo(exact.verdict());
+      HistoryReport byDefault = checker.check(history, level);
+      assertThat(byDefault.verdict()).isEqualTo(exact.verdict());
+      assertThat(byDefault.warnings().stream().anyMatch(each -> each.startsWith("Elle does not")))
+          .as("seed %s", seed)
+          .isEqualTo(!expected && inferred.verdict() != Verdict.VIOLATION);
       if (inferred.verdict() != exact.verdict()) {
         assertThat(inferred.verdict()).as("seed %s", seed).isNotEqualTo(Verdict.VIOLATION);
         assertThat(inferred.warnings()).isNotEmpty();
