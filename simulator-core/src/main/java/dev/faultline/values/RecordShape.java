@@ -3,6 +3,7 @@ package dev.faultline.values;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -28,6 +29,14 @@ public final class RecordShape {
         @Override
         protected RecordShape computeValue(Class<?> type) {
           return new RecordShape(type);
+        }
+      };
+
+  private static final ClassValue<Optional<VarHandle>> DEFAULTS =
+      new ClassValue<>() {
+        @Override
+        protected Optional<VarHandle> computeValue(Class<?> type) {
+          return defaultsField(type);
         }
       };
 
@@ -116,10 +125,14 @@ public final class RecordShape {
 
   /** Returns the record's constant that is annotated with {@link Defaults}, if any. */
   public static <R> Optional<R> defaults(Class<R> type) {
+    return DEFAULTS.get(type).map(field -> type.cast(field.get()));
+  }
+
+  private static Optional<VarHandle> defaultsField(Class<?> type) {
     for (Field field : type.getDeclaredFields()) {
       if (field.isAnnotationPresent(Defaults.class)) {
         try {
-          return Optional.of(type.cast(privateLookup(type).unreflectVarHandle(field).get()));
+          return Optional.of(privateLookup(type).unreflectVarHandle(field));
         } catch (IllegalAccessException e) {
           throw failed(e);
         }

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Reads scenario files. */
 public final class ScenarioLoader {
+  /** The most characters in a scenario's name. */
+  public static final int MAX_NAME_LENGTH = 100;
+
   private final Protocols protocols;
   private final Consumer<String> remarks;
   private final DataFiles files = new DataFiles();
@@ -186,7 +189,7 @@ public final class ScenarioLoader {
     String name = file.getFileName().toString().replaceFirst("\\.ya?ml$", "");
     String clean =
         name.replaceAll("[^\\p{L}\\p{M}\\p{N}_.-]", "-").replaceFirst("^[^\\p{L}\\p{N}]+", "");
-    int length = Math.min(100, clean.codePointCount(0, clean.length()));
+    int length = Math.min(MAX_NAME_LENGTH, clean.codePointCount(0, clean.length()));
     return length == 0 ? "scenario" : clean.substring(0, clean.offsetByCodePoints(0, length));
   }
 }

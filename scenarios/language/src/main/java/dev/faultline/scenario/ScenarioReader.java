@@ -51,10 +51,29 @@ record ScenarioReader(Protocols protocols, Path folder) {
     if (!(root.tree() instanceof Mapping)) {
       throw root.expected("a scenario, which has a system and more");
     }
-    // The system and workload sections refer to no nodes, so the roster can be empty.
-    Forms forms = new Forms(folder, new Roster(List.of(), List.of()));
+    Forms forms = formsWithoutNodes();
     MisplacedKeys.refuse(root, protocols, forms);
     Keys keys = forms.record(Scenario.class).keys(root);
+    Scenario read = sections(root, keys, forms, name);
+    // A stored run states the settings with which it ran.
+    return compatible(read.isStored() ? read : scaledToNetwork(read, keys, forms), root);
+  }
+
+  /**
+   * Like {@link #decode}, for what {@link ScenarioWriter} encoded in full. That has no misplaced
+   * keys and no defaults to scale, which saves half of the time.
+   */
+  Scenario decodeComplete(Value root, String name) {
+    Forms forms = formsWithoutNodes();
+    return compatible(sections(root, forms.record(Scenario.class).keys(root), forms, name), root);
+  }
+
+  /** The system and workload sections refer to no nodes, so the roster can be empty. */
+  private Forms formsWithoutNodes() {
+    return new Forms(folder, new Roster(List.of(), List.of()));
+  }
+
+  private Scenario sections(Value root, Keys keys, Forms forms, String name) {
     SystemSection system = keys.require("system", new SystemCodec(protocols, forms));
     Semantics semantics =
         keys.read("semantics", ScenarioGrammar.SEMANTICS)
@@ -98,12 +117,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     new CallGraphGateValidator(read, Orchestration.of(deployment)).refuse(writtenChecks);
     new LogGateValidator(read, deployment).refuse(writtenChecks);
     new FigureGateValidator(read, deployment).refuse(writtenChecks);
-    if (read.isStored()) {
-      return read; // It already ran with these settings on this network.
-    }
-    Scenario scaled = scaledToNetwork(read, keys, forms);
-    rejectIncompatibleSetting(scaled, root);
-    return scaled;
+    return read;
   }
 
   /**
@@ -129,7 +143,10 @@ record ScenarioReader(Protocols protocols, Path folder) {
   }
 
   /** Rejects a protocol setting that conflicts with the rest of the scenario. */
-  private void rejectIncompatibleSetting(Scenario scenario, Value root) {
+  private Scenario compatible(Scenario scenario, Value root) {
+    if (scenario.isStored()) {
+      return scenario; // It already ran with these settings on this network.
+    }
     PreparedRunBuilder.refusal(scenario, protocols)
         .ifPresent(misfit -> {
           throw root.refusal(
@@ -137,6 +154,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
                   + RenamedKeys.of(scenario.system().config().getClass())
                       .inMessage(misfit.sentence()));
         });
+    return scenario;
   }
 
   /**

@@ -85,7 +85,8 @@ public final class ScenarioWriter {
     return Stream.concat(path.stream(), Stream.of(step)).toList();
   }
 
-  private Tree.Mapping tree(Scenario scenario) {
+  /** Encodes a scenario with every default filled in. */
+  Tree.Mapping tree(Scenario scenario) {
     ScenarioGrammar grammar =
         ScenarioGrammar.of(
             protocols,

@@ -25,6 +25,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.Tolerance;
 import java.io.IOException;
@@ -227,9 +228,14 @@ public final class FuzzCampaign {
     boolean within = !plan.beyondBudget() && isWithinBudget(swarm);
     warnOfKeptSections(swarm);
     LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
+    ScenarioValidator validator = new ScenarioValidator(protocols);
     return new SeedBypassStrategy(
         plan.strategy()
-            .over(scenarios, changed -> !within || Tolerance.permits(changed, protocols)),
+            .over(
+                scenarios,
+                changed ->
+                    validator.accepts(changed)
+                        && (!within || Tolerance.permits(changed, protocols))),
         seed -> UnmodifiedSeedSelector.includes(scenario, seed),
         scenarios);
   }

@@ -5,6 +5,7 @@ import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.execution.Progress;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.simulation.Flaw;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class Scorer {
   private final ScorePlan plan;
   private final BiFunction<Scenario, Long, Scenario> swarm;
   private final CampaignRunner campaigns;
+  private final ScenarioValidator validator;
   private final Function<Scenario, OptionalInt> shrink;
   private final BooleanSupplier interruption;
 
@@ -53,6 +55,7 @@ public final class Scorer {
       BooleanSupplier interruption) {
     this.plan = plan;
     this.swarm = swarm;
+    this.validator = new ScenarioValidator(runner.protocols());
     this.campaigns = new CampaignRunner(runner, interruption);
     this.shrink = shrink;
     this.interruption = interruption;
@@ -144,7 +147,7 @@ public final class Scorer {
   }
 
   private Strategy strategy(Search search, Scenario scenario) {
-    return search.over(seed -> swarm.apply(scenario, seed));
+    return search.over(seed -> swarm.apply(scenario, seed), validator::accepts);
   }
 
   /** Shrinks the failures that the first strategy found, in campaign order. */

@@ -33,6 +33,7 @@ final class CandidateRunner {
   private final Protocols protocols;
   private final TargetFailure failure;
   private final Predicate<Scenario> permitted;
+  private final Predicate<Scenario> valid;
   private final Effort effort;
   private final Progress progress;
   private final Vigil vigil;
@@ -49,6 +50,9 @@ final class CandidateRunner {
   /** The thread's CPU time, in nanoseconds, at which the current phase ends. */
   private long deadline;
 
+  /** Whether each failing candidate is validated, and not only the result of a pass. */
+  private boolean strict;
+
   private long runs;
   private boolean outOfTime;
   private boolean interrupted;
@@ -58,12 +62,14 @@ final class CandidateRunner {
    * Creates a runner for the candidate scenarios of one failure.
    *
    * @param permitted which scenarios may be run: those within the fault budget
+   * @param valid which scenarios the loader accepts
    * @param interruption returns true when the caller wants to stop and take the partial result
    */
   CandidateRunner(
       Protocols protocols,
       TargetFailure failure,
       Predicate<Scenario> permitted,
+      Predicate<Scenario> valid,
       Effort effort,
       Progress progress,
       Vigil vigil,
@@ -76,6 +82,7 @@ final class CandidateRunner {
     this.protocols = protocols;
     this.failure = failure;
     this.permitted = permitted;
+    this.valid = valid;
     this.effort = effort;
     this.interruption = interruption;
     this.limit = effort.runs() - Math.min(effort.runs() / 4, MAX_RESERVED_RUNS);
@@ -83,9 +90,31 @@ final class CandidateRunner {
   }
 
   /**
+   * Runs a pass, and returns a result that the loader accepts. Validation costs as much as ten
+   * short runs and few candidates are invalid, so at first only the result is validated. If it is
+   * invalid, the pass is repeated with valid candidates only.
+   */
+  ScenarioWithResult apply(ShrinkPass pass, ScenarioWithResult sample) {
+    ScenarioWithResult result = pass.shrink(sample, this);
+    if (strict || result.scenario().equals(sample.scenario()) || isValid(result.scenario())) {
+      return result;
+    }
+    strict = true;
+    try {
+      return pass.shrink(sample, this);
+    } finally {
+      strict = false;
+    }
+  }
+
+  boolean isValid(Scenario candidate) {
+    return valid.test(candidate);
+  }
+
+  /**
    * Runs a candidate scenario, and returns it with its result if it reproduces the failure. Returns
-   * empty if the candidate is invalid, passes or fails differently, or if a limit of shrinking is
-   * reached.
+   * empty if the candidate cannot be run, passes or fails differently, or if a limit of shrinking
+   * is reached.
    */
   Optional<ScenarioWithResult> attempt(Scenario candidate) {
     if (isExhausted()
@@ -100,6 +129,7 @@ final class CandidateRunner {
         simulation(candidate, Options.DEFAULT)
             .map(Simulation::run)
             .filter(result -> failure.isMetBy(result, candidate.system().nodes().size()))
+            .filter(result -> !strict || isValid(candidate))
             .map(result -> new ScenarioWithResult(candidate, result));
     if (failed.isPresent()) {
       rejected.clear();
@@ -109,7 +139,7 @@ final class CandidateRunner {
     return failed;
   }
 
-  /** Checks that all faults and operations start in time, and that history checks have clients. */
+  /** Saves the runs of candidates that passes often propose and that can never be valid. */
   private static boolean isConsistent(Scenario scenario) {
     long end = scenario.duration().toNanos();
     return ScenarioEdits.times(scenario).stream().allMatch(time -> time < end)

@@ -3,6 +3,7 @@ package dev.faultline.campaign.shrink;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.workload.PlannedOperation;
 import java.util.Comparator;
@@ -34,8 +35,9 @@ record CleanupPass(Scenario origin, ScenarioWriter writer) implements ShrinkPass
   /** Renames the scenario, and resets its description and expectation. The run is unaffected. */
   Scenario named(Scenario scenario) {
     String name = origin.name();
+    boolean fits = name.length() + SUFFIX.length() <= ScenarioLoader.MAX_NAME_LENGTH;
     return scenario.edited(draft -> {
-      draft.name = name.endsWith(SUFFIX) ? name : name + SUFFIX;
+      draft.name = name.endsWith(SUFFIX) || !fits ? name : name + SUFFIX;
       draft.about = "";
       draft.expect = new Expectation.Pass();
     });

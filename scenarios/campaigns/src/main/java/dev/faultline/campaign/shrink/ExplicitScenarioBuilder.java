@@ -22,7 +22,10 @@ final class ExplicitScenarioBuilder {
   /** Returns the smallest explicit version of a failed run that still fails. */
   static Optional<ScenarioWithResult> start(
       ScenarioWithResult run, TargetFailure failure, CandidateRunner runner) {
-    return versions(run, failure).flatMap(form -> runner.attempt(form).stream()).findFirst();
+    return versions(run, failure)
+        .flatMap(form -> runner.attempt(form).stream())
+        .filter(start -> runner.isValid(start.scenario()))
+        .findFirst();
   }
 
   /**

@@ -19,7 +19,7 @@ record FixedPointPass(List<ShrinkPass> passes) implements ShrinkPass {
     do {
       before = smallest;
       for (ShrinkPass pass : passes) {
-        smallest = pass.shrink(smallest, runner);
+        smallest = runner.apply(pass, smallest);
       }
     } while (!smallest.scenario().equals(before.scenario()) && !runner.isExhausted());
     return smallest;

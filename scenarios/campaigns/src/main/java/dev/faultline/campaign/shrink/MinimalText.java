@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Formats the file of a minimal scenario: violation, commands, scenario and required steps. */
 public final class MinimalText {
@@ -17,6 +18,10 @@ public final class MinimalText {
    * Beyond this many steps, connecting and polling would bury what happens to a partitioned log.
    */
   private static final int MAX_LOG_STEPS = 30;
+
+  /** Line breaks, and what YAML forbids. A violation's message may quote any value. */
+  private static final Pattern NOT_IN_COMMENT =
+      Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{FFFE}\\x{FFFF}]");
 
   private final Protocols protocols;
   private final StringBuilder text = new StringBuilder();
@@ -46,11 +51,11 @@ public final class MinimalText {
 
   private void write(Minimal minimal, String command, Optional<String> goOn) {
     comment(minimal.violation().check() + " is broken: " + minimal.violation().headline(), 0);
-    comment("Run it: " + command, 0);
+    unwrapped("Run it: " + command);
     if (!minimal.isCutShort()) {
       comment("Nothing simpler that breaks the rule in the same way was found.", 0);
     }
-    goOn.ifPresent(shrink -> comment("Shrink further: " + shrink, 0));
+    goOn.ifPresent(shrink -> unwrapped("Shrink further: " + shrink));
     text.append(new ScenarioWriter(protocols).printBriefly(minimal.scenario()));
     text.append('\n');
     if (minimal.keepsLoad()) {
@@ -99,9 +104,12 @@ public final class MinimalText {
 
   /** Appends a comment, wrapped with a hanging indent. */
   private void comment(String words, int indent) {
-    for (String line : lines(words, indent)) {
-      text.append("# ").append(line).append('\n');
-    }
+    lines(words, indent).forEach(this::unwrapped);
+  }
+
+  /** Appends a comment on one line, so that a command in it can be copied. */
+  private void unwrapped(String words) {
+    text.append("# ").append(NOT_IN_COMMENT.matcher(words).replaceAll(" ")).append('\n');
   }
 
   private static List<String> lines(String words, int indent) {

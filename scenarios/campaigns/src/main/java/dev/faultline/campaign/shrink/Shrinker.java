@@ -159,10 +159,13 @@ public final class Shrinker {
   }
 
   private CandidateRunner runner(TargetFailure failure, Scenario scenario, Progress progress) {
+    CandidateValidator validator = new CandidateValidator(scenario, protocols);
+    Predicate<Scenario> runnable = validator::mayRun;
     return new CandidateRunner(
         protocols,
         failure,
-        permitted(scenario).and(keepingGuarantee(failure, scenario)),
+        runnable.and(permitted(scenario)).and(keepingGuarantee(failure, scenario)),
+        validator::accepts,
         effort,
         progress,
         vigil,
@@ -201,7 +204,9 @@ public final class Shrinker {
     CleanupPass finishing = new CleanupPass(failing.scenario(), writer);
     Optional<ScenarioWithResult> first =
         LoadShrinker.appliesTo(failing.scenario(), protocols)
-            ? Optional.of(new LoadShrinker(failure, runner).reduce(failing))
+            ? Optional.of(
+                runner.apply(
+                    (sample, same) -> new LoadShrinker(failure, same).reduce(sample), failing))
             : ExplicitScenarioBuilder.start(failing, failure, runner);
     if (first.isPresent() && LoadShrinker.appliesTo(first.get().scenario(), protocols)) {
       return withGeneratedLoad(
@@ -215,7 +220,7 @@ public final class Shrinker {
             .orElse(failing);
     Minimal.End searched = runner.end();
     runner.finish();
-    return minimal(failing, finishing.shrink(smallest, runner), searched, runner);
+    return minimal(failing, runner.apply(finishing, smallest), searched, runner);
   }
 
   /**
@@ -311,7 +316,7 @@ public final class Shrinker {
             SearchFromScratchPass.thorough(settings, cost, TARGET_COST, trial));
     ShrinkPass brief = SearchFromScratchPass.brief(settings, cost, trial);
     return (sample, runner) ->
-        thorough.shrink(brief.shrink(narrower.shrink(sample, runner), runner), runner);
+        thorough.shrink(runner.apply(brief, narrower.shrink(sample, runner)), runner);
   }
 
   /** Programs can afford only dozens of runs, so they get the passes that gain most from each. */
@@ -362,7 +367,7 @@ public final class Shrinker {
     return new Minimal(
         Size.of(failing, protocols),
         Size.of(finished, protocols),
-        finished.scenario(),
+        writable(finished),
         finished.result(),
         best.steps(),
         runner.runs(),
@@ -370,9 +375,17 @@ public final class Shrinker {
   }
 
   /**
+   * Turns a scenario that is too large for a scenario file into a recording, which may be larger.
+   */
+  private Scenario writable(ScenarioWithResult sample) {
+    return new ScenarioWriter(protocols).fitsInFile(sample.scenario())
+        ? sample.scenario()
+        : sample.scenario().recording(sample.result(), version);
+  }
+
+  /**
    * Builds the result of shrinking for a scenario that still generates its operations, and so has
-   * too many steps to list. A scenario that is too large for a scenario file is turned into a
-   * recording.
+   * too many steps to list.
    */
   private Minimal withGeneratedLoad(
       ScenarioWithResult failing, ScenarioWithResult smallest, CandidateRunner runner) {
@@ -385,9 +398,7 @@ public final class Shrinker {
     return new Minimal(
         Size.of(failing, protocols),
         Size.of(smallest, protocols),
-        new ScenarioWriter(protocols).fitsInFile(marked)
-            ? marked
-            : marked.recording(smallest.result(), version),
+        writable(new ScenarioWithResult(marked, smallest.result())),
         smallest.result(),
         List.of(),
         runner.runs(),

@@ -4,12 +4,12 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -65,12 +65,8 @@ record RejectedSettingFinder(Scenario base, Protocols protocols, LongFunction<Sc
   }
 
   private boolean fits(SystemSection system, String setting, Object value) {
-    Optional<Record> changed = ConfigEditor.with(system.config(), Map.of(setting, value));
-    try {
-      changed.ifPresent(config -> protocols.check(system.withConfig(config)));
-      return changed.isPresent();
-    } catch (IllegalArgumentException rejected) {
-      return false;
-    }
+    return ConfigEditor.with(system.config(), Map.of(setting, value))
+        .filter(config -> new ScenarioValidator(protocols).accepts(system.withConfig(config)))
+        .isPresent();
   }
 }

@@ -8,11 +8,14 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ProgramSettings;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +27,10 @@ import java.util.stream.Stream;
  * <p>It is stateless and thread-safe.
  */
 public final class Swarm {
+  private static final int SAMPLED_SEEDS = 10;
+
   private final Protocols protocols;
+  private final ScenarioValidator validator;
   private final boolean beyondBudget;
 
   public Swarm(Protocols protocols) {
@@ -33,6 +39,7 @@ public final class Swarm {
 
   private Swarm(Protocols protocols, boolean beyondBudget) {
     this.protocols = protocols;
+    this.validator = new ScenarioValidator(protocols);
     this.beyondBudget = beyondBudget;
   }
 
@@ -60,7 +67,9 @@ public final class Swarm {
                     + kind.traits().whyNever(base.system().protocol()));
     RejectedSettingFinder settings =
         new RejectedSettingFinder(base, protocols, seed -> draw(base, seed));
-    return Stream.concat(faults, settings.find()).toList();
+    return Stream.of(faults, settings.find(), invalidDraws(base).stream())
+        .flatMap(each -> each)
+        .toList();
   }
 
   /** Returns the scenario of a seed: {@linkplain UnmodifiedSeedSelector as written}, or drawn. */
@@ -100,17 +109,39 @@ public final class Swarm {
 
   /**
    * Generates the random scenario of a seed. The result has fixed values and no {@code fuzz}
-   * section, and is the same for the same arguments.
+   * section, and is the same for the same arguments. If the loader would reject it, as when {@code
+   * fuzz} contradicts a kept section, the seed runs the scenario as written.
    *
    * @param base says what may be drawn, and what stays as it is
    */
   public Scenario draw(Scenario base, long seed) {
+    return validDraw(base, seed)
+        .or(() ->
+            Optional.of(UnmodifiedSeedSelector.of(base, seed, beyondBudget))
+                .filter(validator::accepts))
+        // A scenario that is built in code may be invalid on purpose.
+        .orElseGet(() -> draw(PinnedScenarioSections.of(base, protocols), seed));
+  }
+
+  /** Draws a scenario that the loader accepts, if need be with the base's system and network. */
+  private Optional<Scenario> validDraw(Scenario base, long seed) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
-    Scenario drawn = draw(pinned, seed);
-    // The drawn scenario must be valid as a file. The base's system and network always match.
-    return drawn.isMisfit(protocols)
-        ? draw(pinned.and(Kept.SYSTEM).and(Kept.NETWORK), seed)
-        : drawn;
+    return Optional.of(draw(pinned, seed))
+        .filter(validator::accepts)
+        .or(() ->
+            Optional.of(draw(pinned.and(Kept.SYSTEM).and(Kept.NETWORK), seed))
+                .filter(validator::accepts));
+  }
+
+  /** Says why seeds run the scenario as written although they should be drawn, if any do. */
+  private Optional<String> invalidDraws(Scenario base) {
+    return LongStream.rangeClosed(1, SAMPLED_SEEDS)
+        .filter(seed -> validDraw(base, seed).isEmpty() && validator.accepts(base))
+        .mapToObj(seed -> draw(PinnedScenarioSections.of(base, protocols), seed))
+        .flatMap(drawn -> validator.problem(drawn).stream())
+        .findFirst()
+        .map(problem ->
+            "seeds whose generated scenario is invalid run the scenario as written: " + problem);
   }
 
   private Scenario draw(PinnedScenarioSections pinned, long seed) {

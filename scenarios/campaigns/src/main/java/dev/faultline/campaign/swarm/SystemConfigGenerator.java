@@ -5,6 +5,7 @@ import dev.faultline.random.Luck;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GeneratedConfig;
@@ -186,12 +187,7 @@ record SystemConfigGenerator(
   }
 
   private boolean isValid(SystemSection system) {
-    try {
-      protocols.check(system);
-      return true;
-    } catch (IllegalArgumentException refused) {
-      return false;
-    }
+    return new ScenarioValidator(protocols).accepts(system);
   }
 
   private SystemSection withServiceTime(SystemSection base, Luck luck) {

@@ -45,6 +45,7 @@ class FailureWitnessBuilderTest {
             Failing.PROTOCOLS,
             new TargetFailure("raft/leader-completeness", "", Optional.empty(), false),
             candidate -> true,
+            candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
             Vigil.NONE,

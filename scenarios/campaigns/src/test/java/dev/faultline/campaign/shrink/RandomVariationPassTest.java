@@ -48,6 +48,7 @@ class RandomVariationPassTest {
               proposed.incrementAndGet();
               return false;
             },
+            candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
             Vigil.NONE,

@@ -87,6 +87,7 @@ class ViolationStepListerTest {
             Failing.PROTOCOLS,
             new TargetFailure("linearizable", "", Optional.empty(), false),
             candidate -> true,
+            candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
             Vigil.NONE,

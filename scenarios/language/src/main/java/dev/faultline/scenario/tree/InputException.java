@@ -8,6 +8,7 @@ public final class InputException extends RuntimeException {
   private static final int KEPT_TAIL = 150;
 
   private final Place place;
+  private final String problem;
   private final String line;
 
   /** Creates an exception; the problem is put on one line and shortened if it is long. */
@@ -18,6 +19,7 @@ public final class InputException extends RuntimeException {
   private InputException(Place place, String where, String problem) {
     super(where + problem);
     this.place = place;
+    this.problem = problem;
     this.line = where + problem;
   }
 
@@ -36,6 +38,11 @@ public final class InputException extends RuntimeException {
 
   public Place place() {
     return place;
+  }
+
+  /** Returns the message without the position. */
+  public String problem() {
+    return problem;
   }
 
   public String line() {

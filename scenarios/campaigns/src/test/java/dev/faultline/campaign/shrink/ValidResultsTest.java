@@ -1,0 +1,80 @@
+package dev.faultline.campaign.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.Vigil;
+import dev.faultline.scenario.Scenario;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Shrinking produces only scenarios that the loader accepts. */
+class ValidResultsTest {
+  /** The default heartbeat interval would exceed this election timeout. */
+  private static final Scenario FAST_ELECTIONS =
+      Failing.text(
+          """
+          name: fast-elections
+          seed: 416
+          duration: 20ms
+          system:
+            protocol: raft
+            nodes: 2
+            config: { electionTimeout: 15ms..15.5ms, heartbeat: 5ms }
+            flaw: R04
+          faults: [{ at: 16ms, for: 5us, crash: { target: n1 } }]
+          checks: [raft/one-vote-per-term]
+          """);
+
+  private static Minimal shrinkBriefly(Scenario scenario) {
+    return new Shrinker(Failing.PROTOCOLS, "9.9", Failing.EFFORT.withRuns(2_000))
+        .shrink(scenario)
+        .orElseThrow();
+  }
+
+  private static Scenario reloaded(Minimal minimal, String command) {
+    return Failing.text(MinimalText.of(minimal, Failing.PROTOCOLS, command));
+  }
+
+  @Test
+  void aSettingIsNotResetToADefaultThatConflictsWithAnother() {
+    Minimal minimal = shrinkBriefly(FAST_ELECTIONS);
+
+    assertThat(reloaded(minimal, "run")).isEqualTo(minimal.scenario());
+  }
+
+  @Test
+  void theLongestNameAndControlCharactersInCommentsStillLoad() {
+    Minimal minimal = shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "a".repeat(100)));
+
+    assertThat(reloaded(minimal, "run a\007b\rc: d")).isEqualTo(minimal.scenario());
+  }
+
+  @Test
+  void aPassWithAnInvalidResultIsRepeatedWithValidCandidates() {
+    ScenarioWithResult sample =
+        new ScenarioWithResult(
+            FAST_ELECTIONS, new SeedRunner(Failing.PROTOCOLS).run(FAST_ELECTIONS).result());
+    CandidateRunner runner =
+        new CandidateRunner(
+            Failing.PROTOCOLS,
+            TargetFailure.of(sample.result()).orElseThrow(),
+            candidate -> true,
+            new CandidateValidator(FAST_ELECTIONS, Failing.PROTOCOLS)::accepts,
+            Failing.EFFORT,
+            Progress.NONE,
+            Vigil.NONE,
+            () -> false,
+            ProcessorTime::ofThread);
+    ShrinkPass renaming =
+        (start, same) ->
+            Stream.of("not a name", "a-name")
+                .map(name -> start.scenario().edited(draft -> draft.name = name))
+                .flatMap(candidate -> same.attempt(candidate).stream())
+                .findFirst()
+                .orElse(start);
+
+    assertThat(runner.apply(renaming, sample).scenario().name()).isEqualTo("a-name");
+  }
+}

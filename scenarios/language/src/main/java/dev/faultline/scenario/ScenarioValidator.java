@@ -1,0 +1,69 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.WorkloadSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Validates a scenario that was built in code, such as a generated or a shrunk one. It has no rules
+ * of its own: it encodes the scenario as the writer does, and decodes it as the loader does.
+ *
+ * <p>It is stateless and thread-safe.
+ */
+public final class ScenarioValidator {
+  private final Protocols protocols;
+
+  public ScenarioValidator(Protocols protocols) {
+    this.protocols = protocols;
+  }
+
+  /** Returns whether the scenario can be written and then loads as an equal scenario. */
+  public boolean accepts(Scenario scenario) {
+    return problem(scenario).isEmpty();
+  }
+
+  /** Returns whether the loader accepts this system. This is much cheaper than a whole scenario. */
+  public boolean accepts(SystemSection system) {
+    try {
+      protocols.check(system);
+      return true;
+    } catch (IllegalArgumentException invalid) {
+      return false;
+    }
+  }
+
+  /** Returns why the scenario is not {@linkplain #accepts(Scenario) accepted}, in one line. */
+  public Optional<String> problem(Scenario scenario) {
+    Scenario checked =
+        scenario.edited(
+            draft -> draft.workload = draft.workload.map(ScenarioValidator::withFewArrivals));
+    try {
+      Tree written = new ScenarioWriter(protocols).tree(checked);
+      Scenario read =
+          new ScenarioReader(protocols, Path.of(""))
+              .decodeComplete(new Value(written, ""), checked.name());
+      return read.equals(checked)
+          ? Optional.empty()
+          : Optional.of("a file cannot express this scenario");
+    } catch (InputException invalid) {
+      return Optional.of(invalid.problem());
+    } catch (ScenarioException | IllegalArgumentException invalid) {
+      return Optional.of(String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  /** A data file may have a million arrivals, but only the first and last depend on other keys. */
+  private static WorkloadSettings withFewArrivals(WorkloadSettings workload) {
+    return workload.arrivals().orElse(null) instanceof Arrivals.Times(List<Duration> times)
+            && times.size() > 2
+        ? workload.withArrivals(
+            workload.rate(), new Arrivals.Times(List.of(times.getFirst(), times.getLast())))
+        : workload;
+  }
+}
