@@ -49,6 +49,22 @@ class EarlierFailuresTest extends Fuzzing {
   }
 
   @Test
+  void theRecordingIsRunInPlaceOfAMinimalScenarioThatDoesNotLoad() throws IOException {
+    Path scenario = shell.scenario(FORGETTING, CALM);
+    fuzz(scenario, "--seeds", "1", "--no-shrink");
+    Path group = only("forgetting", "probe-versions-grow-");
+    Files.writeString(group.resolve("minimal.yaml"), "seed: many\n");
+    Path recording =
+        group.resolveSibling("graveyard").resolve(group.getFileName()).resolve("found.yaml");
+
+    Answer again = fuzz(scenario, "--seeds", "1", "--no-shrink");
+
+    assertThat(again.err()).contains("found.yaml is run instead of ");
+    assertThat(again.out()).contains("still fails", recording.toString());
+    assertThat(recording.resolveSibling("failure.txt")).content().contains("replay " + recording);
+  }
+
+  @Test
   void anEarlierFailureThatIsGoneIsNone() throws IOException {
     Path scenario = shell.scenario(SOUND, CALM);
     Path graveyard = folder.resolve("out/sound/fuzz/graveyard");

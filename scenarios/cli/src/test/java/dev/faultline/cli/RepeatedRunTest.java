@@ -69,6 +69,8 @@ class RepeatedRunTest {
 
     assertThat(answer.code()).isEqualTo(ExitCode.NONDETERMINISM);
     assertThat(answer.err()).contains("ran differently when it was repeated for report.html");
+    assertThat(answer.err()).contains("because it replays with another fingerprint");
+    assertThat(answer.out()).doesNotContain("found.yaml");
     assertThat(shell.file("out/remembering/fuzz/report.html")).doesNotExist();
   }
 

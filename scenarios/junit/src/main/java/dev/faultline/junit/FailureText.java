@@ -1,7 +1,9 @@
 package dev.faultline.junit;
 
 import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.Summary;
@@ -13,17 +15,23 @@ import dev.faultline.scenario.Protocols;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Builds the failure message for a seed that did not end as expected, and records the run. */
 final class FailureText {
   private static final Ink INK = new Ink(false, true);
 
+  /** Long, because the run has just ended twice, and a debugger may stop in its handlers. */
+  private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(10);
+
   private final Protocols protocols;
   private final FailureFiles files;
+  private final ReplayCheck check;
 
   FailureText(Protocols protocols, FailureFiles files) {
     this.protocols = protocols;
     this.files = files;
+    this.check = new ReplayCheck(protocols, REPLAY_TIMEOUT);
   }
 
   /** Returns a headline, the output of {@code faultline run}, and the commands to reproduce it. */
@@ -39,7 +47,11 @@ final class FailureText {
     try {
       Path folder = files.writeUnended(hang, protocols);
       page(folder, rows);
-      rows.whole("files", folder.toString()).whole("replay", files.run(folder));
+      rows.whole("files", folder.toString());
+      check
+          .loadProblem(folder.resolve(RunFolder.SCENARIO))
+          .ifPresentOrElse(
+              problem -> noReplay(problem, rows), () -> rows.whole("replay", files.run(folder)));
     } catch (IOException e) {
       rows.row("files", "cannot be written: " + e);
     }
@@ -62,11 +74,20 @@ final class FailureText {
       Path folder = files.write(run, execution, words -> rows.row("differs", words));
       page(folder, rows);
       rows.whole("files", folder.toString());
-      rows.whole("replay", files.replay(folder)).whole("shrink", files.shrink(folder));
+      check
+          .problem(folder.resolve(RunFolder.SCENARIO), run.result())
+          .ifPresentOrElse(
+              problem -> noReplay(problem, rows),
+              () ->
+                  rows.whole("replay", files.replay(folder)).whole("shrink", files.shrink(folder)));
     } catch (IOException e) {
       rows.row("files", "cannot be written: " + e);
     }
     return rows.whole("this seed", SeedProperties.option(run.result().seed())).toString();
+  }
+
+  private static void noReplay(String problem, Rows rows) {
+    rows.row("no replay", RunFolder.SCENARIO + " " + problem);
   }
 
   /** Adds the report page, which is missing if memory ran out or the run had not started. */

@@ -48,6 +48,11 @@ public final class ToleranceCampaign {
     public Violation violation() {
       return minimal.map(Minimal::violation).orElse(broken);
     }
+
+    /** Returns a copy without the shrunk scenario. */
+    public Example unshrunk() {
+      return new Example(title, trial, broken, Optional.empty());
+    }
   }
 
   public ToleranceCampaign(ProgressMonitor monitor, int jobs, Duration hangTimeout) {

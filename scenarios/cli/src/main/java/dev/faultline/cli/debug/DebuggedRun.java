@@ -3,6 +3,8 @@ package dev.faultline.cli.debug;
 import dev.faultline.history.Operation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.Flight;
 import dev.faultline.simulation.RunResult;
@@ -65,7 +67,13 @@ final class DebuggedRun implements AutoCloseable {
         scenario()
             .edited(draft ->
                 draft.recorded = draft.recorded.map(old -> old.withFingerprint(end.fingerprint())));
-    return new ScenarioWriter(protocols).printBriefly(kept);
+    String text = new ScenarioWriter(protocols).printBriefly(kept);
+    try {
+      new ScenarioLoader(protocols).parse(text, kept.name(), List.of());
+    } catch (ScenarioException invalid) {
+      throw new CommandException("not saved, because it would not load: " + invalid.getMessage());
+    }
+    return text;
   }
 
   void crash(NodeId node) {

@@ -1,11 +1,17 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.cli.record.WholeFile;
 import dev.faultline.cli.record.WholeFolder;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,6 +47,38 @@ public final class Graveyard {
     }
   }
 
+  /**
+   * Like {@link #scenarios}, but with a failure's recording in place of a minimal scenario that
+   * does not load.
+   *
+   * @param warnings receives a sentence for each such replacement
+   */
+  public List<Path> loadableScenarios(Protocols protocols, Consumer<String> warnings)
+      throws IOException {
+    ScenarioLoader loader = new ScenarioLoader(protocols);
+    return scenarios().stream().map(file -> loadable(file, loader, warnings)).toList();
+  }
+
+  private Path loadable(Path file, ScenarioLoader loader, Consumer<String> warnings) {
+    Path recording = file.resolveSibling(CampaignFolder.FOUND);
+    if (!file.endsWith(CampaignFolder.MINIMAL)
+        || folder.equals(file.getParent())
+        || !Files.exists(recording)) {
+      return file;
+    }
+    try {
+      loader.load(file, List.of());
+      return file;
+    } catch (ScenarioException invalid) {
+      warnings.accept(
+          "regression corpus: "
+              + CampaignFolder.FOUND
+              + " is run instead of "
+              + invalid.getMessage());
+      return recording;
+    }
+  }
+
   private static Optional<Path> scenario(Path entry) {
     if (Files.isDirectory(entry)) {
       return SCENARIOS.stream().map(entry::resolve).filter(Files::exists).findFirst();
@@ -63,6 +101,24 @@ public final class Graveyard {
       target = folder.resolve(failure.getFileName() + "-" + number);
     }
     WholeFolder.move(failure, target);
+    updateCommands(failure, target);
+  }
+
+  /** Points the commands in a failure's files to the folder to which it was moved. */
+  private static void updateCommands(Path from, Path to) throws IOException {
+    for (String name : List.of(CampaignFolder.TEXT, CampaignFolder.MINIMAL)) {
+      Path file = to.resolve(name);
+      if (Files.exists(file)) {
+        WholeFile.write(file, Files.readString(file).replace(tail(from, 2), tail(to, 3)));
+      }
+    }
+  }
+
+  /** Returns the last names of a folder, which do not depend on how {@code --out} was spelled. */
+  private static String tail(Path folder, int names) {
+    Path absolute = folder.toAbsolutePath();
+    return absolute.subpath(absolute.getNameCount() - names, absolute.getNameCount())
+        + File.separator;
   }
 
   private static boolean isSameFailure(Path one, Path other) throws IOException {

@@ -2,6 +2,7 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.fuzz.NondeterministicSeed;
 import dev.faultline.campaign.fuzz.RegressionFailure;
 import dev.faultline.campaign.publish.Finding;
@@ -30,10 +31,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Converts a campaign's failures to findings for its report, and writes their files.
  *
+ * @param check loads and runs a file before its command is printed
  * @param rerun returns the command that reruns a seed
  */
 record FindingWriter(
@@ -41,16 +44,50 @@ record FindingWriter(
     ClassPathOption classPath,
     Protocols protocols,
     CampaignFolder folder,
+    ReplayCheck check,
     LongFunction<String> rerun) {
   private static final String NONDETERMINISM = "nondeterminism";
   private static final Ink INK = new Ink(false, true);
 
-  /** Writes the files of a failure group, with its shrunk scenario if there is one. */
+  /** Writes the recording of a group as soon as it is found, in case the campaign is killed. */
+  void writeEarly(FailureGroup group) throws IOException {
+    writeFiles(group, Optional.empty(), true);
+  }
+
+  /**
+   * Writes the files of a failure group, with its shrunk scenario if there is one, and runs them.
+   * The finding's command is the first that reproduces the failure: that of the shrunk scenario, of
+   * the recording, or of the seed.
+   */
   Finding write(FailureGroup group, Optional<Minimal> minimal) throws IOException {
+    Finding finding = writeFiles(group, minimal, true);
     String name = group.fileName();
-    String found = command("replay", file(name, CampaignFolder.FOUND));
+    Optional<String> ofMinimal =
+        minimal.flatMap(small -> check.problem(file(name, CampaignFolder.MINIMAL), small.result()));
+    Optional<String> ofRecording =
+        check.problem(file(name, CampaignFolder.FOUND), group.smallest().result());
+    if (ofMinimal.isEmpty() && ofRecording.isEmpty()) {
+      return finding;
+    }
+    ofMinimal.ifPresent(problem ->
+        environment.warn(name + ": the shrunk scenario is discarded, because it " + problem));
+    ofRecording.ifPresent(problem -> warnOfUnusable(name, CampaignFolder.FOUND, problem));
+    return writeFiles(group, minimal.filter(small -> ofMinimal.isEmpty()), ofRecording.isEmpty());
+  }
+
+  private void warnOfUnusable(String finding, String file, String problem) {
+    environment.warn(finding + ": no command for " + file + " is shown, because it " + problem);
+  }
+
+  private Finding writeFiles(FailureGroup group, Optional<Minimal> minimal, boolean replayable)
+      throws IOException {
+    String name = group.fileName();
+    Optional<Path> found = Optional.of(file(name, CampaignFolder.FOUND)).filter(file -> replayable);
     String replay =
-        minimal.isPresent() ? command("run", file(name, CampaignFolder.MINIMAL)) : found;
+        minimal
+            .map(small -> command("run", file(name, CampaignFolder.MINIMAL)))
+            .or(() -> found.map(file -> command("replay", file)))
+            .orElseGet(() -> rerun.apply(group.seeds().getFirst()));
     Finding finding = finding(group, minimal, replay);
     SeedRun run = group.smallest();
     Scenario recording = run.scenario().recording(run.result(), environment.version());
@@ -97,7 +134,7 @@ record FindingWriter(
         violation.headline());
   }
 
-  private String text(Finding finding, Optional<Minimal> minimal, String found) {
+  private String text(Finding finding, Optional<Minimal> minimal, Optional<Path> found) {
     Rows rows = new Rows(INK);
     rows.row(
         finding.count() == 1 ? "seed" : "seeds",
@@ -108,9 +145,9 @@ record FindingWriter(
       rows.row("shrunk", steps(minimal.get()));
       rows.row("runs", Figures.count(minimal.get().runs()));
       finding.goOn().ifPresent(command -> rows.whole("shrink more", command));
-      rows.whole("as found", found);
+      found.ifPresent(file -> rows.whole("as found", command("replay", file)));
     } else {
-      rows.whole("shrink", command("shrink", file(finding.name(), CampaignFolder.FOUND)));
+      found.ifPresent(file -> rows.whole("shrink", command("shrink", file)));
     }
     return finding.details() + "\n" + rows;
   }
@@ -127,6 +164,7 @@ record FindingWriter(
   /** Writes the scenario of a run that hung. */
   Finding write(Hang hang) throws IOException {
     String name = "hang-seed-" + hang.scenario().seed();
+    String replay = loadingCommand(name, hang.scenario());
     Finding finding =
         new Finding(
             Finding.Kind.HANG,
@@ -138,7 +176,7 @@ record FindingWriter(
             1,
             OptionalInt.empty(),
             folder.of(name),
-            command("run", file(name, CampaignFolder.SCENARIO)));
+            replay);
     Rows rows =
         new Rows(INK).row("version", environment.version()).whole("replay", finding.replay());
     writeScenario(name, hang.scenario(), finding.details() + "\n" + rows);
@@ -148,9 +186,7 @@ record FindingWriter(
   /** Writes a scenario that ran differently when it was repeated. */
   Finding write(NondeterministicSeed found) throws IOException {
     String where = where(found.difference());
-    String kept = file(NONDETERMINISM, CampaignFolder.SCENARIO).toString();
-    String verify =
-        ShellCommand.of(environment.command(), classPath, List.of("run", kept, "--verify"));
+    String verify = loadingCommand(NONDETERMINISM, found.scenario(), "--verify");
     writeScenario(NONDETERMINISM, found.scenario(), where + "\n\nreplay  " + verify + "\n");
     return new Finding(
         Finding.Kind.NONDETERMINISM,
@@ -221,6 +257,24 @@ record FindingWriter(
         command("run", file),
         Optional.empty(),
         headline);
+  }
+
+  /**
+   * Writes a scenario whose run cannot be repeated here, and returns the command that runs the
+   * file. If the file does not load, returns the command of its seed.
+   */
+  private String loadingCommand(String finding, Scenario scenario, String... options)
+      throws IOException {
+    folder.write(finding, Map.of(CampaignFolder.SCENARIO, yaml(scenario)));
+    Path file = file(finding, CampaignFolder.SCENARIO);
+    Optional<String> problem = check.loadProblem(file);
+    if (problem.isPresent()) {
+      warnOfUnusable(finding, CampaignFolder.SCENARIO, problem.get());
+      return rerun.apply(scenario.seed());
+    }
+    List<String> words =
+        Stream.concat(Stream.of("run", file.toString()), Stream.of(options)).toList();
+    return ShellCommand.of(environment.command(), classPath, words);
   }
 
   private void writeScenario(String finding, Scenario scenario, String text) throws IOException {

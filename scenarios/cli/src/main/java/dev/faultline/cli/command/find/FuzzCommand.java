@@ -3,6 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.RangeResult;
+import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.CampaignBudget;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker;
@@ -277,7 +278,8 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       Scenario scenario = entry.getValue();
       CampaignFolder folder = folders.of(scenario.name());
       folder.buryEarlierFindings();
-      FuzzPlan plan = plan(scenario, protocols, budget, folder.graveyard().scenarios(), shrinking);
+      List<Path> corpus = folder.graveyard().loadableScenarios(protocols, environment::warn);
+      FuzzPlan plan = plan(scenario, protocols, budget, corpus, shrinking);
       Function<Seeds, String> rerun =
           seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds);
       FuzzReporter reporter = new FuzzReporter(environment, options.classPath, plan, folder, rerun);
@@ -288,6 +290,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
               options.classPath,
               protocols,
               folder,
+              new ReplayCheck(protocols, plan.settings().patience()),
               seed -> rerun.apply(new Seeds(seed, 1)));
       CampaignReport report =
           new FatalSeedFindings(writer).addTo(reporter.report(done.result()), done.fatal());

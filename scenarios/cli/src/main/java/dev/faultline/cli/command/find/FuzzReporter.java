@@ -6,6 +6,7 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzFailure;
@@ -59,6 +60,7 @@ final class FuzzReporter implements FuzzListener {
             classPath,
             plan.protocols(),
             folder,
+            new ReplayCheck(plan.protocols(), plan.settings().patience()),
             seed -> rerun.apply(plan.seedsLeadingTo(seed)));
   }
 
@@ -129,7 +131,7 @@ final class FuzzReporter implements FuzzListener {
 
   @Override
   public void found(FailureGroup group) throws IOException {
-    writer.write(group, Optional.empty());
+    writer.writeEarly(group);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalText;
@@ -13,10 +14,12 @@ import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.cli.terminal.ShrinkSummary;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -36,6 +39,7 @@ import picocli.CommandLine.Option;
       "0:a shrunk scenario was written",
       "1:code hung or exited",
       "2:interrupted",
+      "3:the shrunk scenario does not reproduce the failure, and was not written",
       "4:the scenario violates no check",
       ExitCode.BAD_INPUT_HELP,
       ExitCode.INTERNAL_ERROR_HELP
@@ -84,14 +88,42 @@ public final class ShrinkCommand implements Callable<Integer> {
         minimal.isCutShort()
             ? Optional.of(environment.commandLine(options.classPath(), "shrink", file))
             : Optional.empty();
-    WholeFile.write(
-        environment.folder().resolve(file),
-        MinimalText.of(minimal, source.protocols(), replay, resume));
+    Path destination = environment.folder().resolve(file);
+    String text = MinimalText.of(minimal, source.protocols(), replay, resume);
+    Optional<String> problem = replayProblem(text, destination, minimal, source);
+    if (problem.isPresent()) {
+      return notReproduced(problem.get(), source);
+    }
+    WholeFile.write(destination, text);
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
     environment
         .out()
         .print(ShrinkSummary.of(minimal, file, replay, resume, interrupted, environment.ink()));
     return interrupted ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
+  }
+
+  /** Runs the text from a temporary file, because the destination may be the only reproduction. */
+  private Optional<String> replayProblem(
+      String text, Path destination, Minimal minimal, ScenarioSource source) throws IOException {
+    Path draft = destination.resolveSibling(".shrink-" + ProcessHandle.current().pid() + ".yaml");
+    try {
+      WholeFile.write(draft, text);
+      return new ReplayCheck(source.protocols(), hangTimeout.duration())
+          .problem(draft, minimal.result());
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  private int notReproduced(String problem, ScenarioSource source) {
+    environment.complain(
+        "faultline: "
+            + options.scenario()
+            + ": the shrunk scenario was not written, because it "
+            + problem
+            + "; to run the original: "
+            + ShellCommand.run(environment.command(), options, source.scenario().seed(), false));
+    return ExitCode.NONDETERMINISM;
   }
 
   /** Checks that the output can be written before the long search starts. */

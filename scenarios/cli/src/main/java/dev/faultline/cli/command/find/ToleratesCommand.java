@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.find;
 
+import dev.faultline.campaign.ReplayCheck;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.MinimalText;
 import dev.faultline.campaign.tolerance.Cell;
@@ -165,17 +166,34 @@ public final class ToleratesCommand implements Callable<Integer> {
   private String write(List<ToleranceCampaign.Example> examples, Protocols protocols)
       throws IOException {
     Rows rows = new Rows(environment.ink());
-    for (ToleranceCampaign.Example example : examples) {
-      Path file = out.resolve("tolerates-" + protocol).resolve(example.fileName());
-      String verb = example.minimal().isPresent() ? "replay" : "run";
-      String command = environment.commandLine(classPath, verb, file);
-      WholeFile.write(file, text(example, command, protocols));
+    ReplayCheck check = new ReplayCheck(protocols, hangTimeout.duration());
+    for (ToleranceCampaign.Example found : examples) {
+      Path file = out.resolve("tolerates-" + protocol).resolve(found.fileName());
+      ToleranceCampaign.Example example = found;
+      Optional<String> problem = write(example, file, check);
+      if (problem.isPresent() && example.minimal().isPresent()) {
+        environment.warn(file + ": the shrunk scenario is discarded, because it " + problem.get());
+        example = example.unshrunk();
+        problem = write(example, file, check);
+      }
       rows.gap();
       rows.line(2, example.title() + ": " + example.violation().check());
       rows.line(4, example.violation().message());
-      rows.line(4, command);
+      rows.line(4, problem.isPresent() ? file + " " + problem.get() : command(example, file));
     }
     return rows.toString();
+  }
+
+  /** Writes an example, and returns why its file does not reproduce the violation. */
+  private Optional<String> write(ToleranceCampaign.Example example, Path file, ReplayCheck check)
+      throws IOException {
+    WholeFile.write(file, text(example, command(example, file), check.protocols()));
+    return check.problem(file, example.violation().check());
+  }
+
+  private String command(ToleranceCampaign.Example example, Path file) {
+    return environment.commandLine(
+        classPath, example.minimal().isPresent() ? "replay" : "run", file);
   }
 
   private static String text(

@@ -6,6 +6,7 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Protocol;
 import java.io.File;
 import java.io.IOException;
@@ -96,6 +97,13 @@ public final class NewCommand implements Callable<Integer> {
     if (!NAME.matcher(name).matches()) {
       throw new ScenarioException(
           "expected a name of words in lower case, joined with '-', got '" + name + "'");
+    }
+    if (name.length() > ScenarioLoader.MAX_NAME_LENGTH) {
+      throw new ScenarioException(
+          "expected a name of at most "
+              + ScenarioLoader.MAX_NAME_LENGTH
+              + " characters, got "
+              + name.length());
     }
     if (YAML_LITERALS.contains(name)) {
       throw new ScenarioException("'" + name + "' is a value in YAML; choose another name");
