@@ -33,6 +33,16 @@ export type Opening =
   /** There was no violation, or its cause is unknown; the run's faults are listed. */
   | 'faults';
 
+export interface ProblemsData {
+  /** The clause that follows the verdict. */
+  headline: string;
+  details: string[];
+  /** The sentence that introduces `yaml`. */
+  instruction: string;
+  /** The checks that would fail the run; empty if no gate applies. */
+  yaml: string;
+}
+
 export interface RunData {
   /** The run's name in the run selector. */
   label: string;
@@ -42,6 +52,8 @@ export interface RunData {
   verdict: Verdict;
   /** How the verdict compares with the scenario's expectation: "as expected"; may be empty. */
   expected: string;
+  /** Null unless something went wrong that no check covers. */
+  problems?: ProblemsData | null;
   /** The name of the failed check; empty if none failed. */
   check: string;
   headline: string;

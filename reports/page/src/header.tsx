@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { RunData, Verdict } from './data.ts';
+import type { ProblemsData, RunData, Verdict } from './data.ts';
 import { expectation } from './expectation.ts';
 
 export const VERDICTS: Record<Verdict, string> = {
@@ -15,7 +15,11 @@ export function Header(props: { runs: RunData[]; chosen: number; choose: (run: n
   const expected = expectation(run);
   return (
     <header class="top">
-      <span class={`verdict ${run.verdict}`}>{VERDICTS[run.verdict]}</span>
+      {run.problems && run.verdict === 'pass' ? (
+        <span class="verdict doubtful">! Passed with problems</span>
+      ) : (
+        <span class={`verdict ${run.verdict}`}>{VERDICTS[run.verdict]}</span>
+      )}
       {runs.length > 1 && (
         <select
           aria-label="Which run"
@@ -37,6 +41,28 @@ export function Header(props: { runs: RunData[]; chosen: number; choose: (run: n
       <Copy text={run.replay} />
     </header>
   );
+}
+
+/** Shows what no check covers, and on request its causes and the gates to add. */
+export function Problems({ problems }: { problems: ProblemsData }) {
+  const headline = sentence(problems.headline);
+  if (problems.yaml === '') return <p class="problems">{headline}</p>;
+  return (
+    <details class="problems">
+      <summary>
+        {headline} <span class="more">Details and gates</span>
+      </summary>
+      {problems.details.map((detail) => (
+        <p key={detail}>{sentence(detail)}.</p>
+      ))}
+      <p>{sentence(problems.instruction)}</p>
+      <pre>{problems.yaml}</pre>
+    </details>
+  );
+}
+
+function sentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Copies the command, or selects it if the page may not write to the clipboard. */

@@ -193,6 +193,14 @@ test('what the scenario expects stands beside its name', () =>
     assert.match(scenario, /seed 1 · the scenario expects this violation$/);
   }));
 
+test('a pass with unchecked problems is no plain pass, and offers the gates', () =>
+  on('problems', DESK, async (page) => {
+    assert.equal(await page.locator('.verdict').innerText(), '! Passed with problems');
+    assert.match(await page.locator('.problems').innerText(), /^Availability was 6.62 %; only/);
+    await page.locator('.problems summary').click();
+    assert.match(await page.locator('.problems pre').innerText(), /atLeast: 99%/);
+  }));
+
 test('everything can be zoomed with the wheel and with keys', () =>
   on('outage', DESK, async (page) => {
     await page.getByRole('button', { name: 'Everything' }).click();

@@ -8,6 +8,16 @@ export const SAMPLES: Record<string, () => PageData> = {
   outage: () => page('Outage', outage()),
   exception: () => page('Exception', exception()),
   faults: () => page('Faults', passing()),
+  problems: () =>
+    page('Problems', {
+      ...passing(),
+      problems: {
+        headline: 'availability was 6.62 %; only invariants were checked',
+        details: ['availability was 6.62 %: 5 622 of 6 021 operations did not succeed'],
+        instruction: 'to fail such a run, add to checks:',
+        yaml: '  - { availability: { atLeast: 99% } }',
+      },
+    }),
   load: () => page('Load', underLoad()),
   several: () => page('Several', contradictingFacts(), outage(), passing()),
   large: () => page('Large', large(200_000)),

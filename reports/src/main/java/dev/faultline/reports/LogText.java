@@ -185,6 +185,7 @@ public final class LogText {
     if (log.amount(LogMeasure.REBALANCES) > 0 || log.amount(LogMeasure.UNASSIGNED) > 0) {
       rebalances();
     }
+    unlessZero("evictions", LogMeasure.EVICTIONS, " for exceeding max.poll.interval.ms");
   }
 
   private List<String> worstGroup(LogMeasure measure) {

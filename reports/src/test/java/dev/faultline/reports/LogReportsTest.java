@@ -92,7 +92,9 @@ class LogReportsTest {
         List.of(stall),
         List.of(
             new Rebalance(0, SECONDS, "r1 joined"),
-            new Rebalance(stall.from(), stall.to(), "r2 left")));
+            new Rebalance(stall.from(), stall.to(), "r2 left")),
+        0,
+        Optional.empty());
   }
 
   private static List<String> text(RunResult result) {

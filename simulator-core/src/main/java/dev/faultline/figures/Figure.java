@@ -1,5 +1,6 @@
 package dev.faultline.figures;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -24,7 +25,20 @@ public record Figure(String key, String description, FigureUnit unit) {
 
   /** Returns a problem with this figure, whose suggested gate requires it to be zero. */
   public Problem problem(String summary) {
-    return new Problem(this, summary, Optional.empty(), "<= 0");
+    return new Problem(this, summary, Optional.empty(), "<= 0", List.of());
+  }
+
+  /**
+   * Returns the problem that a count is above zero, such as {@code 3 results were lost}.
+   *
+   * @param noun in the singular; its plural ends in s
+   * @param fate follows "was" or "were"
+   */
+  public Optional<Problem> problemIfAny(long count, String noun, String fate) {
+    String subject = FigureUnit.COUNT.format((double) count) + " " + noun;
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(problem(subject + (count == 1 ? " was " : "s were ") + fate));
   }
 
   /** Returns the quotient, which is unmeasured if the denominator is zero. */

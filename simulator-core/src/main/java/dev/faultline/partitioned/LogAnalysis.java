@@ -71,6 +71,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
       case LAG -> groups().mapToLong(group -> group.peakLag().records()).max().orElse(0);
       case REPROCESSED -> groups().mapToLong(GroupFigures::reprocessed).sum();
       case SKIPPED -> groups().mapToLong(GroupFigures::skipped).sum();
+      case EVICTIONS -> groups().mapToLong(GroupFigures::evictions).sum();
       case REBALANCES -> groups().mapToLong(group -> rebalances(group).size()).sum();
       case PAUSED ->
           groups()
@@ -111,7 +112,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
               .or(() -> open(unassigned(), "had no owner"));
       case UNASSIGNED -> idleGroup().or(() -> open(unassigned(), "had no owner"));
       // The next owner decides where processing continues.
-      case REPROCESSED, SKIPPED, REBALANCES, PAUSED ->
+      case REPROCESSED, SKIPPED, REBALANCES, PAUSED, EVICTIONS ->
           idleGroup()
               .or(() ->
                   open(

@@ -117,6 +117,8 @@ public record LogFigures(
    *     and the group did not advance in it; the usual time to form the group does not count
    * @param unassigned the times in which a partition had no running owner, after its first one
    * @param rebalances from each change of membership until the assignment was complete again
+   * @param evictions how often a consumer left the group because it did not poll in time
+   * @param bottleneck why the group cannot keep up, if its settings explain that
    */
   public record GroupFigures(
       String name,
@@ -129,7 +131,9 @@ public record LogFigures(
       LagSample peakLag,
       Optional<PartitionSpan> longestStall,
       List<PartitionSpan> unassigned,
-      List<Rebalance> rebalances) {
+      List<Rebalance> rebalances,
+      long evictions,
+      Optional<String> bottleneck) {
     public GroupFigures {
       lag = List.copyOf(lag);
       unassigned = List.copyOf(unassigned);

@@ -16,7 +16,8 @@ public enum LogMeasure {
   SKIPPED("skipped", "records skipped"),
   REBALANCES("rebalances", "rebalances"),
   PAUSED("paused", "most partitions paused by a rebalance"),
-  UNASSIGNED("unassigned", "total unassigned partition time");
+  UNASSIGNED("unassigned", "total unassigned partition time"),
+  EVICTIONS("evictions", "evictions for a late poll");
 
   private final String key;
   private final String description;
@@ -44,7 +45,7 @@ public enum LogMeasure {
   public boolean isOfGroups() {
     return switch (this) {
       case LOST, DUPLICATED, REORDERED, ABORTED_VISIBLE, LEADERLESS -> false;
-      case STALL, LAG, REPROCESSED, SKIPPED, REBALANCES, PAUSED, UNASSIGNED -> true;
+      case STALL, LAG, REPROCESSED, SKIPPED, REBALANCES, PAUSED, UNASSIGNED, EVICTIONS -> true;
     };
   }
 
@@ -62,7 +63,7 @@ public enum LogMeasure {
   private boolean isAlwaysShown() {
     return switch (this) {
       case LOST, DUPLICATED, LEADERLESS, STALL, LAG, REPROCESSED -> true;
-      case REORDERED, ABORTED_VISIBLE, SKIPPED, REBALANCES, PAUSED, UNASSIGNED -> false;
+      case REORDERED, ABORTED_VISIBLE, SKIPPED, REBALANCES, PAUSED, UNASSIGNED, EVICTIONS -> false;
     };
   }
 }

@@ -87,7 +87,9 @@ class LogThresholdTest {
         List.of(
             new Rebalance(0, SECOND, "r1 joined"),
             new Rebalance(2 * SECOND, 3 * SECOND, "r2 joined"),
-            new Rebalance(22 * SECOND, 24 * SECOND, "r2 left")));
+            new Rebalance(22 * SECOND, 24 * SECOND, "r2 left")),
+        0,
+        Optional.empty());
   }
 
   private static Ending ending(Optional<LogFigures> figures, long seconds) {
@@ -171,7 +173,9 @@ class LogThresholdTest {
             new LagSample(0, 1),
             Optional.of(stall),
             List.of(),
-            List.of());
+            List.of(),
+            0,
+            Optional.empty());
     LogFigures figures = new LogFigures(List.of(), List.of(), List.of(), List.of(group));
     LogThreshold gate =
         new LogThreshold(LogMeasure.STALL, Optional.empty(), Threshold.parse("< 5s"));

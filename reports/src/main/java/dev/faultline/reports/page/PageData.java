@@ -24,6 +24,7 @@ record PageData(int format, String program, String title) {
       String seed,
       String verdict,
       String expected,
+      Optional<Problems> problems,
       String check,
       String headline,
       String replay,
@@ -53,6 +54,8 @@ record PageData(int format, String program, String title) {
       Packed lost,
       Packed operations,
       String details) {}
+
+  record Problems(String headline, List<String> details, String instruction, String yaml) {}
 
   record Figures(
       long due,

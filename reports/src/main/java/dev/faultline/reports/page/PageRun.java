@@ -2,6 +2,7 @@ package dev.faultline.reports.page;
 
 import dev.faultline.consistency.Staleness;
 import dev.faultline.reports.ChartThresholds;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeId;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param names the display names of its nodes
  * @param tiers the tier of each server, in a system that has several
  * @param staleness that of the reads, if it was measured
+ * @param problems what went wrong although no check was violated
  */
 public record PageRun(
     String label,
@@ -35,7 +37,8 @@ public record PageRun(
     ChartThresholds limits,
     NodeNames names,
     Map<NodeId, String> tiers,
-    Optional<Staleness> staleness) {
+    Optional<Staleness> staleness,
+    UncheckedProblems problems) {
   /** Creates a run without threshold lines, display names of nodes, and server tiers. */
   public PageRun(
       String label,
@@ -58,7 +61,8 @@ public record PageRun(
         ChartThresholds.NONE,
         NodeNames.NONE,
         Map.of(),
-        Optional.empty());
+        Optional.empty(),
+        UncheckedProblems.NONE);
   }
 
   /** Returns a copy with another label. */
@@ -75,6 +79,7 @@ public record PageRun(
         limits,
         names,
         tiers,
-        staleness);
+        staleness,
+        problems);
   }
 }

@@ -17,6 +17,8 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.anomaly.ReportView;
+import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.FaultEvents;
 import dev.faultline.reports.story.LogExcerpt;
@@ -81,6 +83,7 @@ final class RunData {
         Long.toString(result.seed()),
         word(result.verdict()),
         run.expected(),
+        Optional.of(run.problems()).filter(found -> !found.isEmpty()).map(RunData::problems),
         account.violation().map(Violation::check).orElse(""),
         story.headline(),
         run.replay(),
@@ -110,6 +113,17 @@ final class RunData {
         lost,
         operations,
         Packed.deflated(List.of(details.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  private static PageData.Problems problems(UncheckedProblems found) {
+    return new PageData.Problems(
+        found.headline(),
+        found.all().stream()
+            .filter(each -> each.cause().isPresent())
+            .map(UncheckedProblem::sentence)
+            .toList(),
+        found.instruction(),
+        String.join("\n", found.yaml()));
   }
 
   private CallGraphData callGraph(CallGraphFigures graph, int share) {

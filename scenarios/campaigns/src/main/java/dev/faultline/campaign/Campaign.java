@@ -41,6 +41,7 @@ public final class Campaign {
   private long clientBusy;
   private long events;
   private long simulatedNanos;
+  private long recoveryNanos;
   private boolean outOfMemory;
   private @Nullable CampaignEnd end;
 
@@ -115,7 +116,8 @@ public final class Campaign {
         events,
         simulatedNanos,
         System.nanoTime() - began,
-        clientBusy);
+        clientBusy,
+        recoveryNanos);
   }
 
   private void runGeneration(long[] seeds) {
@@ -207,11 +209,12 @@ public final class Campaign {
     tally.add(run);
     events += run.result().events();
     simulatedNanos += run.result().end();
+    recoveryNanos += run.result().end() - run.result().measured();
     clientBusy += run.result().clientBusy();
     run.violation()
         .flatMap(violation -> groups.add(seed, run, violation))
         .ifPresent(this::reportFailure);
-    watcher.counted(tally.counts(), groups.size(), simulatedNanos);
+    watcher.counted(tally.counts(), groups.size(), simulatedNanos - recoveryNanos);
     boolean enough =
         isLast.test(run) || tally.counts().failed() >= settings.stopAfter().orElse(Long.MAX_VALUE);
     if (enough && end == null) {

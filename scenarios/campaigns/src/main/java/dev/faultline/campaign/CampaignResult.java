@@ -15,6 +15,7 @@ import java.util.List;
  * @param sample a few runs, to be repeated in another JVM
  * @param events the number of simulated events over all counted seeds
  * @param simulatedNanos the total virtual time of all counted seeds
+ * @param recoveryNanos the part of that time in recovery phases
  * @param wallNanos how long the campaign took on this machine
  * @param clientBusy the number of operations that never started because their clients were busy
  *     with operations that succeeded
@@ -28,7 +29,8 @@ public record CampaignResult(
     long events,
     long simulatedNanos,
     long wallNanos,
-    long clientBusy) {
+    long clientBusy,
+    long recoveryNanos) {
   public CampaignResult {
     groups = List.copyOf(groups);
     sample = List.copyOf(sample);
@@ -53,7 +55,30 @@ public record CampaignResult(
   /** Returns a copy with another wall-clock time. */
   public CampaignResult withWallNanos(long nanos) {
     return new CampaignResult(
-        end, counts, groups, coverage, sample, events, simulatedNanos, nanos, clientBusy);
+        end,
+        counts,
+        groups,
+        coverage,
+        sample,
+        events,
+        simulatedNanos,
+        nanos,
+        clientBusy,
+        recoveryNanos);
+  }
+
+  /** Creates a result without recovery phases. */
+  public CampaignResult(
+      CampaignEnd end,
+      SeedCounts counts,
+      List<FailureGroup> groups,
+      Coverage coverage,
+      List<SampledRun> sample,
+      long events,
+      long simulatedNanos,
+      long wallNanos,
+      long clientBusy) {
+    this(end, counts, groups, coverage, sample, events, simulatedNanos, wallNanos, clientBusy, 0);
   }
 
   /** Creates a result in which no operation was left unstarted by a busy client. */

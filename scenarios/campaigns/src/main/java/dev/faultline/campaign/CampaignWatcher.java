@@ -11,7 +11,7 @@ public interface CampaignWatcher {
    *
    * @param counts the number of seeds with each outcome so far
    * @param groups the number of failure groups so far
-   * @param simulatedNanos the total virtual time so far
+   * @param simulatedNanos the total virtual time so far, without recovery phases
    */
   default void counted(SeedCounts counts, int groups, long simulatedNanos) {}
 

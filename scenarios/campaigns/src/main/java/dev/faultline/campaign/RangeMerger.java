@@ -34,6 +34,7 @@ public final class RangeMerger {
   private long ignoredFailures;
   private long events;
   private long simulatedNanos;
+  private long recoveryNanos;
   private long clientBusy;
   private long wallNanos;
   private @Nullable Abort abort;
@@ -81,6 +82,7 @@ public final class RangeMerger {
     range.sample().forEach(run -> sample.offer(run.seed(), run));
     events += range.events();
     simulatedNanos += range.simulatedNanos();
+    recoveryNanos += range.recoveryNanos();
     clientBusy += range.clientBusy();
     wallNanos = Math.max(wallNanos, range.wallNanos());
     ends.add(range.end());
@@ -107,7 +109,8 @@ public final class RangeMerger {
             events,
             simulatedNanos,
             wallNanos,
-            clientBusy);
+            clientBusy,
+            recoveryNanos);
     return new Merged(result, span, List.copyOf(unreproduced), ignoredFailures);
   }
 

@@ -26,7 +26,8 @@ public record RangeResult(
     long events,
     long simulatedNanos,
     long clientBusy,
-    long wallNanos) {
+    long wallNanos,
+    long recoveryNanos) {
 
   /** Why a range ended. */
   public enum End {
@@ -86,7 +87,7 @@ public record RangeResult(
   public static RangeResult empty(Seeds seeds, End end, Optional<Abort> abort) {
     Coverage none = new CoverageCount(List.of()).coverage();
     return new RangeResult(
-        seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, 0);
+        seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, 0, 0);
   }
 
   /** Returns a copy with another end and another wall-clock time. */
@@ -102,6 +103,7 @@ public record RangeResult(
         events,
         simulatedNanos,
         clientBusy,
-        nanos);
+        nanos,
+        recoveryNanos);
   }
 }

@@ -109,6 +109,7 @@ public final class RangeRunner {
         result.events(),
         result.simulatedNanos(),
         result.clientBusy(),
-        result.wallNanos());
+        result.wallNanos(),
+        result.recoveryNanos());
   }
 }

@@ -1,9 +1,15 @@
 package dev.faultline.execution;
 
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Validation;
+import dev.faultline.reports.problems.UncheckedProblemFinder;
+import dev.faultline.reports.problems.UncheckedProblems;
+import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A scenario and the result of running it.
@@ -12,6 +18,7 @@ import java.util.List;
  * @param keepGoing whether the run continued after violations
  * @param wallNanos how long it took on this machine
  * @param names the display names of its nodes
+ * @param timeoutWarning says so if {@code workload.timeout} ended operations too early
  */
 public record CompletedRun(
     Scenario scenario,
@@ -20,9 +27,22 @@ public record CompletedRun(
     boolean keepGoing,
     long wallNanos,
     NodeNames names,
-    ConsistencySummary consistency) {
+    ConsistencySummary consistency,
+    Optional<String> timeoutWarning) {
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
+  }
+
+  /** Creates a run without a warning. */
+  public CompletedRun(
+      Scenario scenario,
+      RunResult result,
+      List<Checkpoint> checkpoints,
+      boolean keepGoing,
+      long wallNanos,
+      NodeNames names,
+      ConsistencySummary consistency) {
+    this(scenario, result, checkpoints, keepGoing, wallNanos, names, consistency, Optional.empty());
   }
 
   /** Creates a run without a {@link ConsistencySummary}. */
@@ -49,5 +69,25 @@ public record CompletedRun(
   /** Returns whether the run ended as the scenario expects. */
   public boolean asExpected() {
     return scenario.expect().metBy(result);
+  }
+
+  /** Finds what went wrong in the run although no check of the scenario covers it. */
+  public UncheckedProblems uncheckedProblems() {
+    List<Validation> gates = scenario.thresholds();
+    return new UncheckedProblems(
+        UncheckedProblemFinder.find(result, gates, names),
+        gates.isEmpty()
+            ? Optional.of(scenario.checks().stream().map(CompletedRun::name).toList())
+            : Optional.empty());
+  }
+
+  private static String name(Check check) {
+    return switch (check) {
+      case Check.Linearizable linearizable -> ConsistencyModel.LINEARIZABLE.key();
+      case Check.Consistency(ConsistencyModel model) -> model.key();
+      case Check.Rules(String protocol) -> protocol;
+      case Check.Rule(String name) -> name;
+      case Check.Limit(Validation gate) -> gate.name();
+    };
   }
 }

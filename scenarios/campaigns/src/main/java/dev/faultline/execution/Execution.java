@@ -206,7 +206,8 @@ public final class Execution {
             prepared.deployment().names(),
             ScenarioGuarantees.of(scenario, prepared.deployment(), protocols)
                 .map(guarantees -> guarantees.summarize(result))
-                .orElse(ConsistencySummary.NONE));
+                .orElse(ConsistencySummary.NONE),
+            WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result));
     return Optional.of(new PreparedResult(run, prepared));
   }
 

@@ -11,6 +11,7 @@ import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.WorstSloGateMeasurement;
+import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.ServerLoad;
 import java.util.Collections;
@@ -41,6 +42,7 @@ import java.util.TreeMap;
  * @param log the figures of a partitioned log; the journals of other systems omit it
  * @param staleness that of the reads, if it was measured
  * @param figures the system's own figures, if it has meters
+ * @param problems those that no check covers, other than {@code idleFaults}
  */
 public record RunSummary(
     long seed,
@@ -64,7 +66,8 @@ public record RunSummary(
     List<IdleFault> idleFaults,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<LogMeasure, LogValue> log,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Staleness> staleness,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoredMeasurements> figures) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoredMeasurements> figures,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -108,6 +111,7 @@ public record RunSummary(
     // The journals of earlier versions lack these.
     staleness = Objects.requireNonNullElse(staleness, Optional.empty());
     figures = Objects.requireNonNullElse(figures, Optional.empty());
+    problems = List.copyOf(Objects.requireNonNullElse(problems, List.of()));
     judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
     idleFaults = List.copyOf(Objects.requireNonNullElse(idleFaults, List.of()));
     log = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(log, Map.of())));
@@ -154,7 +158,8 @@ public record RunSummary(
         List.of(),
         Map.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** Creates the summary of a run without faults. */
@@ -225,7 +230,10 @@ public record RunSummary(
         result.idleFaults(),
         result.log().map(LogAnalysis::values).orElseGet(TreeMap::new),
         run.consistency().staleness(),
-        StoredMeasurements.of(result));
+        StoredMeasurements.of(result),
+        run.uncheckedProblems().all().stream()
+            .filter(problem -> !problem.kind().equals(UncheckedProblem.IDLE_FAULTS))
+            .toList());
   }
 
   public boolean measuresOutages() {

@@ -96,6 +96,6 @@ class RangesTest {
     Seeds seeds = new Seeds(seed, 1);
     Coverage none = RangeResult.unstarted(seeds).coverage();
     return new RangeResult(
-        seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, wallNanos);
+        seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, wallNanos, 0);
   }
 }

@@ -100,7 +100,9 @@ public final class MeteredProtocol implements Protocol<MeteredProtocol.Config> {
                   lag,
                   Optional.empty(),
                   List.of(),
-                  List.of())));
+                  List.of(),
+                  0,
+                  Optional.empty())));
     }
   }
 }

@@ -115,7 +115,7 @@ class RunCommandTest {
 
     assertThat(answer.code()).isEqualTo(2);
     assertThat(answer.out())
-        .startsWith("UNDECIDED  silent")
+        .startsWith("UNDECIDED  and availability was 0 %")
         .containsPattern("undecided +no operation succeeded\n");
   }
 
@@ -204,8 +204,10 @@ class RunCommandTest {
             "version",
             "verdict",
             "expected",
+            "uncheckedProblems",
             "fingerprint",
             "simulatedMillis",
+            "recoveryMillis",
             "wallMillis",
             "events",
             "messages",

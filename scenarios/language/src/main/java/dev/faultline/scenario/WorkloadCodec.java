@@ -27,7 +27,6 @@ record WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, S
   static final int MAX_CLIENTS = 10_000;
   static final int MAX_KEYS = 1_000_000;
   private static final int MAX_OPEN = 1_000_000;
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private static final WorkloadSection.Keys KEYS = new WorkloadSection.Keys(16, Popularity.UNIFORM);
 
@@ -96,7 +95,7 @@ record WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, S
         .orElse("timeout", defaultTimeout(services.getFirst()));
   }
 
-  private static Duration defaultTimeout(Service service) {
-    return service instanceof DefaultTimeout slow ? slow.defaultTimeout() : TIMEOUT;
+  private Duration defaultTimeout(Service service) {
+    return DefaultTimeout.of(service, semantics);
   }
 }

@@ -40,6 +40,7 @@ public final class CampaignJson {
     json.writeNumberProperty("events", report.result().events());
     json.writeNumberProperty(
         "simulatedMillis", JsonValues.millis(report.result().simulatedNanos()));
+    json.writeNumberProperty("recoveryMillis", JsonValues.millis(report.result().recoveryNanos()));
     json.writeNumberProperty("wallMillis", report.result().wallNanos() / 1_000_000);
     json.writeNumberProperty("clientBusy", report.result().clientBusy());
     JsonText.objects(json, "findings", report.findings(), this::finding);

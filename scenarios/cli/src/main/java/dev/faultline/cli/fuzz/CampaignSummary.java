@@ -9,6 +9,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.Clients;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.RecoveryText;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.reports.page.ReportPage;
 import java.nio.file.Files;
@@ -71,6 +72,8 @@ public final class CampaignSummary {
 
   private String statistics() {
     long seeds = report.result().counts().total();
+    long recovery = report.result().recoveryNanos();
+    long simulated = report.result().simulatedNanos() - recovery;
     double seconds = report.result().wallNanos() / NANOS_PER_SECOND;
     return Figures.count(seeds, "seed")
         + " in "
@@ -78,8 +81,9 @@ public final class CampaignSummary {
         + " · "
         + Figures.rate(seeds / seconds)
         + " · "
-        + Figures.span(report.result().simulatedNanos())
-        + " simulated";
+        + Figures.span(simulated)
+        + " simulated"
+        + RecoveryText.ifLong(simulated, recovery, Figures::span);
   }
 
   /** Prints the first findings in full and summarizes the rest. */

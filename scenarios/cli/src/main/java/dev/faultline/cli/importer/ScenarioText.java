@@ -73,7 +73,8 @@ final class ScenarioText {
             "# faults:",
             "#   - { at: 30s, crash: { target: zone-a } }",
             "checks:",
-            "  - services"));
+            "  - services",
+            "  - { availability: { atLeast: 99% } } # guess: your objective"));
     return lines;
   }
 

@@ -47,6 +47,7 @@ public final class ComparisonJson {
     json.writeStringProperty("protocol", side.run().scenario().system().protocol());
     json.writeStringProperty("verdict", ResultJson.word(result.verdict()));
     json.writeStringProperty("expected", ResultJson.words(side.run().scenario().expect()));
+    UncheckedProblemsJson.write(json, side.run());
     json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
     json.writeNumberProperty("operations", measures.availability().due());
     json.writeNumberProperty("succeeded", measures.availability().succeeded());

@@ -46,7 +46,8 @@ public final class PageRuns {
         ChartThresholds.of(scenario.thresholds()),
         run.names(),
         tiers(recorded.prepared().deployment().groups()),
-        run.consistency().staleness());
+        run.consistency().staleness(),
+        run.uncheckedProblems());
   }
 
   /** Returns the page of a run, preparing its scenario again. */

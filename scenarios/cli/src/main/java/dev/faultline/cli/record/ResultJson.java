@@ -70,8 +70,10 @@ public final class ResultJson {
     json.writeStringProperty("version", version);
     json.writeStringProperty("verdict", word(result.verdict()));
     json.writeStringProperty("expected", words(run.scenario().expect()));
+    UncheckedProblemsJson.write(json, run);
     json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
     json.writeNumberProperty("simulatedMillis", JsonValues.millis(result.end()));
+    json.writeNumberProperty("recoveryMillis", JsonValues.millis(result.end() - result.measured()));
     json.writeNumberProperty("wallMillis", run.wallNanos() / 1_000_000);
     json.writeNumberProperty("events", result.events());
     json.writeNumberProperty("messages", result.messages());

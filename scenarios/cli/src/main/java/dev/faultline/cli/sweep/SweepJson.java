@@ -50,6 +50,7 @@ public final class SweepJson {
     JsonText.objects(json, "examples", result.examples(), this::example);
     JsonText.strings(json, "notes", report.notes());
     JsonText.strings(json, "neverActed", report.idleFaults());
+    JsonText.strings(json, "uncheckedProblems", report.problemSentences());
     JsonText.objects(
         json,
         "runs",

@@ -27,6 +27,9 @@ final class SweepMarkdown {
     blocks.add("# " + text(result.sweep().name()));
     blocks.add(report.extent() + " · faultline " + text(report.version()));
     blocks.add(code(report.command()));
+    report
+        .problemSentences()
+        .forEach(problem -> blocks.add("**Unchecked** " + text(problem) + "."));
     report.idleFaults().forEach(fault -> blocks.add("**Never acted:** " + text(fault) + "."));
     report
         .answerForAllCases()

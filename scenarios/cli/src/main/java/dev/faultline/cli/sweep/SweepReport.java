@@ -2,6 +2,7 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Clients;
 import dev.faultline.cli.terminal.Figures;
+import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.Check;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A sweep's result, with Faultline's version and the commands that reproduce it.
@@ -84,6 +86,29 @@ public record SweepReport(
       lines.add("and " + Figures.count(points.size() - MAX_IDLE_FAULTS) + " more");
     }
     return lines;
+  }
+
+  /** Returns the problems that no check covers, of all runs in order. */
+  List<UncheckedProblem> problems() {
+    return result.rows().flatMap(row -> row.run().problems().stream()).toList();
+  }
+
+  /** Describes each kind of unchecked problem by its number of runs and its first occurrence. */
+  List<String> problemSentences() {
+    String all = Figures.count(result.rows().count(), "run");
+    return problems().stream()
+        .collect(
+            Collectors.groupingBy(UncheckedProblem::kind, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(same ->
+            "in "
+                + Figures.count(same.size())
+                + " of "
+                + all
+                + (same.size() > 1 ? ", such as: " : ": ")
+                + same.getFirst().summary())
+        .toList();
   }
 
   /** Returns the caveats that readers need to interpret the results. */

@@ -2,6 +2,7 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.ProblemRows;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Standing;
@@ -30,7 +31,8 @@ public final class SweepSummary {
             + report.extent()
             + (result.points().anyMatch(PointResult::holdsUntested)
                 ? " · " + ink.doubtful("a fault never acted")
-                : "");
+                : "")
+            + (report.problems().isEmpty() ? "" : " · " + ink.doubtful("unchecked problems"));
     rows.line(0, verdict(result, ink, failsOnMiss) + "  " + title).gap();
     List<String> idle = report.idleFaults();
     if (!idle.isEmpty()) {
@@ -74,6 +76,7 @@ public final class SweepSummary {
               + Figures.count(result.sweep().size(), "run")
               + " did not end as expected");
     }
+    ProblemRows.write(rows, report.problemSentences(), report.problems());
     report.notes().forEach(note -> rows.row("note", note));
     for (SweepResult.Row example : result.examples()) {
       rows.row(example.run().standing().word(), example.run().why())

@@ -34,7 +34,7 @@ public final class Clients {
             run.names().of(server.server())
                 + " is "
                 + Math.round(100 * server.utilisation())
-                + " % busy: the load is at or above its capacity, so more clients would not help");
+                + " % busy: the load is at or above its capacity, so raising workload.clients would not help");
   }
 
   /** Warns if closed-loop clients were blocked notably longer than the reported outages lasted. */

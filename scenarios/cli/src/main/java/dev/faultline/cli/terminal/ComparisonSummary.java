@@ -18,6 +18,8 @@ public final class ComparisonSummary {
     RunResult first = sides.getFirst().run().result();
     Rows rows = new Rows(ink);
     rows.gap();
+    ProblemRows.compared(
+        rows, sides.stream().map(Side::name).toList(), sides.stream().map(Side::run).toList());
     rows.row(
         "same for all",
         "seed "

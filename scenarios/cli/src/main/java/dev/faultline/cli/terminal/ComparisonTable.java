@@ -7,6 +7,7 @@ import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Latency;
+import dev.faultline.reports.problems.UncheckedProblems;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -141,9 +142,11 @@ public final class ComparisonTable {
   /** The verdict of a run, and whether it was expected. */
   static String verdict(CompletedRun run) {
     String word = run.result().verdict().name();
-    return run.asExpected() && run.result().verdict() != Verdict.PASS
-        ? word + ", as expected"
-        : word;
+    if (run.result().verdict() == Verdict.PASS) {
+      int problems = run.uncheckedProblems().all().size();
+      return problems == 0 ? word : word + ", " + Figures.count(problems, "problem");
+    }
+    return run.asExpected() ? word + ", as expected" : word;
   }
 
   private String text() {
@@ -189,8 +192,12 @@ public final class ComparisonTable {
 
   /** Colours text according to a run's verdict and whether it was expected. */
   static String coloured(CompletedRun run, String word, Ink ink) {
+    return coloured(run, run.uncheckedProblems(), word, ink);
+  }
+
+  static String coloured(CompletedRun run, UncheckedProblems problems, String word, Ink ink) {
     if (run.asExpected()) {
-      return ink.good(word);
+      return problems.isEmpty() ? ink.good(word) : ink.doubtful(word);
     }
     return run.result().verdict() == Verdict.UNDECIDED ? ink.doubtful(word) : ink.bad(word);
   }

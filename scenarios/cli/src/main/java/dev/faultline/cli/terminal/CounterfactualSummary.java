@@ -66,6 +66,7 @@ public final class CounterfactualSummary {
     measures();
     rows.gap();
     rows.row("verdict", List.of(verdict(RECORDED, recorded), verdict(MODIFIED, modified)));
+    ProblemRows.compared(rows, List.of(RECORDED, MODIFIED), List.of(recorded, modified));
     fingerprints();
     parting.ifPresent(this::parting);
     new FaultRows(rows, recorded.result(), recorded.names()).write();

@@ -96,7 +96,7 @@ final class MeasurementRows {
   }
 
   /** Returns each sentence once, after the names of its runs unless all have it. */
-  private static List<String> attributed(List<String> names, IntFunction<List<String>> ofRun) {
+  static List<String> attributed(List<String> names, IntFunction<List<String>> ofRun) {
     Map<String, List<String>> owners = new LinkedHashMap<>();
     for (int i = 0; i < names.size(); i++) {
       for (String sentence : ofRun.apply(i)) {

@@ -16,6 +16,7 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.reports.WorstSloGateMeasurement;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Semantics;
@@ -35,17 +36,17 @@ public final class Summary {
   private static final int SHOWN_OUTAGES = 4;
   private static final int SIGNIFICANT_DEVIATIONS = 4;
 
-  private static final int HEADLINE_SPACES = 5;
-
   private final Ink ink;
   private final CompletedRun run;
   private final RunResult result;
+  private final UncheckedProblems problems;
   private final Rows rows;
 
   private Summary(Ink ink, CompletedRun run) {
     this.ink = ink;
     this.run = run;
     this.result = run.result();
+    this.problems = run.uncheckedProblems();
     this.rows = new Rows(ink);
   }
 
@@ -56,15 +57,17 @@ public final class Summary {
   }
 
   private void write() {
-    headline();
+    new Headline(run, problems, ink).write(rows);
     if (!(run.scenario().expect() instanceof Expectation.Pass)) {
       rows.row("expected", ResultJson.words(run.scenario().expect()));
     }
     new Violations(rows, result.violations()).write();
     rows.gap();
+    ProblemRows.write(rows, problems);
     ClusterRows cluster = new ClusterRows(rows, result);
     cluster.incomplete();
     undecided();
+    run.timeoutWarning().ifPresent(words -> rows.row("warning", words));
     period();
     operations();
     if (!result.endedInWarmUp()) {
@@ -95,41 +98,6 @@ public final class Summary {
 
     result.paging().ifPresent(report -> PagingRows.write(rows, report, run.names(), ink));
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
-  }
-
-  /** Adds the headline, on two lines if the name is long. */
-  private void headline() {
-    String name = run.scenario().name();
-    String seed = "  seed " + result.seed();
-    String statistics =
-        length()
-            + " in "
-            + Figures.duration(run.wallNanos())
-            + " · "
-            + Figures.count(result.events(), "event");
-    int width =
-        word().length() + name.length() + seed.length() + statistics.length() + HEADLINE_SPACES;
-    String first = ComparisonTable.coloured(run, word(), ink) + "  " + ink.strong(name) + seed;
-    if (width <= Rows.WIDTH) {
-      rows.line(0, first + "   " + statistics);
-    } else {
-      rows.line(0, first).line(2, statistics);
-    }
-  }
-
-  private String word() {
-    String word = result.verdict().name();
-    if (run.scenario().expect() instanceof Expectation.Pass) {
-      return word;
-    }
-    return word + (run.asExpected() ? ", as expected" : ", not as expected");
-  }
-
-  private String length() {
-    long planned = result.duration();
-    return result.end() < planned
-        ? "stopped at " + Figures.moment(result.end()) + " of " + Figures.duration(planned) + ","
-        : Figures.duration(result.end()) + " simulated";
   }
 
   private void undecided() {

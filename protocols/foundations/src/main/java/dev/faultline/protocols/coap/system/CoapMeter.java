@@ -154,22 +154,25 @@ final class CoapMeter implements Meter {
   @Override
   public Measurements measure(long end) {
     String noSample = "no finished exchange began MAX_TRANSMIT_WAIT or more before the load ended";
+    long storedAgain = duplicatesStored();
     return new Measurements(
-        List.of(
-            TRANSMISSIONS.ratio(transmissions, exchanges, noSample),
-            GIVEN_UP.ratio(givenUp, exchanges, noSample),
-            RETRANSMISSIONS.exactly(retransmissions),
-            DUPLICATES.exactly(duplicates),
-            STORED_AGAIN.exactly(duplicatesStored()),
-            COLLISIONS.exactly(collisions),
-            ID_WAITS.exactly(idWaits)),
-        exchanges == 0 ? List.of() : List.of(outcomes()),
-        List.of(
-            "MAX_TRANSMIT_WAIT is "
-                + Durations.format(config.maxTransmitWait())
-                + ", and EXCHANGE_LIFETIME is "
-                + Durations.format(config.exchangeLifetime())
-                + "."));
+            List.of(
+                TRANSMISSIONS.ratio(transmissions, exchanges, noSample),
+                GIVEN_UP.ratio(givenUp, exchanges, noSample),
+                RETRANSMISSIONS.exactly(retransmissions),
+                DUPLICATES.exactly(duplicates),
+                STORED_AGAIN.exactly(storedAgain),
+                COLLISIONS.exactly(collisions),
+                ID_WAITS.exactly(idWaits)),
+            exchanges == 0 ? List.of() : List.of(outcomes()),
+            List.of(
+                "MAX_TRANSMIT_WAIT is "
+                    + Durations.format(config.maxTransmitWait())
+                    + ", and EXCHANGE_LIFETIME is "
+                    + Durations.format(config.exchangeLifetime())
+                    + "."))
+        .withProblems(
+            STORED_AGAIN.problemIfAny(storedAgain, "duplicate", "stored").stream().toList());
   }
 
   private Panel outcomes() {

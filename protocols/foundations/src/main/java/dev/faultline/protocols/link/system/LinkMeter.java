@@ -110,7 +110,8 @@ final class LinkMeter implements Meter {
             UNDETECTED.exactly(undetected)),
         List.of(),
         notes(),
-        hidden);
+        hidden,
+        UNDETECTED.problemIfAny(undetected, "corrupt frame", "accepted").stream().toList());
   }
 
   private List<String> notes() {

@@ -127,19 +127,25 @@ final class DeliveryMeter implements LostWritesMeter {
       }
     }
     return new Measurements(
-        List.of(
-            DELIVERED.exactly(delivered),
-            outstanding == 0
-                ? LOST.exactly(lost)
-                : LOST.atLeast(lost, outstanding + " more had not arrived when the run ended"),
-            DUPLICATES.exactly(duplicates),
-            PACKETS.ratio(packets, published, "nothing was published"),
-            delay.as(DELAY, "nothing was delivered"),
-            UNACKNOWLEDGED.exactly(unacknowledged),
-            SHARE.ratio(delivered, history.all().size(), "nothing was published"),
-            QUEUE.exactly(longestQueue)),
-        List.of(),
-        notes());
+            List.of(
+                DELIVERED.exactly(delivered),
+                outstanding == 0
+                    ? LOST.exactly(lost)
+                    : LOST.atLeast(lost, outstanding + " more had not arrived when the run ended"),
+                DUPLICATES.exactly(duplicates),
+                PACKETS.ratio(packets, published, "nothing was published"),
+                delay.as(DELAY, "nothing was delivered"),
+                UNACKNOWLEDGED.exactly(unacknowledged),
+                SHARE.ratio(delivered, history.all().size(), "nothing was published"),
+                QUEUE.exactly(longestQueue)),
+            List.of(),
+            notes())
+        .withProblems(
+            LOST
+                .problemIfAny(lost, "message", "lost")
+                .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()))
+                .stream()
+                .toList());
   }
 
   private List<String> notes() {

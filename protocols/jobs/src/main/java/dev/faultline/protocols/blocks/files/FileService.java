@@ -1,9 +1,12 @@
 package dev.faultline.protocols.blocks.files;
 
 import dev.faultline.check.Model;
+import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.service.Service.Kind;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +14,7 @@ import java.util.Optional;
  * The service {@code files}. It has no model, because the invariants of the block store check each
  * call and each block.
  */
-public final class FileService implements Service {
+public final class FileService implements Service, DefaultTimeout {
   public static final String NAME = "files";
 
   private static final List<Kind> KINDS =
@@ -65,5 +68,16 @@ public final class FileService implements Service {
   @Override
   public boolean refuses() {
     return true;
+  }
+
+  /** Leaves time for a block at the default disk bandwidth, after two socket timeouts of 60 s. */
+  @Override
+  public Duration defaultTimeout() {
+    return Duration.ofMinutes(3);
+  }
+
+  @Override
+  public Semantics defaultTimeoutSince() {
+    return Semantics.V6;
   }
 }

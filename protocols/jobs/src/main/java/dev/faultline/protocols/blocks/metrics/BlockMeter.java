@@ -131,7 +131,9 @@ public final class BlockMeter implements LostWritesMeter {
         values,
         repairs.sawUnderReplication() ? List.of(repairs.chart(end)) : List.of(),
         notes,
-        inapplicable());
+        inapplicable(),
+        BlockFigure.LOST_BLOCKS.problemIfAny(repairs.lostBlocks(), "block", "lost").stream()
+            .toList());
   }
 
   /** A stale node would count from its last heartbeat if a longer run declared it dead. */

@@ -5,6 +5,7 @@ import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Meter;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Problem;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.JobOutcome;
@@ -107,7 +108,29 @@ public final class JobMeter implements Meter {
         values(all.stream().filter(attempt -> isMeasured(attempt.id())).toList(), until);
     List<Panel> panels =
         all.isEmpty() ? List.of() : List.of(new GanttChart(cluster, until).of(all));
-    return new Measurements(values, panels, notes(), inapplicable(values));
+    return new Measurements(values, panels, notes(), inapplicable(values), problems(until));
+  }
+
+  /** A job that is still running is a problem only if no job before it has ended either. */
+  private List<Problem> problems(long until) {
+    int failed = failures.tailMap(firstMeasuredJob).size();
+    if (failed > 0) {
+      return List.of(
+          JobFigures.FAILED_JOBS
+              .problem(failed + (failed == 1 ? " job" : " jobs") + " failed")
+              .withEquivalentChecks("availability"));
+    }
+    if (started.isEmpty() || submissions.isEmpty() || started.intersects(finished)) {
+      return List.of();
+    }
+    return new CompletionTimes(submissions, until)
+        .mean().knownAmount().stream()
+            .map(nanos ->
+                JobFigures.JOB_TIME
+                    .problem("no job finished")
+                    .withLimitBelow(nanos)
+                    .withEquivalentChecks("availability", "figure.longestJobTime"))
+            .toList();
   }
 
   private List<FigureValue> values(List<AttemptRecord> attempts, long until) {

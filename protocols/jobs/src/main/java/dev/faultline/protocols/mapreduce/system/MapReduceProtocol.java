@@ -6,6 +6,7 @@ import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceRules;
 import dev.faultline.protocols.mapreduce.client.JobsService;
+import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceTiers;
 import dev.faultline.protocols.mapreduce.flawed.MapReduceFlaw;
@@ -89,6 +90,12 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
                 config.hadoop().masterAttempts() > 1,
                 "mapreduce.am.max-attempts above 1",
                 MapReduceFlaw.J01.name()),
+            InactiveSetting.unless(
+                !run.actions().isEmpty()
+                    || !run.rules().isEmpty()
+                    || !run.network().link().loss().isNone(),
+                "a fault that silences a worker, because a running task always reports progress",
+                "hadoop." + HadoopConfig.TASK_TIMEOUT),
             InactiveSetting.unless(shuffles, "a job with a shuffle", MapReduceFlaw.J02.name()))
         .flatMap(settings -> settings)
         .toList();

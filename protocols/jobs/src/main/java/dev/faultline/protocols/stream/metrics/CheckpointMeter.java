@@ -7,6 +7,7 @@ import dev.faultline.figures.FigureValue.AtLeast;
 import dev.faultline.figures.FigureValue.Exact;
 import dev.faultline.figures.FigureValue.Unmeasured;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Problem;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
@@ -20,6 +21,7 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -140,6 +142,14 @@ final class CheckpointMeter {
         alignment < 0
             ? new Unmeasured(ALIGNMENT, "no barrier reached a window")
             : new Exact(ALIGNMENT, (double) alignment));
+  }
+
+  /** Returns the problem of a job that gave up, if it was down for any of the load. */
+  Optional<Problem> permanentFailure(long end) {
+    return job.permanentFailure()
+        .flatMap(cause -> downtime(end).knownAmount())
+        .filter(nanos -> nanos > 0)
+        .map(nanos -> DOWNTIME.problem("the job failed permanently").withLimitBelow(nanos));
   }
 
   /** The time before the job first runs is not downtime. */

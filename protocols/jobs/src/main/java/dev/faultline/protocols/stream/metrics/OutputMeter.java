@@ -3,6 +3,7 @@ package dev.faultline.protocols.stream.metrics;
 import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Problem;
 import dev.faultline.protocols.kafka.log.RecordBatch;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -164,6 +166,15 @@ final class OutputMeter {
   List<Long> lossTimes(TopicHistory topics) {
     return lost(topics).stream()
         .map(each -> Objects.requireNonNullElse(crashes.ceiling(each.time()), each.time()))
+        .toList();
+  }
+
+  List<Problem> problems(TopicHistory topics) {
+    return Stream.of(
+            LOST.problemIfAny(lost(topics).size(), "result", "lost"),
+            COUNTED_TWICE.problemIfAny(countedTwice.size(), "record", "counted twice"),
+            DUPLICATES.problemIfAny(duplicates, "duplicate result", "written"))
+        .flatMap(Optional::stream)
         .toList();
   }
 

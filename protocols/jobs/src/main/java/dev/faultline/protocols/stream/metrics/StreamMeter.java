@@ -8,6 +8,7 @@ import dev.faultline.figures.FigureValue.Unmeasured;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Problem;
 import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
@@ -103,6 +104,8 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
   public Measurements measure(long end) {
     List<FigureValue> values = new ArrayList<>();
     List<Panel> panels = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
+    checkpoints.permanentFailure(end).ifPresent(problems::add);
     if (topics.loss().isPresent()) {
       figures().stream()
           .filter(figure -> !CheckpointMeter.FIGURES.contains(figure))
@@ -113,6 +116,7 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
       values.addAll(latency.values(missing));
       values.addAll(sources.values(end));
       values.addAll(output.values(topics, sources.hasRecovered(), sources.hasReadAll(topics)));
+      problems.addAll(output.problems(topics));
       panels.addAll(List.of(latency.panel(missing), sources.panel(end)));
     }
     values.addAll(checkpoints.values(end));
@@ -123,7 +127,8 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
         panels,
         List.of(
             note, "latency, availability and impact are those of the writes to the input topic"),
-        promises.hasCheckpoints() ? List.of() : CheckpointMeter.OF_CHECKPOINTS);
+        promises.hasCheckpoints() ? List.of() : CheckpointMeter.OF_CHECKPOINTS,
+        problems);
   }
 
   static FigureValue count(Figure figure, long count, boolean isFinal) {

@@ -17,6 +17,7 @@ final class Backlog {
   private record OffsetRange(int epoch, int from, int to) {}
 
   final boolean readsCommitted;
+  long arrived;
   long processed;
   long reprocessed;
 
@@ -72,6 +73,7 @@ final class Backlog {
 
   void add(LogEntry entry, long time) {
     waiting.addLast(entry);
+    arrived += entry.batch().size();
     lag.change(entry.batch().size(), time);
   }
 

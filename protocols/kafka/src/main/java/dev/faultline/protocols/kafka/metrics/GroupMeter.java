@@ -48,7 +48,12 @@ final class GroupMeter {
   private final Map<TopicPartition, Long> unassignedSince = new TreeMap<>();
   private final List<PartitionSpan> unassigned = new ArrayList<>();
   private final List<Rebalance> rebalances = new ArrayList<>();
+  private final long duration;
   private @Nullable Rebalance ongoing;
+  private long evictions;
+
+  /** The consumer whose late poll causes the next rebalance. The coordinator only sees it leave. */
+  private @Nullable NodeId evicted;
 
   GroupMeter(
       GroupPlan group,
@@ -57,6 +62,7 @@ final class GroupMeter {
       long warmUp,
       long duration) {
     this.group = group;
+    this.duration = duration;
     this.lag = new LagSeries(warmUp, duration);
     // Without faults, a group forms in two initial delays or, under KIP-848, two heartbeats.
     Duration step =
@@ -83,7 +89,10 @@ final class GroupMeter {
           assign(new Owner(node, assigned.generation()), assigned.partitions(), time);
       case RebalanceStarted started -> beginRebalance(started.reason(), time);
       case RebalanceCompleted completed -> endRebalance(time);
-      case PollIntervalExceeded exceeded -> {}
+      case PollIntervalExceeded exceeded -> {
+        evictions++;
+        evicted = ongoing == null ? node : null;
+      }
       case MemberSessionExpired expired -> {}
     }
   }
@@ -96,6 +105,9 @@ final class GroupMeter {
       } else {
         unassignedSince.put(partition, time);
       }
+    }
+    if (owner.node().equals(evicted) && !partitions.isEmpty()) {
+      evicted = null; // A static member can return without a rebalance.
     }
     for (TopicPartition partition : partitions) {
       ownersOf(partition).removeIf(other -> other.generation() <= owner.generation());
@@ -132,7 +144,9 @@ final class GroupMeter {
     if (ongoing == null) {
       boolean isForming =
           rebalances.size() == 1 && time - rebalances.getFirst().from() < FORMING_NANOS;
-      ongoing = isForming ? rebalances.removeFirst() : new Rebalance(time, time, reason);
+      String cause = evicted == null ? reason : evicted + " exceeded max.poll.interval.ms";
+      evicted = null;
+      ongoing = isForming ? rebalances.removeFirst() : new Rebalance(time, time, cause);
     }
   }
 
@@ -170,7 +184,12 @@ final class GroupMeter {
                 backlogs.values().stream().map(backlog -> backlog.longestStall(end)).toList())
             .filter(stall -> stall.length() > 0),
         unassigned,
-        rebalances);
+        rebalances,
+        evictions,
+        new GroupBottleneck(group, backlogs.size())
+            .explain(
+                evictions,
+                1e9 * (double) sum(backlog -> backlog.arrived) / (double) Math.min(end, duration)));
   }
 
   private long sum(ToLongFunction<Backlog> figure) {

@@ -40,6 +40,7 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -89,6 +90,14 @@ public final class KafkaDeployment
             context -> new ControllerNode(context, setup, quorum))
         .client(context -> new ProducerNode(context, setup))
         .leaders(plan.brokers())
+        .timeouts(
+            List.of(
+                new Timeout(
+                    "delivery.timeout.ms",
+                    setup.config().producer().deliveryTimeout(),
+                    Timeout.Waiting.CLIENTS,
+                    1,
+                    "sends expire before they can be acknowledged")))
         .invariants(() -> KafkaInvariants.of(setup))
         .mustSee("acknowledged", Acknowledged.class)
         .goal(() ->

@@ -6,6 +6,9 @@ import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ApiObject.Template;
 import dev.faultline.protocols.services.Components;
+import dev.faultline.protocols.services.control.CommandFact.CommandEnded;
+import dev.faultline.protocols.services.control.CommandFact.CommandStarted;
+import dev.faultline.protocols.services.control.CommandFact.Kind;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.values.NodeId;
@@ -43,19 +46,27 @@ final class CommandReporter {
   /** Returns the action to run when the rollout's fault ends. */
   Runnable followRollout(int service, Template template) {
     String command = "the rollout of " + state.deployment(service).name();
-    return follow(command, () -> rolloutObstacle(state.deployment(service), template));
+    return follow(
+        Kind.ROLLOUT, command, () -> rolloutObstacle(state.deployment(service), template));
   }
 
   /** Returns the action to run when the drain's fault ends. */
   Runnable followDrain(List<NodeId> hosts) {
-    return follow("the drain of " + names(hosts), () -> drainObstacle(hosts));
+    return follow(Kind.DRAIN, "the drain of " + names(hosts), () -> drainObstacle(hosts));
   }
 
-  private Runnable follow(String command, Supplier<Optional<String>> obstacle) {
+  private Runnable follow(Kind kind, String command, Supplier<Optional<String>> obstacle) {
     int number = ++commands;
     open.put(number, () -> obstacle.get().map(why -> command + " did not complete: " + why));
+    context.report(new CommandStarted(number, kind, command));
     report();
-    return () -> open.remove(number);
+    return () -> end(number, /* completed= */ false);
+  }
+
+  private void end(int number, boolean completed) {
+    if (open.remove(number) != null) {
+      context.report(new CommandEnded(number, completed));
+    }
   }
 
   void report() {
@@ -63,7 +74,7 @@ final class CommandReporter {
       Optional<String> incomplete = Objects.requireNonNull(open.get(number)).get();
       context.report(new Telemetry.CommandProgressed(number, incomplete));
       if (incomplete.isEmpty()) {
-        open.remove(number);
+        end(number, /* completed= */ true);
       }
     }
   }

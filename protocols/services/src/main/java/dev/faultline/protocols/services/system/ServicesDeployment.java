@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
+import dev.faultline.figures.Meter;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -10,6 +11,7 @@ import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesRules;
 import dev.faultline.protocols.services.app.Ingress;
 import dev.faultline.protocols.services.control.ApiServer;
+import dev.faultline.protocols.services.control.CommandMeter;
 import dev.faultline.protocols.services.control.ControllerManager;
 import dev.faultline.protocols.services.control.Kubectl;
 import dev.faultline.protocols.services.control.PodPlacer;
@@ -21,6 +23,7 @@ import dev.faultline.protocols.services.invariants.RolloutBoundsInvariant;
 import dev.faultline.protocols.services.kubelet.ImageRegistry;
 import dev.faultline.protocols.services.kubelet.Kubelet;
 import dev.faultline.protocols.services.monitoring.Prometheus;
+import dev.faultline.protocols.services.plan.CallPlan;
 import dev.faultline.protocols.services.plan.Plan;
 import dev.faultline.protocols.services.watch.InitialState;
 import dev.faultline.random.Distribution;
@@ -31,10 +34,12 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +48,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts, the control plane and the services of one system. */
-final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestration.Provider {
+final class ServicesDeployment
+    implements Deployment<ServicesMessage>, Orchestration.Provider, Meter.Provider {
 
   /** Limits memory: each client has a watch, and state for each pod that it calls. */
   private static final int MAX_CLIENTS = 1000;
@@ -130,6 +136,29 @@ final class ServicesDeployment implements Deployment<ServicesMessage>, Orchestra
         new RemovedEndpointInvariant(),
         new RolloutBoundsInvariant(plan),
         new DisruptionBudgetInvariant(plan));
+  }
+
+  /** The longest timeout of a route bounds every request. Pods answer on any host, so one does. */
+  @Override
+  public List<Timeout> timeouts() {
+    return plan.routes().stream()
+        .max(Comparator.comparingLong(CallPlan::timeoutNanos))
+        .map(route ->
+            new Timeout(
+                "ingress.edges."
+                    + plan.service(plan.ingressEdges().get(route.edge()).callee()).name()
+                    + ".timeout",
+                Duration.ofNanos(route.timeoutNanos()),
+                Timeout.Waiting.SERVERS,
+                1,
+                "every request times out"))
+        .stream()
+        .toList();
+  }
+
+  @Override
+  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    return List.of(new CommandMeter(durationNanos));
   }
 
   @Override

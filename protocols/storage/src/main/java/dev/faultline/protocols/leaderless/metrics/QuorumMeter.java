@@ -7,6 +7,7 @@ import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Problem;
 import dev.faultline.protocols.leaderless.QuorumFact;
 import dev.faultline.protocols.leaderless.QuorumFact.ChunkSent;
 import dev.faultline.protocols.leaderless.QuorumFact.FailedOver;
@@ -268,7 +269,23 @@ public final class QuorumMeter implements LostWritesMeter {
         Stream.of(Measure.values())
             .filter(measure -> !applies(measure))
             .map(Measure::figure)
-            .toList());
+            .toList(),
+        problems());
+  }
+
+  private List<Problem> problems() {
+    return Stream.of(
+            problemIfAny(Measure.LOST_WRITES, "acknowledged write", "lost"),
+            problemIfAny(Measure.LOST_UPDATES, "acknowledged append", "lost")
+                .map(problem ->
+                    problem.withEquivalentChecks("figure." + Measure.LOST_UPDATE_SHARE.key)),
+            problemIfAny(Measure.RESURRECTED, "delete", "undone"))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Problem> problemIfAny(Measure measure, String noun, String fate) {
+    return measure.figure().problemIfAny(amounts.getOrDefault(measure, 0L), noun, fate);
   }
 
   private List<String> notes() {

@@ -1,0 +1,22 @@
+package dev.faultline.protocols.services.control;
+
+import dev.faultline.trace.SilentFact;
+
+/** The beginning and the end of a rollout or a drain, for {@link CommandMeter}. */
+sealed interface CommandFact extends SilentFact {
+  enum Kind {
+    ROLLOUT,
+    DRAIN
+  }
+
+  /**
+   * A command has been given.
+   *
+   * @param command numbers the commands of a run
+   * @param description such as {@code the rollout of api}
+   */
+  record CommandStarted(int command, Kind kind, String description) implements CommandFact {}
+
+  /** A command has completed, or its fault has ended before that. */
+  record CommandEnded(int command, boolean completed) implements CommandFact {}
+}

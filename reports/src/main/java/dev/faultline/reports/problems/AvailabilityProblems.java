@@ -1,0 +1,117 @@
+package dev.faultline.reports.problems;
+
+import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.SuggestedLimit;
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.reports.Units;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.Durations;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds losses of operations that go beyond a brief failover. */
+record AvailabilityProblems(RunResult result, GateCoverage gates) {
+  /** The share of the operations, or of the time, from which a loss is reported. */
+  static final double NOTABLE_SHARE = 0.1;
+
+  /** A failover of up to this length is not reported, even if it is much of a short run. */
+  static final long BRIEF_NANOS = 5_000_000_000L;
+
+  private static final double MOST = 0.5;
+
+  /** Fewer losses say nothing about a rate, unless they are most operations. */
+  private static final int MIN_LOST = 10;
+
+  private static final String TIME_TO_RECOVER = "timeToRecover";
+
+  Stream<UncheckedProblem> all() {
+    if (result.endedInWarmUp() || gates.has(GateCoverage.AVAILABILITY)) {
+      return Stream.empty();
+    }
+    Optional<UncheckedProblem> losses = losses();
+    List<FaultImpact> impacts = gates.has(TIME_TO_RECOVER) ? List.of() : result.impacts();
+    Optional<UncheckedProblem> recovery =
+        neverRecovered(impacts).or(() -> losses.isEmpty() ? longOutage(impacts) : Optional.empty());
+    return Stream.concat(losses.stream(), recovery.stream());
+  }
+
+  private boolean isClosedLoop() {
+    return result.readings().ledger().closedLoops() > 0;
+  }
+
+  private long measuredNanos() {
+    return result.measured() - result.readings().period().from();
+  }
+
+  private Optional<UncheckedProblem> losses() {
+    Availability availability = result.availability();
+    long lost = availability.due() - availability.succeeded();
+    double share = 1 - availability.share();
+    boolean isNotable =
+        share > NOTABLE_SHARE && lost >= MIN_LOST && share * (double) measuredNanos() > BRIEF_NANOS;
+    if (!isNotable && share <= MOST) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new UncheckedProblem(
+            GateCoverage.AVAILABILITY,
+            "availability was " + Units.percent(availability.share()),
+            Optional.of(
+                Units.count(lost)
+                    + " of "
+                    + Units.count(availability.due(), "operation")
+                    + " did not succeed"),
+            Optional.of("{ availability: { atLeast: 99% } }")));
+  }
+
+  private Optional<UncheckedProblem> neverRecovered(List<FaultImpact> impacts) {
+    return impacts.stream()
+        .filter(impact -> impact.recover().kind() == TimeTo.Kind.NEVER)
+        .filter(impact -> impact.recover().nanos() > BRIEF_NANOS)
+        .filter(impact -> isClosedLoop() || impact.lost() >= MIN_LOST)
+        .max(Comparator.comparingLong(impact -> impact.recover().nanos()))
+        .map(impact ->
+            slowRecovery(
+                impact,
+                "service never recovered",
+                "it was not back when the load ended, "
+                    + Durations.words(Duration.ofNanos(impact.recover().nanos()))
+                    + " after "
+                    + fault(impact)));
+  }
+
+  /** Finds an outage that the availability hides, because clients waited or sent little. */
+  private Optional<UncheckedProblem> longOutage(List<FaultImpact> impacts) {
+    double share = isClosedLoop() ? NOTABLE_SHARE : MOST;
+    double notable = Math.max(BRIEF_NANOS, share * (double) measuredNanos());
+    return impacts.stream()
+        .filter(impact -> impact.outageNanos() > notable && impact.recover().nanos() > notable)
+        .max(Comparator.comparingLong(FaultImpact::outageNanos))
+        .map(impact ->
+            slowRecovery(
+                impact,
+                "service was down for " + Durations.words(Duration.ofNanos(impact.outageNanos())),
+                "the outage followed " + fault(impact)));
+  }
+
+  private static String fault(FaultImpact impact) {
+    return "the "
+        + impact.fault().kind()
+        + " fault at "
+        + Durations.words(Duration.ofNanos(impact.fault().from()));
+  }
+
+  private static UncheckedProblem slowRecovery(FaultImpact impact, String summary, String cause) {
+    String limit = SuggestedLimit.below((double) impact.recover().nanos(), FigureUnit.NANOSECONDS);
+    return new UncheckedProblem(
+        TIME_TO_RECOVER,
+        summary,
+        Optional.of(cause),
+        Optional.of("{ " + TIME_TO_RECOVER + ": \"" + limit + "\" }"));
+  }
+}

@@ -1,0 +1,115 @@
+package dev.faultline.reports.problems;
+
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.fault.IdleFault;
+import dev.faultline.figures.Figure;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.Problem;
+import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.FigureThreshold;
+import dev.faultline.reports.Units;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Collects the problems of a run that its gates do not cover. */
+public final class UncheckedProblemFinder {
+  private final RunResult result;
+  private final GateCoverage gates;
+  private final NodeNames names;
+
+  private UncheckedProblemFinder(RunResult result, List<Validation> gates, NodeNames names) {
+    this.result = result;
+    this.gates = new GateCoverage(gates);
+    this.names = names;
+  }
+
+  /** Returns the problems, the most serious first; none if the verdict is a violation anyway. */
+  public static List<UncheckedProblem> find(
+      RunResult result, List<Validation> gates, NodeNames names) {
+    return result.verdict() == Verdict.VIOLATION
+        ? List.of()
+        : new UncheckedProblemFinder(result, gates, names).all();
+  }
+
+  private List<UncheckedProblem> all() {
+    List<Problem> own = result.measurements().problems();
+    Symptoms symptoms = result.readings().symptoms();
+    Stream<UncheckedProblem> general =
+        Stream.of(
+                symptom(
+                    GateCoverage.WRITES_LOST, symptoms.writesLost(), "acknowledged write", "lost"),
+                new AvailabilityProblems(result, gates).all(),
+                result.log().stream().flatMap(log -> new LogProblems(log, gates).all()),
+                symptom(
+                    GateCoverage.EXECUTED_TWICE,
+                    symptoms.executedTwice(),
+                    "request",
+                    "executed twice"),
+                idleFaults())
+            .flatMap(problems -> problems)
+            .filter(problem ->
+                own.stream()
+                    .noneMatch(each -> equivalentChecks(each).anyMatch(problem.kind()::equals)));
+    return Stream.concat(own.stream().flatMap(this::ofMeter), general).toList();
+  }
+
+  private Stream<String> equivalentChecks(Problem problem) {
+    Optional<Figure> lostWrites = result.readings().figures().flatMap(LazyMeasurements::lostWrites);
+    return Stream.concat(
+        problem.equivalentChecks().stream(),
+        lostWrites
+            .filter(problem.figure()::equals)
+            .map(figure -> GateCoverage.WRITES_LOST)
+            .stream());
+  }
+
+  private Stream<UncheckedProblem> ofMeter(Problem problem) {
+    String key = problem.figure().key();
+    String check = new FigureThreshold(key, List.of()).name();
+    if (gates.has(check) || equivalentChecks(problem).anyMatch(gates::has)) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new UncheckedProblem(
+            check,
+            names.in(problem.summary()),
+            problem.cause().map(names::in),
+            Optional.of("{ figure: { " + key + ": \"" + problem.limit() + "\" } }")));
+  }
+
+  /** The gates of these names read the figures of a partitioned log, if the system is one. */
+  private Stream<UncheckedProblem> symptom(
+      String check, Optional<Symptoms.Counts> counts, String noun, String fate) {
+    long total = counts.map(Symptoms.Counts::total).orElse(0L);
+    if (total == 0 || gates.has(check) || result.readings().log().isPresent()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new UncheckedProblem(
+            check,
+            Units.count(total, noun) + (total == 1 ? " was " : " were ") + fate,
+            Optional.empty(),
+            Optional.of("{ " + check + ": \"<= 0\" }")));
+  }
+
+  private Stream<UncheckedProblem> idleFaults() {
+    List<IdleFault> idle = result.idleFaults();
+    if (idle.isEmpty()) {
+      return Stream.empty();
+    }
+    String subject =
+        idle.size() == 1
+            ? "the fault '" + names.in(idle.getFirst().label()) + "'"
+            : Units.count(idle.size(), "fault");
+    return Stream.of(
+        new UncheckedProblem(
+            UncheckedProblem.IDLE_FAULTS,
+            subject + " had no effect",
+            Optional.empty(),
+            Optional.empty()));
+  }
+}

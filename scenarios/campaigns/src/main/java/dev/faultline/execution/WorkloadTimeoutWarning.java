@@ -1,0 +1,92 @@
+package dev.faultline.execution;
+
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
+import dev.faultline.reports.Units;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.service.DefaultTimeout;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.GuardedDeployment;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Timeout;
+import dev.faultline.values.Durations;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Warns when {@code workload.timeout}, rather than the system, decided how operations ended. The
+ * warning follows the run, because a timeout that no operation reaches changes nothing.
+ */
+final class WorkloadTimeoutWarning {
+  private static final int MAX_NAMED = 3;
+
+  /** Fewer timeouts in a run without faults are the tail of its latency. */
+  private static final double NOTABLE_SHARE = 0.01;
+
+  /** Allows for the precision of a histogram. */
+  private static final double PRECISION = 0.99;
+
+  private WorkloadTimeoutWarning() {}
+
+  static Optional<String> of(
+      Scenario scenario, Deployment<?> system, Protocols protocols, RunResult result) {
+    if (scenario.workload().isEmpty() || scenario.found().isPresent()) {
+      return Optional.empty();
+    }
+    WorkloadSettings workload = scenario.workload().get();
+    Duration timeout = workload.timeout();
+    OperationStats measured = result.traffic().measured();
+    long timedOut = measured.counts().of(OperationClass.TIMED_OUT);
+    // A reset connection and a timeout of the system are in the same class.
+    if (timedOut == 0 || measured.unanswered().max() < PRECISION * (double) timeout.toNanos()) {
+      return Optional.empty();
+    }
+    boolean isDefault =
+        timeout.equals(
+            DefaultTimeout.of(protocols.service(workload.service()), scenario.semantics()));
+    List<Timeout> longer = atLeast(timeout, system);
+    boolean noneSucceeded = measured.counts().of(OperationClass.SUCCEEDED) == 0;
+    boolean isUnexplained =
+        result.faults().isEmpty() && timedOut > NOTABLE_SHARE * (double) measured.counts().total();
+    if (!noneSucceeded && !(isDefault && (!longer.isEmpty() || isUnexplained))) {
+      return Optional.empty();
+    }
+    String observation =
+        Units.count(timedOut, "operation")
+            + " timed out"
+            + (noneSucceeded ? " and none succeeded" : "")
+            + ": workload.timeout is "
+            + Durations.words(timeout)
+            + (isDefault ? " by default" : "");
+    return Optional.of(
+        longer.isEmpty()
+            ? observation + ". Raise it if operations may take longer"
+            : observation
+                + ", which does not exceed the system's own "
+                + names(longer, system)
+                + ". Raise it to see what the system would do");
+  }
+
+  private static List<Timeout> atLeast(Duration limit, Deployment<?> system) {
+    return system.timeouts().stream()
+        .filter(timeout -> timeout.longest().compareTo(limit) >= 0)
+        .sorted(Comparator.comparing(Timeout::longest).reversed())
+        .toList();
+  }
+
+  private static String names(List<Timeout> timeouts, Deployment<?> system) {
+    return RenamedKeys.of(GuardedDeployment.typeOf(system))
+        .inMessage(
+            timeouts.stream()
+                .map(timeout -> timeout.setting() + " (" + Durations.words(timeout.longest()) + ")")
+                .distinct()
+                .limit(MAX_NAMED)
+                .collect(Collectors.joining(" or ")));
+  }
+}

@@ -1,0 +1,71 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.reports.problems.UncheckedProblems;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.simulation.RunResult;
+import java.util.List;
+
+/** Prints the first lines of a run's summary: the verdict, what it does not cover, and the run. */
+record Headline(CompletedRun run, UncheckedProblems problems, Ink ink) {
+  private static final String GAP = "  ";
+  private static final String WIDE_GAP = "   ";
+
+  void write(Rows rows) {
+    String word = word();
+    String verdict = ComparisonTable.coloured(run, problems, word, ink) + GAP;
+    if (problems.isEmpty()) {
+      identify(rows, verdict, word.length() + GAP.length());
+      return;
+    }
+    String conjunction = run.result().verdict() == Verdict.PASS ? "but " : "and ";
+    List<String> lines =
+        Rows.wrap(conjunction + problems.headline(), Rows.WIDTH - word.length() - GAP.length());
+    rows.line(0, verdict + ink.doubtful(lines.getFirst()));
+    lines.stream()
+        .skip(1)
+        .forEach(line -> rows.line(word.length() + GAP.length(), ink.doubtful(line)));
+    identify(rows, GAP, GAP.length());
+  }
+
+  /** Adds the name and the statistics after a prefix, on two lines if the name is long. */
+  private void identify(Rows rows, String prefix, int prefixWidth) {
+    String name = run.scenario().name();
+    String seed = GAP + "seed " + run.result().seed();
+    String statistics = WIDE_GAP + statistics();
+    String first = prefix + ink.strong(name) + seed;
+    if (prefixWidth + name.length() + seed.length() + statistics.length() <= Rows.WIDTH) {
+      rows.line(0, first + statistics);
+    } else {
+      rows.line(0, first).line(2, statistics.strip());
+    }
+  }
+
+  private String word() {
+    String word = run.result().verdict().name();
+    if (run.scenario().expect() instanceof Expectation.Pass) {
+      return word;
+    }
+    return word + (run.asExpected() ? ", as expected" : ", not as expected");
+  }
+
+  private String statistics() {
+    RunResult result = run.result();
+    long planned = result.duration();
+    String length =
+        result.end() < planned
+            ? "stopped at "
+                + Figures.moment(result.end())
+                + " of "
+                + Figures.duration(planned)
+                + ","
+            : Figures.duration(planned) + " simulated";
+    return length
+        + " in "
+        + Figures.duration(run.wallNanos())
+        + RecoveryText.ifLong(planned, result.end() - planned, Figures::duration)
+        + " · "
+        + Figures.count(result.events(), "event");
+  }
+}

@@ -1,0 +1,281 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.faultline.cli.Shell.Answer;
+import dev.faultline.cli.terminal.Ink;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The first line shows what no gate covers, and the suggested gates fail the run. */
+@Tag("system")
+class UncheckedProblemsTest {
+  private static final String NO_MAJORITY =
+      """
+      duration: 20s
+      system: { protocol: raft, nodes: 3 }
+      workload: { clients: 2, rate: 10/s, open: unlimited }
+      faults: [{ at: 4s, crash: { target: [n1, n2] } }]
+      """;
+  private static final String ROLLOUT =
+      """
+      duration: 90s
+      system:
+        protocol: services
+        nodes: 2
+        config: { services: { web: { replicas: 2, %s } } }
+      workload: { clients: 1, rate: 2/s }
+      faults: [{ at: 5s, %s }]
+      """;
+  private static final String ONE_PER_HOST = "podAntiAffinity: kubernetes.io/hostname";
+  private static final String POLL_LOOP =
+      """
+      duration: 80s
+      system:
+        protocol: kafka
+        nodes: { brokers: 3, controllers: 1, consumers: 1 }
+        config:
+          consumer: { max.poll.interval.ms: 5000, max.poll.records: 50, enable.auto.commit: false }
+          groups: { billing: { processing: 200ms } }
+      workload: { clients: 1, rate: 4/s }
+      faults: [{ at: 10s, for: 15s, stop: { target: r1 } }]
+      """;
+  private static final String SLOW_CONSUMER =
+      """
+      duration: 40s
+      system:
+        protocol: kafka
+        nodes: { brokers: 3, controllers: 1, consumers: 1 }
+        config:
+          broker: { num.partitions: 2 }
+          consumer: { max.poll.records: 10 }
+          groups: { billing: { processing: %s } }
+      workload: { clients: 1, rate: 20/s }
+      """;
+  private static final String LONG_JOB =
+      """
+      duration: 1m
+      system: { protocol: mapreduce, nodes: 3, config: { job: { input: 1MiB, map: { work: 2m } } } }
+      workload: { service: jobs, clients: 1 }
+      operations: [{ at: 0s, client: c1, submit: {} }]
+      """;
+
+  @TempDir Path folder;
+
+  static Stream<Arguments> problems() {
+    return Stream.of(
+        arguments("%, service never recovered", NO_MAJORITY),
+        arguments(
+            "service was down for",
+            """
+            duration: 30s
+            system: { protocol: raft, nodes: 3 }
+            workload: { clients: 1, think: 20ms }
+            faults: [{ at: 4s, for: 12s, crash: { target: [n1, n2] } }]
+            """),
+        arguments(
+            "the rollout of web did not complete",
+            ROLLOUT.formatted(ONE_PER_HOST, "rollout: { target: web }")),
+        arguments(
+            "the drain of h1 did not complete",
+            ROLLOUT.formatted(
+                ONE_PER_HOST + ", disruptionBudget: { minAvailable: 2 }", "drain: { target: h1 }")),
+        arguments("group billing stopped making progress", POLL_LOOP),
+        arguments("group billing kept falling behind", SLOW_CONSUMER.formatted("80ms")),
+        arguments(
+            "acknowledged writes were lost",
+            """
+            duration: 6s
+            system: { protocol: primary-backup, nodes: 3, config: { mode: asynchronous } }
+            network: { links: [{ from: [n1], to: [n2, n3], latency: 40ms }] }
+            workload: { clients: 4, rate: 100/s, mix: { put: 100% } }
+            faults:
+              - { at: 2s, partition: [[n1, c1, c2, c3, c4], [n2, n3]], for: 100ms }
+              - { at: 2.1s, crash: { target: n1 } }
+            checks: [primary-backup]
+            """),
+        arguments(
+            "executed twice",
+            """
+            duration: 3s
+            system: { protocol: balancer, nodes: 2, config: { clients: { attemptTimeout: 100ms, retries: true } } }
+            workload: { clients: 1, rate: 20/s }
+            faults: [{ at: 1s, for: 500ms, pause: { target: s1 } }]
+            """),
+        arguments("no job finished", LONG_JOB),
+        arguments(
+            "messages were lost",
+            """
+            duration: 10s
+            system: { protocol: mqtt, config: { qos: 0 } }
+            workload: { clients: 1, rate: 10/s }
+            faults: [{ at: 3s, for: 2s, crash: { target: brokers } }]
+            """));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("problems")
+  void theFirstLineShowsAProblemAndTheSuggestedGatesAreViolated(String problem, String scenario) {
+    Answer ungated = run(scenario);
+    boolean isUndecided = scenario.equals(LONG_JOB);
+
+    assertThat(ungated.code()).as(ungated.toString()).isEqualTo(isUndecided ? 2 : 0);
+    assertThat(ungated.out().lines().findFirst().orElseThrow())
+        .startsWith(isUndecided ? "UNDECIDED  and " : "PASS  but ")
+        .contains(problem);
+    assertThat(ungated.out().replaceAll("\\s+", " ")).contains("only invariants were checked");
+
+    JsonNode before = json(run(scenario, "--json"));
+    JsonNode after =
+        json(run(scenario.replaceAll("checks:.*\n", "") + suggested(ungated), "--json"));
+    assertThat(texts(before.get("uncheckedProblems"), "kind"))
+        .isNotEmpty()
+        .isSubsetOf(texts(after.get("violations"), "check"));
+    assertThat(texts(after.get("checks"), "name")).containsAll(texts(before.get("checks"), "name"));
+    assertThat(after.get("uncheckedProblems")).isEmpty();
+  }
+
+  static Stream<String> healthy() {
+    return Stream.of(
+        NO_MAJORITY.replace("[n1, n2]", "leader"),
+        NO_MAJORITY.replace("at: 4s", "at: 4s, for: 2500ms"),
+        NO_MAJORITY.replace("at: 4s", "at: 19s"),
+        ROLLOUT.formatted("startupTime: 1s", "rollout: { target: web }"),
+        SLOW_CONSUMER.formatted("30ms"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("healthy")
+  void aBriefFailoverOrAHealthyRunHasAPlainVerdict(String scenario) {
+    assertThat(run(scenario).out()).startsWith("PASS  case  seed 1").doesNotContain("unchecked");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{ availability: { atLeast: 1% } }", "{ requestsLost: '< 1000' }"})
+  void aGateCoversAProblemWhateverItsLimit(String gate) {
+    assertThat(run(NO_MAJORITY + "checks: [raft, " + gate + "]").out())
+        .startsWith("PASS  case  seed 1");
+  }
+
+  @Test
+  void aGateOnSomethingElseDoesNotCoverAProblem() {
+    assertThat(
+            run(NO_MAJORITY + "checks: [raft, { availability: { atLeast: 1%, of: get } }]").out())
+        .startsWith("PASS  but availability was")
+        .contains("; no gate covers this\n", "add to checks:\n");
+  }
+
+  @Test
+  void aRolloutThatCompletesInTimePassesItsGate() {
+    String scenario = ROLLOUT.formatted("startupTime: 1s", "rollout: { target: web }");
+
+    assertThat(run(scenario + "checks: [{ figure: { rolloutTime: '< 1m' } }]").code()).isZero();
+    assertThat(run(scenario + "checks: [{ figure: { rolloutTime: '< 1ms' } }]").code()).isOne();
+  }
+
+  @Test
+  void aPollLoopNamesItsSettingAndCountsEvictions() {
+    assertThat(run(POLL_LOOP).out().replaceAll("\\s+", " "))
+        .containsPattern("evicted \\d+ times for exceeding max.poll.interval.ms \\(5 s\\)")
+        .contains("50 records (max.poll.records) at 200 ms takes 10 s");
+    assertThat(json(run(POLL_LOOP, "--json")).at("/log/groups/0/rebalanceSpans").toString())
+        .contains("r1 exceeded max.poll.interval.ms");
+    assertThat(run(POLL_LOOP + "checks: [{ log: { evictions: '<= 0' } }]").code()).isOne();
+  }
+
+  @Test
+  void aSlowGroupIsToldToAddConsumers() {
+    assertThat(run(SLOW_CONSUMER.formatted("80ms")).out().replaceAll("\\s+", " "))
+        .contains("can process 12.5/s", "Add consumers, up to one for each of the 2 partitions");
+  }
+
+  @Test
+  void aFaultWithoutEffectIsOnTheFirstLineWithoutAGate() {
+    String scenario =
+        NO_MAJORITY.replace("at: 4s", "on: { fact: BecameLeader, nth: 50 }").replace("20s", "3s");
+
+    assertThat(run(scenario).out())
+        .containsPattern("^PASS  but the fault '.*' had no effect\n")
+        .doesNotContain("to fail such a run");
+  }
+
+  @Test
+  void aPassWithAProblemIsNotGreen() {
+    Shell shell = Shell.in(folder).with(new Ink(true, true));
+
+    assertThat(shell.run("run", write(NO_MAJORITY), "--no-files").out())
+        .startsWith(new Ink(true, true).doubtful("PASS"));
+  }
+
+  @Test
+  void replayThePageCompareAndSweepShowTheProblem() {
+    Shell shell = Shell.in(folder);
+    String file = write(NO_MAJORITY);
+    String out = folder.resolve("out").toString();
+    shell.run("run", file, "--out", out);
+    Path results = folder.resolve("out/case/seed-1");
+
+    assertThat(Shell.read(results.resolve("report.html"))).contains("service never recovered");
+    assertThat(shell.run("replay", results.toString()).out()).startsWith("PASS  but availability");
+    assertThat(
+            shell.run("compare", file, "--with", "system.protocol=multi-paxos", "--no-files").out())
+        .contains("PASS, 2 problems")
+        .contains("service never recovered", "- { availability: { atLeast: 99% } }");
+    assertThat(
+            shell.run("sweep", file, "--vary", "system.nodes=3,5", "--seeds=1", "--out", out).out())
+        .contains("· unchecked problems\n", "in 1 of 2 runs: service never recovered");
+  }
+
+  @Test
+  void simulatedTimeIsTheDurationAndALongRecoveryIsListedSeparately() {
+    JsonNode result = json(run(LONG_JOB, "--json"));
+
+    assertThat(run(LONG_JOB).out())
+        .containsPattern(" 60 s simulated in .* · [\\d.]+ s of recovery");
+    assertThat(result.get("simulatedMillis").asDouble() - result.get("recoveryMillis").asDouble())
+        .isBetween(59_999.0, 60_001.0);
+  }
+
+  private String write(String scenario) {
+    return Shell.in(folder).write("case.yaml", scenario).toString();
+  }
+
+  private Answer run(String scenario, String... options) {
+    return Shell.in(folder)
+        .run(
+            Stream.concat(Stream.of("run", write(scenario), "--no-files"), Stream.of(options))
+                .toArray(String[]::new));
+  }
+
+  /** Returns the printed checks, as a user would copy them. */
+  private static String suggested(Answer answer) {
+    return answer
+        .out()
+        .lines()
+        .dropWhile(line -> !line.strip().equals("checks:"))
+        .takeWhile(line -> !line.isBlank())
+        .collect(Collectors.joining("\n"))
+        .stripIndent();
+  }
+
+  private static JsonNode json(Answer answer) {
+    assertThat(answer.out()).as(answer.err()).isNotEmpty();
+    return JsonMapper.shared().readTree(answer.out());
+  }
+
+  private static List<String> texts(JsonNode array, String field) {
+    return array.valueStream().map(item -> item.get(field).asString()).toList();
+  }
+}
