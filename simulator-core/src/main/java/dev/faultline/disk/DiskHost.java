@@ -12,6 +12,15 @@ public interface DiskHost {
   /** Returns the machine's slowdown factor, which multiplies sync times; at least 1. */
   double slowness();
 
+  /** Notes that something waits for a sync that takes time. */
+  default void diskAwaited() {}
+
+  /** Notes that a full disk has made a sync or a write fail. */
+  default void outOfSpace() {}
+
+  /** Notes that the node has read a damaged record. */
+  default void damageRead() {}
+
   /** Called just before and just after a sync completes, so that a fault can be injected there. */
   void atSyncPoint(boolean complete);
 

@@ -32,13 +32,14 @@ final class JournalStore<R> extends DiskStore<R> implements Journal<R> {
 
   @Override
   public Stored<R> read(long position) {
-    return visible.get(position);
+    return disk.read(visible.get(position));
   }
 
   @Override
   public void append(R record) {
     disk.written(
-        new UnsyncedWrite(this, UnsyncedWrite.Kind.APPEND, visible.end(), record, disk.hasRoom()));
+        new UnsyncedWrite(
+            this, UnsyncedWrite.Kind.APPEND, visible.end(), record, disk.admitWrite()));
     visible.add(new Stored.Value<>(record));
   }
 

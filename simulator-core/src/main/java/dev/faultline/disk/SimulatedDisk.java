@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -71,6 +72,9 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private int incarnation;
   private long writes;
+  private long refusedWrites;
+  private boolean hasDamagedVolume;
+  private @Nullable BackgroundSync lastBackgroundSync;
   private long syncsBegun;
   private long syncs;
   private final Slowdown slowdown = new Slowdown();
@@ -132,10 +136,15 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   private void waitFor(Waiter waiter) {
+    if (waiter.durable() instanceof BackgroundSync background) {
+      lastBackgroundSync = background;
+    }
     waiting.add(waiter);
     requested = unsyncedWrites.size();
     if (!busy) {
       startSync();
+    } else if (!(waiter.durable() instanceof BackgroundSync) && syncEndTime > engine.now()) {
+      host.diskAwaited();
     }
   }
 
@@ -146,7 +155,20 @@ public final class SimulatedDisk implements Disk, Receiver {
     List<Waiter> next = waiting;
     waiting = currentWaiters;
     currentWaiters = next;
-    scheduleEnd(engine.now() + drawSyncTime());
+    long nanos = drawSyncTime();
+    if (nanos > 0 && isAwaited()) {
+      host.diskAwaited();
+    }
+    scheduleEnd(engine.now() + nanos);
+  }
+
+  private boolean isAwaited() {
+    for (int i = 0; i < currentWaiters.size(); i++) {
+      if (!(currentWaiters.get(i).durable() instanceof BackgroundSync)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private long drawSyncTime() {
@@ -247,17 +269,39 @@ public final class SimulatedDisk implements Disk, Receiver {
     return writes;
   }
 
-  private static boolean allFit(List<UnsyncedWrite> writes) {
+  private boolean allFit(List<UnsyncedWrite> writes) {
     for (UnsyncedWrite write : writes) {
       if (!write.fits()) {
+        host.outOfSpace();
         return false;
       }
     }
     return true;
   }
 
+  /** Returns whether a write fits, for a volume, whose writes fail at once if they do not. */
   public boolean hasRoom() {
+    boolean fits = admitWrite();
+    if (!fits) {
+      host.outOfSpace();
+    }
+    return fits;
+  }
+
+  /** Returns whether a write fits on the disk, and counts it as refused if not. */
+  boolean admitWrite() {
+    if (full > 0) {
+      refusedWrites++;
+    }
     return full == 0;
+  }
+
+  /** Passes on a record that the node reads. */
+  <T> Stored<T> read(Stored<T> record) {
+    if (record instanceof Stored.Damaged) {
+      host.damageRead();
+    }
+    return record;
   }
 
   void written(UnsyncedWrite write) {
@@ -267,6 +311,9 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Simulates a power loss, and returns how many unsynced writes were lost or torn. */
   public int crash() {
+    if (busy) {
+      host.diskAwaited(); // What survives depends on the speed of background syncs too.
+    }
     int lost = endIncarnation();
     for (Volume volume : volumes.values()) {
       lost += volume.crash(generator(Decision.CRASHED_WRITE));
@@ -391,7 +438,9 @@ public final class SimulatedDisk implements Disk, Receiver {
       damagedAny |= store.rot(share);
     }
     for (Volume volume : volumes.values()) {
-      damagedAny |= volume.rot(share, generator(Decision.DISK_CORRUPTION));
+      boolean isDamaged = volume.rot(share, generator(Decision.DISK_CORRUPTION));
+      hasDamagedVolume |= isDamaged;
+      damagedAny |= isDamaged;
     }
     return damagedAny;
   }
@@ -465,6 +514,21 @@ public final class SimulatedDisk implements Disk, Receiver {
       }
     }
     return names;
+  }
+
+  /** Returns how many writes have met a full disk. */
+  public long refusedWrites() {
+    return refusedWrites;
+  }
+
+  /** Returns whether every read of damaged data is reported to the disk's host. */
+  public boolean reportsDamagedReads() {
+    return settings.checksums() && !hasDamagedVolume;
+  }
+
+  /** Returns the {@link BackgroundSync#setting} of the node, if it has synced in the background. */
+  public Optional<String> backgroundSyncSetting() {
+    return Optional.ofNullable(lastBackgroundSync).map(BackgroundSync::setting);
   }
 
   /** Returns the number of writes so far, synced or not. */

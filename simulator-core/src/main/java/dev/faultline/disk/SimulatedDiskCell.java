@@ -14,13 +14,13 @@ final class SimulatedDiskCell<T> extends DiskStore<T> implements Cell<T> {
 
   @Override
   public Stored<T> read() {
-    return visible;
+    return disk.read(visible);
   }
 
   @Override
   public void write(T value) {
     visible = new Stored.Value<>(value);
-    disk.written(new UnsyncedWrite(this, UnsyncedWrite.Kind.SET, 0, value, disk.hasRoom()));
+    disk.written(new UnsyncedWrite(this, UnsyncedWrite.Kind.SET, 0, value, disk.admitWrite()));
   }
 
   @Override

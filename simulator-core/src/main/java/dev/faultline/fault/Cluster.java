@@ -41,6 +41,9 @@ public final class Cluster {
 
   private final List<NodeId> clients = new ArrayList<>();
 
+  /** The servers that {@link #isStandalone}; null before semantics 6, and never iterated. */
+  private @Nullable Set<NodeId> standalone;
+
   private @Nullable Machine<?> administrator;
 
   /** The nodes beside servers and clients in a system that runs containers, such as controllers. */
@@ -93,6 +96,25 @@ public final class Cluster {
   public void addContainer(SimulatedContainer<?> container) {
     byName.put(container.machine().id(), container.machine());
     containers.add(container);
+  }
+
+  /** Makes isolating these servers, a container or an infrastructure node cut off clients too. */
+  public void declareStandalone(Collection<NodeId> declared) {
+    standalone = new HashSet<>(declared);
+  }
+
+  /** Returns false under the semantics in which every isolated node keeps its clients. */
+  boolean distinguishesStandalone() {
+    return standalone != null;
+  }
+
+  /** Returns whether isolating a node cuts it off from clients too. */
+  boolean isStandalone(NodeId node) {
+    return standalone != null && (standalone.contains(node) || isOrchestrated(node));
+  }
+
+  List<NodeId> clients() {
+    return clients;
   }
 
   ContainerGroups containers() {

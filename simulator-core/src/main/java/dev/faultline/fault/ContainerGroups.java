@@ -47,6 +47,11 @@ final class ContainerGroups {
         || PodNames.serviceOf(name.name()).map(NodeId::of).filter(this::isGroup).isPresent();
   }
 
+  /** Returns the group of a name that this {@link #covers}. */
+  NodeId groupOf(NodeId name) {
+    return isGroup(name) ? name : NodeId.of(PodNames.serviceOf(name.name()).orElseThrow());
+  }
+
   /** Returns the machines of a group that have not been removed, in order of creation. */
   List<Machine<?>> members(NodeId name) {
     List<SimulatedContainer<?>> containers = group(name).containers;

@@ -8,7 +8,8 @@ import org.apiguardian.api.API;
 
 /**
  * The shape of a partition. Nodes that a shape does not name stay connected to everyone, clients
- * included.
+ * included. The exception is a standalone server, such as a cache, which {@link Isolate} and {@link
+ * Split} cut off from clients too.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Cut {

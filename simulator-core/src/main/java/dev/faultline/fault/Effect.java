@@ -1,6 +1,5 @@
 package dev.faultline.fault;
 
-import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.fault.Effects.Undo;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.MessageRule.Interference;
@@ -138,7 +137,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.stop(nodes, wipe ? world::wipe : machine -> {});
+      return wipe ? world.stop(nodes, world::wipe) : world.holdDown(nodes, Machine::crash);
     }
   }
 
@@ -286,11 +285,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      long nanos = by.toNanos();
-      return world.each(
-          nodes,
-          machine -> machine.slow(factor, nanos),
-          (machine, cause) -> machine.endSlow(factor, nanos));
+      return world.slowdowns().slow(nodes, factor, by.toNanos());
     }
   }
 
@@ -316,14 +311,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.onDisks(
-          nodes,
-          SimulatedDisk::syncsBegun,
-          "no sync began",
-          world.each(
-              nodes,
-              machine -> machine.slowDisk(factor),
-              (machine, cause) -> machine.endSlowDisk(factor)));
+      return world.slowdowns().slowDisk(nodes, factor);
     }
   }
 
@@ -343,12 +331,14 @@ public sealed interface Effect {
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
       return world.onDisks(
           nodes,
-          SimulatedDisk::syncs,
+          Machine::syncs,
           "no sync ended",
-          world.each(
-              nodes,
-              machine -> machine.disk().startFailing(),
-              (machine, cause) -> world.endDiskFault(machine, machine.disk()::endFailing, cause)));
+          () ->
+              world.each(
+                  nodes,
+                  machine -> machine.disk().startFailing(),
+                  (machine, cause) ->
+                      world.endDiskFault(machine, machine.disk()::endFailing, cause)));
     }
   }
 
@@ -368,14 +358,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.onDisks(
-          nodes,
-          SimulatedDisk::writes,
-          "nothing was written",
-          world.each(
-              nodes,
-              machine -> machine.disk().startFull(),
-              (machine, cause) -> world.endDiskFault(machine, machine.disk()::endFull, cause)));
+      return world.fillDisks(nodes);
     }
   }
 
@@ -416,7 +399,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.drift(nodes, drift);
+      return world.clocks().drift(nodes, drift);
     }
   }
 
@@ -439,11 +422,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      long nanos = by.toNanos();
-      return world.each(
-          nodes,
-          machine -> machine.clock().jump(nanos),
-          (machine, cause) -> machine.clock().jump(-nanos));
+      return world.clocks().jump(nodes, by.toNanos());
     }
   }
 

@@ -1,16 +1,16 @@
 package dev.faultline.fault;
 
-import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.engine.Engine;
 import dev.faultline.network.Network;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
+import dev.faultline.node.NodeActivity;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.order.Operator;
 import dev.faultline.order.Order;
-import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -32,16 +33,19 @@ import org.jspecify.annotations.Nullable;
  * way to undo it.
  */
 final class Effects {
+  private static final String TCP_DISCARDS_DUPLICATES =
+      "TCP discards duplicates; it needs network.tcp: false";
+
   private final Cluster cluster;
   private final Network network;
   private final Engine engine;
   private final PartitionFilters filters;
   private final AdminCommandQueue adminCommands;
 
-  /** The number of active faults that keep each node down; it restarts when the last one ends. */
-  private final Map<NodeId, Integer> heldDown = new TreeMap<>();
+  /** The active faults that keep each node down; it restarts when the last one ends. */
+  private final Map<NodeId, List<Hold>> heldDown = new TreeMap<>();
 
-  private final ClockDrifts drifts = new ClockDrifts();
+  private final ClockEffects clocks;
 
   /** Callbacks that end the crashes and pauses which {@link #keepOutside} prolonged. */
   private final List<Runnable> prolonged = new ArrayList<>();
@@ -54,6 +58,13 @@ final class Effects {
     this.cluster = cluster;
     this.network = network;
     this.filters = new PartitionFilters(cluster);
+    this.clocks = new ClockEffects(this, cluster);
+  }
+
+  /** A fault that keeps nodes down. */
+  private static final class Hold {
+    /** Whether it has stopped a node, or has been the oldest fault that kept one down. */
+    private boolean hasActed;
   }
 
   /** A handle that ends an active fault. */
@@ -61,9 +72,47 @@ final class Effects {
     /** Reverts the effect; {@code cause} is the number of the event that ends it. */
     void run(long cause);
 
-    /** Returns why the effect has had no impact so far, or an empty string if it has had one. */
-    default String idle() {
+    /**
+     * Returns why the fault has met nothing so far, or an empty string. Such a fault counts as
+     * skipped: charts, impact analysis and gates leave it out.
+     */
+    default String skipped() {
       return "";
+    }
+
+    /**
+     * Returns why the fault has had no effect so far, or an empty string. Unlike {@link #skipped},
+     * this is only reported, and changes no figure and no verdict.
+     */
+    default String idle() {
+      return skipped();
+    }
+
+    /** Returns a handle that reports this reason if the condition holds and it has no other. */
+    default Undo idleIf(BooleanSupplier condition, Supplier<String> why) {
+      Undo inner = this;
+      return new Undo() {
+        @Override
+        public void run(long cause) {
+          inner.run(cause);
+        }
+
+        @Override
+        public String skipped() {
+          return inner.skipped();
+        }
+
+        @Override
+        public String idle() {
+          String other = inner.idle();
+          return other.isEmpty() && condition.getAsBoolean() ? why.get() : other;
+        }
+
+        @Override
+        public long spent() {
+          return inner.spent();
+        }
+      };
     }
 
     /** Returns the virtual time from which the fault affects nothing more; by default never. */
@@ -91,10 +140,35 @@ final class Effects {
     };
   }
 
+  /** Like the other {@code each}, and counts the machines' activity while the fault lasts. */
+  Undo each(
+      List<NodeId> nodes,
+      ActivityCounter counter,
+      Consumer<Machine<?>> begin,
+      ObjLongConsumer<Machine<?>> end) {
+    Consumer<Machine<?>> count = counter::add;
+    Undo undo = each(nodes, count.andThen(begin), end);
+    return cause -> {
+      counter.stop();
+      undo.run(cause);
+    };
+  }
+
+  SlowdownEffects slowdowns() {
+    return new SlowdownEffects(this, cluster);
+  }
+
+  ClockEffects clocks() {
+    return clocks;
+  }
+
   /** Pauses machines. In a container it is the process that hangs, so a restart ends the pause. */
   Undo pause(List<NodeId> nodes) {
     List<LongConsumer> resumptions = new ArrayList<>();
+    ActivityCounter delayed =
+        new ActivityCounter(NodeActivity.QUEUED_HANDLER, NodeActivity.WORK, NodeActivity.TRANSFER);
     for (Machine<?> machine : cluster.machines(nodes)) {
+      delayed.add(machine);
       SimulatedContainer<?> container = machine.container();
       if (container == null) {
         machine.pause();
@@ -104,8 +178,12 @@ final class Effects {
       }
     }
     return undo(
-        cause -> resumptions.forEach(resume -> resume.accept(cause)),
-        () -> resumptions.isEmpty() ? "no process was running" : "");
+            cause -> {
+              delayed.stop();
+              resumptions.forEach(resume -> resume.accept(cause));
+            },
+            () -> resumptions.isEmpty() ? "no process was running" : "")
+        .idleIf(delayed::isZero, () -> "no message, timer or work was due at the target");
   }
 
   /** Makes containers fail a share of their requests. */
@@ -113,10 +191,13 @@ final class Effects {
     if (!nodes.stream().allMatch(cluster.containers()::covers)) {
       return undo(cause -> {}, () -> "it hit no pod");
     }
+    ActivityCounter failed = new ActivityCounter(NodeActivity.INJECTED_ERROR);
     return each(
-        nodes,
-        machine -> Objects.requireNonNull(machine.container()).injectErrors(share),
-        (machine, cause) -> Objects.requireNonNull(machine.container()).endErrors(share));
+            nodes,
+            failed,
+            machine -> Objects.requireNonNull(machine.container()).injectErrors(share),
+            (machine, cause) -> Objects.requireNonNull(machine.container()).endErrors(share))
+        .idleIf(failed::isZero, () -> "it failed no request; raise share, for or workload.rate");
   }
 
   void supportTraitors(Traitors supported) {
@@ -136,12 +217,13 @@ final class Effects {
     return new OperatorCommand(engine, cluster.operator(), kind, begin);
   }
 
-  /** Makes a disk fault report {@code idle} unless it raised the counter {@code disturbed}. */
+  /** Makes a disk fault count as skipped unless it raised the counter {@code disturbed}. */
   Undo onDisks(
-      List<NodeId> nodes, ToLongFunction<SimulatedDisk> disturbed, String idle, Undo undo) {
-    List<SimulatedDisk> disks = cluster.machines(nodes).stream().map(Machine::disk).toList();
-    LongSupplier count = () -> disks.stream().mapToLong(disturbed).sum();
+      List<NodeId> nodes, ToLongFunction<Machine<?>> disturbed, String why, Supplier<Undo> begin) {
+    List<Machine<?>> machines = cluster.machines(nodes);
+    LongSupplier count = () -> machines.stream().mapToLong(disturbed).sum();
     long before = count.getAsLong();
+    Undo undo = begin.get();
     return new Undo() {
       private OptionalLong atEnd = OptionalLong.empty();
 
@@ -152,36 +234,66 @@ final class Effects {
       }
 
       @Override
-      public String idle() {
-        return atEnd.orElseGet(count) > before ? "" : idle;
+      public String skipped() {
+        return atEnd.orElseGet(count) > before ? "" : why;
       }
     };
   }
 
+  /** Fills disks. A node notices that when it syncs a refused write, which may be much later. */
+  Undo fillDisks(List<NodeId> nodes) {
+    ActivityCounter failedSyncs = new ActivityCounter(NodeActivity.NO_SPACE);
+    cluster.machines(nodes).forEach(failedSyncs::add);
+    return onDisks(
+            nodes,
+            machine -> machine.disk().refusedWrites(),
+            "nothing was written",
+            () ->
+                each(
+                    nodes,
+                    machine -> machine.disk().startFull(),
+                    (machine, cause) -> endDiskFault(machine, machine.disk()::endFull, cause)))
+        .idleIf(failedSyncs::isZero, () -> "the run ended before a refused write was synced");
+  }
+
   /** Damages a random fraction of the durable records on the nodes' disks. */
   Undo rot(List<NodeId> nodes, Share share) {
+    // Never stopped, because the damage stays.
+    ActivityCounter reads = new ActivityCounter(NodeActivity.DAMAGED_READ);
+    List<Machine<?>> machines = cluster.machines(nodes);
     boolean damaged = false;
-    for (Machine<?> machine : cluster.machines(nodes)) {
+    for (Machine<?> machine : machines) {
+      reads.add(machine);
       damaged |= machine.disk().rot(share);
     }
-    String idle = damaged ? "" : "nothing was damaged";
-    return undo(cause -> {}, () -> idle);
+    String skipped = damaged ? "" : "nothing was damaged";
+    boolean areReadsCounted = machines.stream().allMatch(it -> it.disk().reportsDamagedReads());
+    return undo(cause -> {}, () -> skipped)
+        .idleIf(
+            () -> areReadsCounted && reads.isZero(),
+            () -> "no damaged record was read; add a later crash with for, so that it restarts");
   }
 
   /** Cuts links; {@code nodes} is the resolved target of the cut, or empty if it has none. */
   Undo cut(Cut cut, List<NodeId> nodes) {
     TrackedLinkFilter links = new TrackedLinkFilter(filters.links(cut, nodes));
     network.cut(links);
-    return undo(cause -> network.mend(links), links::idle);
+    return undo(
+        cause -> network.mend(links), links::skipped, FaultNotes.advice(cut, nodes, cluster));
   }
 
   Undo clog(List<NodeId> from, List<NodeId> to) {
     TrackedLinkFilter links = new TrackedLinkFilter(filters.oneWay(from, to));
     network.clog(links);
-    return undo(cause -> network.unclog(links), links::idle);
+    return undo(cause -> network.unclog(links), links::skipped);
   }
 
-  private static Undo undo(LongConsumer end, Supplier<String> idle) {
+  private static Undo undo(LongConsumer end, Supplier<String> skipped) {
+    return undo(end, skipped, "");
+  }
+
+  /** Returns a handle whose report of a skipped fault ends with {@code advice}. */
+  private static Undo undo(LongConsumer end, Supplier<String> skipped, String advice) {
     return new Undo() {
       @Override
       public void run(long cause) {
@@ -189,8 +301,13 @@ final class Effects {
       }
 
       @Override
+      public String skipped() {
+        return skipped.get();
+      }
+
+      @Override
       public String idle() {
-        return idle.get();
+        return skipped().isEmpty() ? "" : skipped() + advice;
       }
     };
   }
@@ -215,10 +332,11 @@ final class Effects {
     cluster.wiped(machine.id());
   }
 
-  /** Crashes machines, and applies an action to each while it is down. */
+  /** Crashes machines, and changes each while it is down. */
   Undo stop(List<NodeId> nodes, Consumer<Machine<?>> whileDown) {
     return holdDown(
         nodes,
+        new Hold(),
         machine -> {
           machine.crash();
           whileDown.accept(machine);
@@ -227,11 +345,21 @@ final class Effects {
 
   /** Stops nodes with the given action, and keeps them down until the returned handle is run. */
   Undo holdDown(List<NodeId> nodes, Consumer<Machine<?>> end) {
+    Hold hold = new Hold();
+    return holdDown(nodes, hold, end)
+        .idleIf(() -> !hold.hasActed, () -> "another fault kept the target down all the time");
+  }
+
+  private Undo holdDown(List<NodeId> nodes, Hold hold, Consumer<Machine<?>> end) {
     return each(
         nodes,
         machine -> {
+          boolean wasUp = machine.isUp();
+          boolean wasRefusing = machine.isRefusing();
           end.accept(machine);
-          heldDown.merge(machine.id(), 1, Integer::sum);
+          hold.hasActed |=
+              wasUp || wasRefusing != machine.isRefusing() || !isHeldDown(machine.id());
+          holds(machine.id()).add(hold);
           SimulatedContainer<?> container = machine.container();
           if (container != null) {
             container.hold();
@@ -242,20 +370,27 @@ final class Effects {
           if (container != null) {
             container.release();
           }
-          release(machine.id(), cause);
+          release(machine.id(), hold, cause);
         });
   }
 
-  private void release(NodeId node, long cause) {
-    int left = heldDown.merge(node, -1, Integer::sum);
-    if (left == 0) {
+  private List<Hold> holds(NodeId node) {
+    return heldDown.computeIfAbsent(node, first -> new ArrayList<>());
+  }
+
+  private void release(NodeId node, Hold hold, long cause) {
+    List<Hold> left = holds(node);
+    left.remove(hold);
+    if (!left.isEmpty()) {
+      left.getFirst().hasActed = true; // The oldest fault is the one that keeps the node down.
+    } else {
       cluster.get(node).endGrace();
       cluster.get(node).start(cause);
     }
   }
 
   boolean isHeldDown(NodeId node) {
-    return heldDown.getOrDefault(node, 0) > 0;
+    return !holds(node).isEmpty();
   }
 
   /**
@@ -279,8 +414,9 @@ final class Effects {
 
   private void keepStopped(Machine<?> machine) {
     if (!machine.isUp()) {
-      heldDown.merge(machine.id(), 1, Integer::sum);
-      prolonged.add(() -> release(machine.id(), 0));
+      Hold hold = new Hold();
+      holds(machine.id()).add(hold);
+      prolonged.add(() -> release(machine.id(), hold, 0));
     }
     if (machine.isPaused()) {
       machine.pause();
@@ -303,15 +439,6 @@ final class Effects {
     }
   }
 
-  /** Sets the drift of the nodes' clocks; of several active faults, the newest one applies. */
-  Undo drift(List<NodeId> nodes, Drift drift) {
-    ClockDrifts.Entry entry = drifts.entry(drift);
-    return each(
-        nodes,
-        machine -> drifts.add(machine, entry),
-        (machine, cause) -> drifts.remove(machine, entry));
-  }
-
   Undo noise(Effect.Noise effect) {
     TrackedLinkFilter links = new TrackedLinkFilter(filters.oneWay(effect.from(), effect.to()));
     Noise noise =
@@ -323,8 +450,14 @@ final class Effects {
             effect.corrupt(),
             effect.burst(),
             true);
-    network.addNoise(noise);
-    return undo(cause -> network.removeNoise(noise), links::idle);
+    BooleanSupplier hasActed = network.addWatchedNoise(noise);
+    return undo(cause -> network.removeNoise(noise), links::skipped)
+        .idleIf(
+            () -> !hasActed.getAsBoolean(),
+            () ->
+                effect.duplicate().isPresent() && network.isTcp()
+                    ? TCP_DISCARDS_DUPLICATES
+                    : "it changed no message; raise its values, or for");
   }
 
   /** Installs a rule that interferes with individual messages. */
@@ -332,6 +465,11 @@ final class Effects {
     MessageFaultRule rule =
         new MessageFaultRule(engine, network, filters.oneWay(fault.from(), fault.to()), fault);
     network.addRule(rule);
-    return rule;
+    return rule.idleIf(
+            () -> fault.fate() instanceof Effect.Fate.Duplicate && network.isTcp(),
+            () -> TCP_DISCARDS_DUPLICATES)
+        .idleIf(
+            () -> fault.fate().equals(new Effect.Fate.Delay(Duration.ZERO)),
+            () -> "it needs a delay above 0s");
   }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,7 @@ public final class FaultInjector {
   private final UnusedFaultTracker unusedFaults = new UnusedFaultTracker();
   private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
+  private UncalledServices uncalledServices;
 
   /** A fault that targets the leader, and is waiting until there is a leader. */
   private record AwaitingLeader(FaultAction action, long until, Runnable whenOver) {}
@@ -65,7 +67,7 @@ public final class FaultInjector {
 
     FaultSpan toSpan() {
       String label = end.isEmpty() ? span.label() : span.label() + ": " + end;
-      String skipped = span.skipped().isEmpty() ? undo.idle() : span.skipped();
+      String skipped = span.skipped().isEmpty() ? undo.skipped() : span.skipped();
       return new FaultSpan(
           span.id(),
           span.kind(),
@@ -93,13 +95,22 @@ public final class FaultInjector {
     this.network = network;
     this.effects = new Effects(cluster, network, engine);
     this.targets = new TargetResolver(cluster, choices);
-
+    this.uncalledServices = new UncalledServices(cluster.containers(), service -> Long.MAX_VALUE);
     this.end = end;
   }
 
   /** Enables {@link Effect.Traitor}; call before any fault is scheduled. */
   public void supportTraitors(Traitors traitors) {
     effects.supportTraitors(traitors);
+  }
+
+  /**
+   * Makes faults on services that nothing calls count as having no effect.
+   *
+   * @param lastCall gives the latest virtual time at which a call to a service was in progress
+   */
+  public void watchCalls(ToLongFunction<NodeId> lastCall) {
+    uncalledServices = new UncalledServices(cluster.containers(), lastCall);
   }
 
   /**
@@ -271,7 +282,8 @@ public final class FaultInjector {
         new FaultSpan(
             action.id(),
             effect.kind(),
-            FaultLabels.label(effect, nodes, network.sites()),
+            FaultLabels.label(effect, nodes, network.sites())
+                + FaultNotes.of(effect, nodes, cluster),
             nodes.isEmpty() ? named(effect) : nodes,
             now,
             until,
@@ -504,12 +516,20 @@ public final class FaultInjector {
 
   /** Returns the scenario's faults that had no effect, in scenario order. */
   public List<IdleFault> idle() {
-    return idle(spans());
+    return unusedFaults.idle(
+        records.stream()
+            .map(each -> new UnusedFaultTracker.Occurrence(each.span.id(), whyIdle(each)))
+            .toList());
   }
 
-  /** Like {@link #idle()}, for a caller that already has the {@link #spans}. */
-  public List<IdleFault> idle(List<FaultSpan> spans) {
-    return unusedFaults.idle(spans);
+  /** Returns why a fault had no effect, or an empty string if it had one. */
+  private String whyIdle(FaultRecord fault) {
+    if (!fault.span.skipped().isEmpty()) {
+      return fault.span.skipped();
+    }
+    return uncalledServices
+        .why(fault.recorded.effect(), fault.span.from())
+        .orElseGet(fault.undo::idle);
   }
 
   /** Returns the periods of leadership up to {@code until}, in virtual nanoseconds, in order. */

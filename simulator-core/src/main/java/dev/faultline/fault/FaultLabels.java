@@ -94,7 +94,7 @@ final class FaultLabels {
   }
 
   /** Joins node names, abbreviating long consecutive runs as in scenarios: {@code c1..c30}. */
-  private static String names(List<NodeId> nodes) {
+  static String names(List<NodeId> nodes) {
     List<String> parts = new ArrayList<>();
     int from = 0;
     while (from < nodes.size()) {

@@ -52,7 +52,7 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
   }
 
   @Override
-  public String idle() {
+  public String skipped() {
     return matched ? "" : "no such message was sent";
   }
 

@@ -33,10 +33,24 @@ record PartitionFilters(Cluster cluster) {
       case Cut.Isolate isolate -> {
         NodeSet alone = set(nodes);
         NodeSet system = set(withInfrastructure(serverIds()));
-        yield (a, b) -> alone.linksTo(system, a, b) || system.linksTo(alone, a, b);
+        yield andClients(
+            nodes, (a, b) -> alone.linksTo(system, a, b) || system.linksTo(alone, a, b));
       }
-      case Cut.Split split -> between(List.of(nodes, withInfrastructure(others(nodes))));
+      case Cut.Split split ->
+          andClients(nodes, between(List.of(nodes, withInfrastructure(others(nodes)))));
     };
+  }
+
+  /** Adds the links between the standalone targets and the clients that are no targets. */
+  private LinkFilter andClients(List<NodeId> targets, LinkFilter servers) {
+    List<NodeId> standalone = targets.stream().filter(cluster::isStandalone).toList();
+    if (standalone.isEmpty()) {
+      return servers;
+    }
+    List<NodeId> clients = new ArrayList<>(cluster.clients());
+    clients.removeAll(new HashSet<>(targets));
+    LinkFilter ofClients = between(List.of(standalone, clients));
+    return (a, b) -> servers.covers(a, b) || ofClients.covers(a, b);
   }
 
   /** Returns the links from one set of nodes to another; an empty list means all nodes. */

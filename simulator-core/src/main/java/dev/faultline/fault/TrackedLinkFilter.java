@@ -22,7 +22,7 @@ final class TrackedLinkFilter implements LinkFilter {
   }
 
   /** Returns why the fault had no effect, or an empty string if it matched a message. */
-  String idle() {
+  String skipped() {
     return touched ? "" : "no message met it";
   }
 }

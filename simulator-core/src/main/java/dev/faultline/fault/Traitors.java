@@ -37,7 +37,7 @@ public final class Traitors implements SendInterceptor {
     }
 
     @Override
-    public String idle() {
+    public String skipped() {
       // A traitor without lies takes effect by sharing its keys.
       return changedMessage || lies.isEmpty() ? "" : "no lie changed a message";
     }

@@ -16,6 +16,9 @@ final class UnusedFaultTracker {
   /** A fault or a rule; {@code why} is called only if it never began, and gives the reason. */
   private record Item(Effect effect, Supplier<String> why) {}
 
+  /** A fault that was injected or skipped; {@code why} is empty if it had an effect. */
+  record Occurrence(String id, String why) {}
+
   void at(FaultAction action, long nanos) {
     add(action, () -> "the faults end before " + Durations.format(nanos));
   }
@@ -54,15 +57,14 @@ final class UnusedFaultTracker {
   }
 
   /** Returns the faults that had no effect, in scenario order. */
-  List<IdleFault> idle(List<FaultSpan> spans) {
-    Map<String, String> skipped = new HashMap<>();
-    for (FaultSpan span : spans) {
-      skipped.merge(
-          FaultRule.idOf(span.id()), span.skipped(), UnusedFaultTracker::mergeSkipReasons);
+  List<IdleFault> idle(List<Occurrence> occurrences) {
+    Map<String, String> reasons = new HashMap<>();
+    for (Occurrence each : occurrences) {
+      reasons.merge(FaultRule.idOf(each.id()), each.why(), UnusedFaultTracker::mergeReasons);
     }
     List<IdleFault> idle = new ArrayList<>();
     items.forEach((id, item) -> {
-      String why = skipped.containsKey(id) ? skipped.get(id) : item.why().get();
+      String why = reasons.containsKey(id) ? reasons.get(id) : item.why().get();
       if (!why.isEmpty()) {
         idle.add(new IdleFault(id, FaultLabels.label(item.effect()), why));
       }
@@ -71,7 +73,7 @@ final class UnusedFaultTracker {
   }
 
   /** Returns no reason if either occurrence has none: a rule that had one effect is not idle. */
-  private static String mergeSkipReasons(String one, String other) {
+  private static String mergeReasons(String one, String other) {
     return one.isEmpty() ? one : other;
   }
 }

@@ -3,14 +3,19 @@ package dev.faultline.flow;
 /** Work on a core of its own, measured in nanoseconds at normal speed. */
 final class Computation extends Flow {
   private final Deadline completion;
+  private final boolean takesTime;
 
   Computation(Flows flows, FlowHost owner, long nanos, Runnable done) {
     super(flows, owner, nanos);
+    this.takesTime = nanos > 0;
     this.completion = new Deadline(flows.engine, event -> complete(event, done));
   }
 
   @Override
   void refresh() {
+    if (takesTime) {
+      owner.workScheduled();
+    }
     if (owner.isPaused()) {
       setRate(0);
       completion.cancel();

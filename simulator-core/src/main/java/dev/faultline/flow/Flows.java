@@ -101,6 +101,7 @@ public final class Flows {
     Resource disk = disks.get(machine.id());
     if (disk != null) {
       resources.add(disk);
+      machine.diskAwaited();
     }
   }
 

@@ -63,6 +63,9 @@ final class TransferFlow extends Flow {
 
   @Override
   void refresh() {
+    for (FlowHost hop : path) {
+      hop.transferScheduled();
+    }
     if (stallAtFirstObstacle()) {
       return;
     }

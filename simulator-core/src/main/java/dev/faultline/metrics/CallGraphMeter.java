@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.AlertChange;
+import dev.faultline.callgraph.CallAttempt;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
@@ -15,6 +16,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.work.CpuMeter;
 import dev.faultline.work.Period;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -34,6 +36,10 @@ public final class CallGraphMeter {
   private final List<CallCounter> edges;
   private final List<List<Replicas>> replicas;
   private final long[] restarts;
+
+  /** When each edge last had an attempt or the end of a call; -1 if never. */
+  private final long[] lastCalls;
+
   private final TraceCollector traces = new TraceCollector();
   private final ClusterLogCollector cluster = new ClusterLogCollector();
   private final List<Alert> alerts = new ArrayList<>();
@@ -51,11 +57,29 @@ public final class CallGraphMeter {
     this.replicas =
         graph.services().stream().<List<Replicas>>map(name -> new ArrayList<>()).toList();
     this.restarts = new long[graph.services().size()];
+    this.lastCalls = new long[edges.size()];
+    Arrays.fill(lastCalls, -1);
+  }
+
+  public void on(CallAttempt attempt, long now) {
+    lastCalls[attempt.edge()] = now;
+  }
+
+  /** Returns the latest time at which a call to a service was seen in progress; -1 if never. */
+  public long lastCall(NodeId service) {
+    return IntStream.range(0, lastCalls.length)
+        .filter(edge -> graph.edges().get(edge).to().equals(service.name()))
+        .mapToLong(edge -> lastCalls[edge])
+        .max()
+        .orElse(-1);
   }
 
   public void on(Telemetry fact, NodeId node, long now) {
     switch (fact) {
-      case Telemetry.CallEnded call -> edges.get(call.edge()).add(call, now);
+      case Telemetry.CallEnded call -> {
+        edges.get(call.edge()).add(call, now);
+        lastCalls[call.edge()] = now;
+      }
       case Telemetry.SpanStarted span -> {
         if (span.parent() != 0 || period.contains(now)) {
           traces.started(span, node, now);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,10 @@ public final class Network implements Receiver {
   private final BurstLossState bursts;
   private final BlockedLinks blocked;
   private final List<Noise> noises = new ArrayList<>();
+
+  /** The degradations that have not changed the fate of any message yet. */
+  private final List<WatchedNoise> idleNoises = new ArrayList<>();
+
   private final List<MessageRule> rules = new ArrayList<>();
   private final Map<Long, Long> lastArrivals = new HashMap<>();
   private final SendQueues queues;
@@ -73,6 +78,18 @@ public final class Network implements Receiver {
 
   /** The {@linkplain RoutingTable#routingClass routing class} of each endpoint, by its index. */
   private int[] routingClasses = {};
+
+  private static final class WatchedNoise {
+    private final Noise noise;
+    private boolean hasActed;
+
+    WatchedNoise(Noise noise) {
+      this.noise = noise;
+    }
+  }
+
+  /** What a link's settings decide for one transmission. */
+  private record Fate(boolean isLost, long delayNanos, boolean isCorrupt, boolean isCopied) {}
 
   /** Creates a network without regions, zones and racks. */
   public Network(
@@ -278,6 +295,7 @@ public final class Network implements Receiver {
     long who = Hash.combine(from.key(), receiver.key());
     long now = engine.now();
     int ordinal = ordinals.next(who, now);
+    watchNoises(from, to, link, who, ordinal);
     if (tcp != null) {
       tcp.socket(from, to).send(segment(from, to, message, route, who, ordinal));
     } else if (!link.isPlain || route.isBandwidthLimited() || !rules.isEmpty() || delays != null) {
@@ -349,6 +367,7 @@ public final class Network implements Receiver {
     long who = Hash.combine(from.key(), to.key());
     long now = engine.now();
     int ordinal = ordinals.next(who, now);
+    watchNoises(from, to, link, who, ordinal);
     return isLost(link, who, now, ordinal)
         || (settings.checksums()
             && drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal));
@@ -408,14 +427,42 @@ public final class Network implements Receiver {
     }
   }
 
+  /**
+   * Finds the degradations without which this transmission would go differently. Draws are keyed,
+   * so repeating them changes nothing.
+   */
+  private void watchNoises(Endpoint from, Endpoint to, Link link, long who, int ordinal) {
+    for (int i = idleNoises.size() - 1; i >= 0; i--) {
+      WatchedNoise watched = idleNoises.get(i);
+      Link without = routeWithout(watched.noise, from, to).link();
+      if (without != link && !fate(without, who, ordinal).equals(fate(link, who, ordinal))) {
+        watched.hasActed = true;
+        idleNoises.remove(i);
+      }
+    }
+  }
+
+  private Fate fate(Link link, long who, int ordinal) {
+    long now = engine.now();
+    return new Fate(
+        isLost(link, who, now, ordinal),
+        delay(link, who, now, ordinal),
+        drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal),
+        tcp == null && drawChance(link.duplicate, Decision.DUPLICATE, who, now, ordinal));
+  }
+
   private Route route(Endpoint from, Endpoint to) {
+    return routeWithout(null, from, to);
+  }
+
+  private Route routeWithout(@Nullable Noise omitted, Endpoint from, Endpoint to) {
     Route route =
         uniform != null
             ? uniform
             : routes.between(routingClasses[from.index()], routingClasses[to.index()]);
     for (int i = 0; i < noises.size(); i++) {
       Noise noise = noises.get(i);
-      if (noise.links().covers(from, to)) {
+      if (noise != omitted && noise.links().covers(from, to)) {
         route = route.withNoise(noise);
       }
     }
@@ -647,9 +694,16 @@ public final class Network implements Receiver {
   /** Returns whether data can flow in one direction and its acknowledgements in the other. */
   public boolean carriesTransfers(Endpoint one, Endpoint other) {
     return one == other
-        || (areConnected(one, other)
-            && route(one, other).link().loss < 1
-            && route(other, one).link().loss < 1);
+        || (areConnected(one, other) && !losesAll(one, other) && !losesAll(other, one));
+  }
+
+  private boolean losesAll(Endpoint from, Endpoint to) {
+    Link link = route(from, to).link();
+    if (link.loss < 1) {
+      return false;
+    }
+    watchNoises(from, to, link, Hash.combine(from.key(), to.key()), 0);
+    return true;
   }
 
   /** Returns the limits that now apply to a transfer, and notes that they have had an effect. */
@@ -672,7 +726,16 @@ public final class Network implements Receiver {
     linksChanged.run();
   }
 
+  /** Like {@link #addNoise}; the result tells whether it has changed the fate of a message. */
+  public BooleanSupplier addWatchedNoise(Noise noise) {
+    WatchedNoise watched = new WatchedNoise(noise);
+    idleNoises.add(watched);
+    addNoise(noise);
+    return () -> watched.hasActed;
+  }
+
   public void removeNoise(Noise noise) {
+    idleNoises.removeIf(watched -> watched.noise.equals(noise));
     noises.remove(noise);
     linksChanged.run();
   }
@@ -699,6 +762,11 @@ public final class Network implements Receiver {
     event.code = waiting.code;
     Engine.defuse(waiting);
     engine.fireNow(event);
+  }
+
+  /** Returns whether the links are TCP connections. */
+  public boolean isTcp() {
+    return tcp != null;
   }
 
   public int size() {

@@ -9,6 +9,12 @@ public interface ContainerProcess {
   /** Ends the process after the current handler. */
   void exit();
 
+  /** Returns whether a {@code slow} fault currently multiplies the time that its work takes. */
+  boolean isSlowed();
+
   /** Returns the share of requests that the active {@code errors} faults make fail. */
   double injectedErrorRate();
+
+  /** Notes that a request has failed because of {@link #injectedErrorRate}. */
+  void errorInjected();
 }

@@ -62,6 +62,9 @@ final class Inbox implements Receiver {
 
   /** Runs the handler of at most one waiting event now, and starts the service time of the next. */
   void drain() {
+    if (!isEmpty()) {
+      machine.count(NodeActivity.QUEUED_HANDLER);
+    }
     boolean handled = false;
     if (serviceOver && !machine.isPaused()) {
       finishService();
@@ -70,6 +73,9 @@ final class Inbox implements Receiver {
     while (!waiting.isEmpty() && inService == null && !machine.isPaused()) {
       Entry next = waiting.remove();
       long serviceNanos = speed.serviceNanos(next.work(), world, machine.key());
+      if (serviceNanos > speed.delayPerHandler()) {
+        machine.workScheduled();
+      }
       served++;
       servedNanos = Math.min(servedNanos, Long.MAX_VALUE - serviceNanos) + serviceNanos;
       if (serviceNanos > 0 || handled) {

@@ -79,12 +79,23 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
 
   @Override
   public long nanoTime() {
+    countRead(NodeActivity.MONOTONIC_CLOCK_READ);
     return machine.clock().nanoTime();
   }
 
   @Override
   public InstantSource clock() {
-    return machine.clock();
+    return () -> {
+      countRead(NodeActivity.WALL_CLOCK_READ);
+      return machine.clock().instant();
+    };
+  }
+
+  /** Counts only reads by handlers, because those of state snapshots depend on tracing. */
+  private void countRead(NodeActivity clock) {
+    if (world.acting() != null) {
+      machine.count(clock);
+    }
   }
 
   @Override

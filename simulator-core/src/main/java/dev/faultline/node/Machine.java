@@ -82,6 +82,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private boolean isFree;
   private int pauses;
 
+  /** Null until a fault asks for a count. */
+  private @Nullable ActivityCounts activity;
+
   /**
    * Creates the machine of one node.
    *
@@ -132,6 +135,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
     if (isPaused()) {
       startsAtResume = true;
+      count(NodeActivity.QUEUED_HANDLER);
       return;
     }
     incarnations++;
@@ -553,6 +557,21 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
+  /** Sets the time per message that a slowdown multiplies if there is no service time. */
+  public void assumeServiceTime(long nanos) {
+    speed.assumeServiceTime(nanos);
+  }
+
+  /** Returns the time set by {@link #assumeServiceTime}; 0 if there is a service time. */
+  public long assumedServiceNanos() {
+    return speed.assumedServiceNanos();
+  }
+
+  /** Returns whether the factor of a slowdown delays the handling of messages. */
+  public boolean takesTimeWhenSlowed() {
+    return speed.hasServiceTime() || speed.assumedServiceNanos() > 0;
+  }
+
   /** Multiplies sync times, and divides the bandwidth of the disk, by a factor. */
   public void slowDisk(double factor) {
     disk().slowdown().begin(factor);
@@ -607,6 +626,50 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (containers != null) {
       containers.forEach(machine -> machine.drift(drift));
     }
+  }
+
+  // The activity that faults act on.
+
+  /** Returns the count of an activity, including that of containers. The first call starts it. */
+  public long activity(NodeActivity kind) {
+    if (activity == null) {
+      activity = new ActivityCounts();
+    }
+    return activity.get(kind);
+  }
+
+  void count(NodeActivity kind) {
+    if (activity != null) {
+      activity.increment(kind);
+    }
+    if (container != null) {
+      container.host().count(kind);
+    }
+  }
+
+  @Override
+  public void workScheduled() {
+    count(NodeActivity.WORK);
+  }
+
+  @Override
+  public void diskAwaited() {
+    count(NodeActivity.DISK_WAIT);
+  }
+
+  @Override
+  public void transferScheduled() {
+    count(NodeActivity.TRANSFER);
+  }
+
+  @Override
+  public void outOfSpace() {
+    count(NodeActivity.NO_SPACE);
+  }
+
+  @Override
+  public void damageRead() {
+    count(NodeActivity.DAMAGED_READ);
   }
 
   // Containers.

@@ -11,8 +11,19 @@ final class ProcessingSpeed {
   private @Nullable Slowdown slowdown;
   private long delayPerHandler;
 
+  /** The time per message that a slowdown multiplies in place of a service time. */
+  private long assumedServiceNanos;
+
   ProcessingSpeed(@Nullable Sampler serviceTime) {
     this.serviceTime = serviceTime;
+  }
+
+  void assumeServiceTime(long nanos) {
+    assumedServiceNanos = serviceTime == null ? nanos : 0;
+  }
+
+  long assumedServiceNanos() {
+    return assumedServiceNanos;
   }
 
   void slow(double factor, long byNanos) {
@@ -41,13 +52,22 @@ final class ProcessingSpeed {
   }
 
   boolean delaysHandlers() {
-    return delayPerHandler > 0;
+    return delayPerHandler > 0 || (assumedServiceNanos > 0 && factor() > 1);
+  }
+
+  /** Returns the time that a slowdown adds to each handler. */
+  long delayPerHandler() {
+    return delayPerHandler;
   }
 
   /** Draws how long an inbox entry keeps the machine busy before its handler runs. */
   long serviceNanos(Inbox.Work work, World world, long nodeKey) {
-    if (work != Inbox.Work.MESSAGE || serviceTime == null) {
+    if (work != Inbox.Work.MESSAGE) {
       return delayPerHandler;
+    }
+    if (serviceTime == null) {
+      return delayPerHandler
+          + (factor() > 1 ? Slowdown.stretched(assumedServiceNanos, factor()) : 0);
     }
     long now = world.engine().now();
     int ordinal = world.ordinals().next(nodeKey ^ Decision.SERVICE_TIME.key(), now);

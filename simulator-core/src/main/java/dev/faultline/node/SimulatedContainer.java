@@ -149,6 +149,16 @@ public final class SimulatedContainer<M> implements Container<M>, ContainerProce
     return errorRate;
   }
 
+  @Override
+  public void errorInjected() {
+    machine.count(NodeActivity.INJECTED_ERROR);
+  }
+
+  @Override
+  public boolean isSlowed() {
+    return machine.slowness() > 1;
+  }
+
   private void afterHandler(Machine<M> acting, Receiver action) {
     engine.schedule(engine.now(), action).cause = acting.currentEvent();
   }

@@ -92,7 +92,7 @@ final class RunPhases {
         .events(simulation.recorder().events(), simulation.recorder().fingerprint())
         .recording(
             simulation.faults().recording(), workload == null ? List.of() : workload.recording())
-        .idleFaults(now < planned ? List.of() : simulation.faults().idle(spans))
+        .idleFaults(now < planned ? List.of() : simulation.faults().idle())
         .leaders(simulation.faults().leaders(spans, now))
         .build();
   }

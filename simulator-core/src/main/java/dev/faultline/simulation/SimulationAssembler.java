@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.callgraph.AlertChange;
+import dev.faultline.callgraph.CallAttempt;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Judges;
@@ -136,10 +137,17 @@ final class SimulationAssembler {
     world.measure(metrics.period());
     Optional<Orchestration> orchestration = Orchestration.of(deployment);
     this.calls = orchestration.map(system -> metrics.measureCalls(system, world)).orElse(null);
+    if (calls != null) {
+      faults.watchCalls(calls::lastCall);
+    }
     this.log = metrics.log().orElse(null);
     this.figures = metrics.figures().orElse(null);
     contract.thread().tell(new DeterminismViolations(world, judges));
     addServers(deployment, world);
+    if (settings.semantics().isAtLeast(Semantics.V6)) {
+      declareStandaloneServers();
+      declareNominalServiceTimes();
+    }
     addAdministrator(deployment, world);
     orchestration.ifPresent(system -> addInfrastructure(deployment, system, world));
     this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
@@ -215,6 +223,8 @@ final class SimulationAssembler {
     public void onSilent(Fact fact, NodeId node, long time, long event) {
       if (calls != null && fact instanceof Telemetry measurement) {
         calls.on(measurement, node, time);
+      } else if (calls != null && fact instanceof CallAttempt attempt) {
+        calls.on(attempt, time);
       }
       passToMeters(fact, node, time);
       metrics.watch().on(fact, pooled ? node.machine() : node, time, event);
@@ -306,6 +316,30 @@ final class SimulationAssembler {
     ServerGroups.checked(system.groups(), settings.nodes())
         .forEach((name, servers) ->
             cluster.addGroup(name, servers, servers.size() - system.budget(name).stopped()));
+  }
+
+  private void declareStandaloneServers() {
+    List<NodeId> servers = settings.servers();
+    cluster.declareStandalone(
+        servers.size() == 1
+            ? servers
+            : GuardedDeployment.as(StandaloneServers.class, deployment)
+                .map(system ->
+                    GuardedDeployment.call(
+                        deployment,
+                        "standaloneServers",
+                        system::standaloneServers,
+                        List.<NodeId>of()))
+                .orElse(List.of()));
+  }
+
+  private void declareNominalServiceTimes() {
+    GuardedDeployment.as(NominalServiceTime.class, deployment)
+        .ifPresent(system ->
+            cluster
+                .servers()
+                .forEach(server ->
+                    server.assumeServiceTime(system.nominalServiceTime(server.id()).toNanos())));
   }
 
   @SuppressWarnings("unchecked") // One protocol deployed twice has the same messages.

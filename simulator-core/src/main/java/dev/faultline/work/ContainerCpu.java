@@ -69,6 +69,9 @@ public final class ContainerCpu implements Receiver {
   /** Starts a job that needs so much CPU time; {@code done} runs as a handler of the container. */
   public void run(long nanos, Runnable done) {
     Require.atLeast(0, "the work of a job", nanos);
+    if (nanos > 0) {
+      machine.workScheduled();
+    }
     settle();
     jobs.add(new Job(progress + (double) nanos, submitted++, machine.currentEvent(), done));
     updateDemand();
@@ -92,6 +95,9 @@ public final class ContainerCpu implements Receiver {
 
   /** Applies a change of the machine's speed, a pause or the end of a pause. */
   public void paceChanged() {
+    if (!jobs.isEmpty()) {
+      machine.workScheduled();
+    }
     settle();
     updateDemand();
   }

@@ -159,6 +159,9 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     }
 
     void resume() {
+      if (working && remainingNanos > 0) {
+        host.workScheduled();
+      }
       if (working && !host.isPaused()) {
         since = engine.now();
         slowness = host.slowness();

@@ -12,6 +12,9 @@ public interface WorkHost {
 
   boolean isPaused();
 
+  /** Notes that work which takes time has begun, or has been rescheduled for another speed. */
+  default void workScheduled() {}
+
   /** Runs the completion handler of a job as soon as the node can. */
   void workDone(Event event, Runnable handler);
 }

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.faultline.disk.Disk;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -111,7 +112,43 @@ class IdleFaultsTest {
             tuple("idle slow", "no sync began"),
             tuple("idle failing", "no sync ended"),
             tuple("idle full", "nothing was written"),
+            tuple(
+                "rot",
+                "no damaged record was read; add a later crash with for, so that it restarts"),
             tuple("idle rot", "nothing was damaged"));
+  }
+
+  @Test
+  void corruptionActsOnceADamagedRecordIsRead() {
+    Simulation simulation = play(fault("rot", 60, new Effect.CorruptDisk(named("n1"), Share.ALL)));
+    writeAt(simulation, 50);
+    simulation.runUntil(Duration.ofMillis(100));
+    stage.context("n1").disk().journal("log").read(0);
+    assertThat(simulation.run().idleFaults()).isEmpty();
+  }
+
+  @Test
+  void aCrashActsUnlessAnotherKeepsItsTargetDownAllTheTime() {
+    Simulation simulation =
+        play(
+            fault("idle node", 10, 50, crash("n1")),
+            fault("within", 20, 10, crash("n1")),
+            fault("outlasts", 40, 50, crash("n1")));
+    assertThat(simulation.run().idleFaults()).extracting(IdleFault::id).containsExactly("within");
+  }
+
+  @Test
+  void aSlowdownActsOnlyIfItsOwnPartDelaysSomething() {
+    Simulation simulation =
+        play(
+            fault("factor", 10, 20, new Effect.Slow(named("n2"), 10, Duration.ZERO)),
+            fault("by", 10, 20, new Effect.Slow(named("n2"), 1, Duration.ofMillis(1))));
+    simulation.runUntil(Duration.ofMillis(15));
+    stage.say("n1", "n2", "late");
+    RunResult result = simulation.run();
+    assertThat(result.idleFaults()).extracting(IdleFault::id).containsExactly("factor");
+    assertThat(result.idleFaults().getFirst().why()).contains("by: ", "system.serviceTime");
+    assertThat(result.faults()).as("gates still see both").allMatch(it -> it.skipped().isEmpty());
   }
 
   private void writeAt(Simulation simulation, long millis) {

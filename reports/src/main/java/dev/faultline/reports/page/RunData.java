@@ -6,6 +6,7 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Violation;
 import dev.faultline.consistency.Staleness;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
@@ -302,11 +303,18 @@ final class RunData {
   }
 
   private List<String> effects(FaultSpan fault) {
-    return Restarts.before(recording, fault).stream()
-        .filter(stop -> stop.unhandled() + stop.writes() > 0)
-        .map(this::words)
-        .map(run.names()::in)
-        .toList();
+    Stream<String> losses =
+        Restarts.before(recording, fault).stream()
+            .filter(stop -> stop.unhandled() + stop.writes() > 0)
+            .map(this::words);
+    return Stream.concat(whyIdle(fault), losses).map(run.names()::in).toList();
+  }
+
+  /** Returns why a fault that was not skipped had no effect; the page shows skipped ones itself. */
+  private Stream<String> whyIdle(FaultSpan fault) {
+    return account.result().idleFaults().stream()
+        .filter(idle -> fault.skipped().isEmpty() && idle.id().equals(FaultRule.idOf(fault.id())))
+        .map(idle -> "never acted: " + idle.why());
   }
 
   private String words(Recording.Stop stop) {

@@ -47,11 +47,12 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
 
   private String partition(String names) {
     String label = fault.label();
+    String clients = label.contains(" (") ? label.substring(label.indexOf(" (")) : "";
     if (label.startsWith("isolate ")) {
-      return "The network cuts " + names + " off from all others";
+      return "The network cuts " + names + " off from all others" + clients;
     }
-    if (label.endsWith(" | others")) {
-      return "The network cuts " + names + " off from the others";
+    if (label.endsWith(" | others" + clients)) {
+      return "The network cuts " + names + " off from the others" + clients;
     }
     return label.startsWith("cut ")
         ? "The network cuts" + label.substring("cut".length())

@@ -53,6 +53,7 @@ public final class ControllerProtocol extends EnsembleProtocol {
                     fleet,
                     (fleet.size() - 1) / 2,
                     context -> new Worker(context, fence, compactEvery))
+                .standalone(fleet)
                 .client(context -> new FleetClient(context, ensemble))
                 .invariants(() ->
                     List.of(new EpochFencingInvariant(), new FleetConvergenceInvariant(fleet)))

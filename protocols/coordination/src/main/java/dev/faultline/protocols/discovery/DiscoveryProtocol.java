@@ -89,6 +89,7 @@ public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
                     instances,
                     instances.size() - 1,
                     context -> new ServiceInstance(context, ensemble, config.checkEvery()))
+                .standalone(instances)
                 .client(context -> new DiscoveryClient(context, ensemble, config))
                 .clocks(new ClockAssumption.Rates(config.clockError()))
                 .invariants(() -> List.of(new EndpointTtlInvariant(config.ttl())))

@@ -62,6 +62,7 @@ public final class LockProtocol extends EnsembleProtocol {
                             new Resource(
                                 context.embed(OfResource::new), rules.fence(), compactEvery),
                             ResourceMessage.class))
+                .standalone(resources)
                 .client(context ->
                     new Holder<>(
                         context.embed(OfResource::new),

@@ -82,6 +82,8 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
                     new InnerNode<>(
                         new Resource(context.embed(OfResource::new), Fence.NONE, compactEvery),
                         ResourceMessage.class))
+            .standalone(servers)
+            .standalone(resources)
             .client(context ->
                 new Holder<>(
                     context.embed(OfResource::new),

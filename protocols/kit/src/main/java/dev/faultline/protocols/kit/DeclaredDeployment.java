@@ -11,6 +11,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -34,7 +35,8 @@ import org.apiguardian.api.API;
  * @param <M> the protocol's messages
  */
 @API(status = API.Status.STABLE)
-public interface DeclaredDeployment<M> extends Deployment<M>, ConsistencyGuarantees {
+public interface DeclaredDeployment<M>
+    extends Deployment<M>, ConsistencyGuarantees, StandaloneServers {
   /** Returns the spec that describes this deployment. It must not be modified afterwards. */
   DeploymentSpec<M> spec();
 
@@ -93,6 +95,11 @@ public interface DeclaredDeployment<M> extends Deployment<M>, ConsistencyGuarant
     SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
     spec().roles.forEach(role -> groups.put(role.name(), role.servers()));
     return groups;
+  }
+
+  @Override
+  default List<NodeId> standaloneServers() {
+    return List.copyOf(spec().standalone);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -40,6 +41,7 @@ public final class DeploymentSpec<M> {
   final List<Supplier<List<Invariant>>> invariants = new ArrayList<>();
   final List<Supplier<Sometimes>> goals = new ArrayList<>();
   final List<Timeout> timeouts = new ArrayList<>();
+  final List<NodeId> standalone = new ArrayList<>();
   @Nullable Function<Context<M>, Client<M, ?, ?>> client;
   BiConsumer<NodeId, Disk> format = (server, disk) -> {};
   Predicate<NodeId> mayLead = server -> true;
@@ -87,6 +89,12 @@ public final class DeploymentSpec<M> {
   /** Sets how disks are prepared before a run; see {@link DeclaredDeployment#format}. */
   public DeploymentSpec<M> format(BiConsumer<NodeId, Disk> action) {
     format = action;
+    return this;
+  }
+
+  /** Declares servers that are not replicas; see {@link StandaloneServers}. */
+  public DeploymentSpec<M> standalone(List<NodeId> servers) {
+    standalone.addAll(servers);
     return this;
   }
 

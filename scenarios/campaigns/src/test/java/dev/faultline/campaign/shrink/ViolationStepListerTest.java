@@ -57,7 +57,9 @@ class ViolationStepListerTest {
 
     assertThat(steps.stream().filter(step -> step.who().equals("fault")).map(Step::what))
         .containsExactly(
-            "isolate n2 for 1.83s", "crash n3 for 3ms", "delay AppendEntries all → all by 2ms");
+            "isolate n2 (clients connected) for 1.83s",
+            "crash n3 for 3ms",
+            "delay AppendEntries all → all by 2ms");
   }
 
   @Test

@@ -61,12 +61,12 @@ final class PartitionCodec implements Form<Cut> {
                 new PartitionBridgeCodec(TargetCodec.servers(forms)).as(Bridge::new, Bridge::over))
             .or(
                 "isolate",
-                "Cuts each target off from all other servers.",
+                "Cuts each target off from all other servers, and a standalone server, such as a cache, from clients too.",
                 Isolate.class,
                 target.as(Isolate::new, Isolate::target))
             .or(
                 "split",
-                "Puts the targets on one side and all other servers on the other.",
+                "Puts the targets on one side and all other servers on the other. Clients lose only the standalone servers among the targets.",
                 Split.class,
                 target.as(Split::new, Split::target));
   }

@@ -82,6 +82,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
         new DeploymentSpec<CoapMessage>(NAME)
             .role(
                 Tier.SERVERS.name(), servers, 0, context -> new CoapServer(context, config, rules))
+            .standalone(servers)
             .client(context -> new CoapClient(context, servers, config, rules))
             .leaders(List.of())
             .guarantees()

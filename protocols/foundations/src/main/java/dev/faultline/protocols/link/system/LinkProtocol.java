@@ -164,6 +164,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
     DeploymentSpec<LinkMessage> spec =
         new DeploymentSpec<LinkMessage>(NAME)
             .role("receivers", nodes, 0, context -> new Receiver(context, config, rules))
+            .standalone(nodes)
             .client(
                 context -> new Sender(context, config, rules, receiverOf(context.self(), nodes)))
             .guarantees()

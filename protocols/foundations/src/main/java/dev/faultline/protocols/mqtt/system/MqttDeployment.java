@@ -57,6 +57,8 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, Meter.Pro
             List.of(setup.broker()),
             0,
             context -> new Broker(context, setup))
+        .standalone(setup.subscribers())
+        .standalone(List.of(setup.broker()))
         .client(context -> new Device(context, setup))
         .contended()
         .guarantees()

@@ -80,6 +80,10 @@ public final class KafkaCluster {
         });
   }
 
+  public Duration nominalServiceTime(NodeId server) {
+    return deployment.nominalServiceTime(server);
+  }
+
   public void format(NodeId server, Disk disk) {
     deployment.format(server, disk);
   }

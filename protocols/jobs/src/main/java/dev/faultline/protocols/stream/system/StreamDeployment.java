@@ -28,6 +28,7 @@ import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.KafkaFrame;
 import dev.faultline.protocols.stream.taskmanager.TaskManagerNode;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.NominalServiceTime;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
@@ -41,7 +42,10 @@ import java.util.stream.Stream;
 
 /** The job manager and task managers of one job, with its Kafka cluster. */
 final class StreamDeployment
-    implements DeclaredDeployment<StreamMessage>, ReplicaSet.Provider, Meter.Provider {
+    implements DeclaredDeployment<StreamMessage>,
+        ReplicaSet.Provider,
+        Meter.Provider,
+        NominalServiceTime {
   /** How often the job may restart in the recovery phase, as earlier faults are detected. */
   private static final int RECOVERY_ROUNDS = 4;
 
@@ -88,6 +92,11 @@ final class StreamDeployment
   @Override
   public DeploymentSpec<StreamMessage> spec() {
     return spec;
+  }
+
+  @Override
+  public Duration nominalServiceTime(NodeId server) {
+    return setup.cluster().nominalServiceTime(server);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.broker;
 
+import dev.faultline.disk.BackgroundSync;
 import dev.faultline.disk.Cell;
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.Stored;
@@ -56,6 +57,8 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   private static final long NEVER_STARTED = -2;
   private static final Duration RECONNECT_BACKOFF = Duration.ofMillis(50);
 
+  private static final BackgroundSync WRITEBACK = new BackgroundSync("flush.messages");
+
   private final Context<KafkaMessage> context;
   private final Setup setup;
   private final NetworkClient network;
@@ -105,7 +108,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   public void start() {
     replicas.start();
     PeriodicTimer.start(
-        context, "writeback", setup.config().writeback(), () -> context.disk().sync(() -> {}));
+        context, "writeback", setup.config().writeback(), () -> context.disk().sync(WRITEBACK));
     Cell<Long> cell = context.disk().cell(CLEAN_SHUTDOWN);
     long cleanEpoch = cell.read().whole().orElse(NO_EPOCH);
     if (cleanEpoch == NEVER_STARTED) {

@@ -37,6 +37,7 @@ import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.NominalServiceTime;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
@@ -49,7 +50,13 @@ import java.util.stream.Stream;
 
 /** The brokers, controllers, consumers and producers of one cluster. */
 public final class KafkaDeployment
-    implements DeclaredDeployment<KafkaMessage>, LogMeter.Provider, ReplicaSet.Provider {
+    implements DeclaredDeployment<KafkaMessage>,
+        LogMeter.Provider,
+        ReplicaSet.Provider,
+        NominalServiceTime {
+  /** An assumed time for a broker to handle a request that it serves from the page cache. */
+  private static final Duration BROKER_SERVICE_TIME = Duration.ofNanos(100_000);
+
   private static final int SNAPSHOT_EVERY = 32;
   private static final Duration RECOVERY_LATENCY = Duration.ofMillis(1);
 
@@ -126,6 +133,11 @@ public final class KafkaDeployment
 
   private int spareControllers() {
     return (plan.controllers().size() - 1) / 2;
+  }
+
+  @Override
+  public Duration nominalServiceTime(NodeId server) {
+    return plan.brokers().contains(server) ? BROKER_SERVICE_TIME : Duration.ZERO;
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.app;
 
 import dev.faultline.callgraph.Span;
 import dev.faultline.engine.Slowdown;
+import dev.faultline.node.NodeHardware;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.Request;
@@ -10,6 +11,7 @@ import dev.faultline.protocols.services.plan.EndpointPlan;
 import dev.faultline.protocols.services.plan.EndpointPlan.StepPlan;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +102,7 @@ final class Execution {
 
   private void computed() {
     if (draw(endpoint.errorRate())
-        || (request != null
-            && (draw(shared.release().errors().value())
-                || draw(shared.process().injectedErrorRate())))) {
+        || (request != null && (draw(shared.release().errors().value()) || drawInjectedError()))) {
       finish(Answer.ERROR);
       return;
     }
@@ -120,6 +120,14 @@ final class Execution {
     }
   }
 
+  private boolean drawInjectedError() {
+    boolean fails = draw(shared.process().injectedErrorRate());
+    if (fails) {
+      shared.process().errorInjected();
+    }
+    return fails;
+  }
+
   private long cacheKey() {
     return Hash.combine(context.key(), Hash.of(endpoint.name()));
   }
@@ -133,6 +141,10 @@ final class Execution {
     long nanos = endpoint.waitTime().sample(shared.context().random().nextLong());
     if (nanos == 0) {
       proceed();
+    } else if (shared.process().isSlowed()
+        && shared.context().semantics().isAtLeast(Semantics.V6)) {
+      // Unlike a timer, a computation follows the machine's speed, also when the fault ends.
+      NodeHardware.of(shared.context()).compute(nanos, this::proceed);
     } else {
       shared.waits().set(this::proceed, Duration.ofNanos(nanos));
     }

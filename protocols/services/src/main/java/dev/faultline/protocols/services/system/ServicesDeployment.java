@@ -34,6 +34,7 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -49,7 +50,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The hosts, the control plane and the services of one system. */
 final class ServicesDeployment
-    implements Deployment<ServicesMessage>, Orchestration.Provider, Meter.Provider {
+    implements Deployment<ServicesMessage>,
+        Orchestration.Provider,
+        Meter.Provider,
+        StandaloneServers {
 
   /** Limits memory: each client has a watch, and state for each pod that it calls. */
   private static final int MAX_CLIENTS = 1000;
@@ -164,6 +168,11 @@ final class ServicesDeployment
   @Override
   public List<Sometimes> sometimes() {
     return ServicesCoverageGoals.of(plan.config());
+  }
+
+  @Override
+  public List<NodeId> standaloneServers() {
+    return hosts;
   }
 
   @Override

@@ -32,6 +32,7 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.SpareFormatter;
+import dev.faultline.simulation.StandaloneServers;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -54,7 +55,8 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
         LayeredDeployment,
         Meter.Provider,
         ServiceConfigurer,
-        SpareFormatter {
+        SpareFormatter,
+        StandaloneServers {
   private static final String DATABASE = "database";
 
   private boolean isCache(NodeId server) {
@@ -154,6 +156,11 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
         backend instanceof Meter.Provider store
             ? store.meters(warmUpNanos, durationNanos)
             : List.of());
+  }
+
+  @Override
+  public List<NodeId> standaloneServers() {
+    return cache.nodes();
   }
 
   @Override

@@ -1,0 +1,157 @@
+package dev.faultline.matrix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.fault.IdleFault;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What clients see of {@code slow} and {@code isolate}, and what older semantics keep. */
+class FaultEffectsTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+
+  private static final String KAFKA =
+      """
+      duration: 8s
+      recovery: false
+      system:
+        protocol: kafka
+        config: { broker: { num.partitions: 1, default.replication.factor: 3 } }
+      workload: { clients: 1, rate: 10/s, timeout: 2m }
+      measure: { from: 3s }
+      faults: [{ at: 2s, slow: { target: [b2], factor: 200x } }]
+      """;
+
+  private static final String SHOP =
+      """
+      duration: 6s
+      recovery: false
+      system:
+        protocol: services
+        config:
+          ingress: { routes: { web: 100% } }
+          services:
+            web: { endpoints: { page: { calls: [{ call: db, fallback: backup }] } } }
+            db: { database: true, endpoints: { query: { cpu: 0s, wait: 10ms } } }
+            backup: { readinessProbe: { periodSeconds: 1 } }
+      workload: { clients: 1, rate: 10/s, timeout: 5s }
+      """;
+
+  private static RunResult run(String yaml, String... overrides) {
+    PreparedRun run =
+        new ScenarioLoader(PROTOCOLS).parse(yaml, "test", List.of(overrides)).prepare(PROTOCOLS);
+    return new Simulation(run.deployment(), run.settings(), run.options()).run();
+  }
+
+  private static Duration meanLatency(RunResult result) {
+    return Duration.ofNanos(result.traffic().measured().latencies().mean());
+  }
+
+  private static Duration maxLatency(RunResult result) {
+    return Duration.ofNanos(result.traffic().measured().latencies().max());
+  }
+
+  @Test
+  void aSlowKafkaFollowerDelaysWritesThatWaitForAllReplicas() {
+    Duration calm = meanLatency(run(KAFKA, "faults=[]"));
+    RunResult slowed = run(KAFKA);
+    assertThat(meanLatency(slowed)).isGreaterThan(calm.plusMillis(15));
+    assertThat(slowed.faults().getFirst().label()).isEqualTo("slow b2 (20ms per message)");
+    assertThat(slowed.idleFaults()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"faults[0].slow.by=20ms", "system.serviceTime=100us"})
+  void whatTheReportOfAnIdleSlowdownRecommendsWorks(String cure) {
+    RunResult idle = run(KAFKA, "semantics=5");
+    assertThat(idle.idleFaults())
+        .singleElement()
+        .extracting(IdleFault::why)
+        .asString()
+        .contains("by: ", "system.serviceTime");
+    RunResult cured = run(KAFKA, "semantics=5", cure);
+    assertThat(cured.idleFaults()).isEmpty();
+    assertThat(meanLatency(cured)).isGreaterThan(meanLatency(idle).plusMillis(15));
+  }
+
+  @Test
+  void aSlowDiskDelaysAKafkaBrokerOnlyIfItFlushes() {
+    String disk = "faults=[{ at: 2s, disk: { target: b2, sync: 100x } }]";
+    RunResult cached = run(KAFKA, disk, "system.config.writeback=1s");
+    assertThat(cached.idleFaults().getFirst().why()).contains("flush.messages");
+    RunResult flushed =
+        run(
+            KAFKA,
+            disk,
+            "system.config.broker={ log.flush.interval.messages: 1, default.replication.factor: 3 }");
+    assertThat(flushed.idleFaults()).isEmpty();
+    assertThat(meanLatency(flushed)).isGreaterThan(meanLatency(cached).plusMillis(40));
+  }
+
+  @Test
+  void slowMultipliesTheWaitOfADatabase() {
+    String fault = "faults=[{ at: 1s, for: 3s, slow: { target: db, factor: 20x } }]";
+    assertThat(maxLatency(run(SHOP, fault)))
+        .isBetween(Duration.ofMillis(200), Duration.ofMillis(220));
+    RunResult stored = run(SHOP, fault, "semantics=5");
+    assertThat(maxLatency(stored)).isLessThan(Duration.ofMillis(30));
+    assertThat(stored.idleFaults()).hasSize(1);
+  }
+
+  @Test
+  void aStretchedWaitSpeedsUpWhenTheFaultEnds() {
+    RunResult result =
+        run(SHOP, "faults=[{ at: 1s, for: 1s, slow: { target: db, factor: 10000x } }]");
+    assertThat(maxLatency(result)).isBetween(Duration.ofMillis(500), Duration.ofMillis(1100));
+  }
+
+  @Test
+  void killingAServiceActsOnlyIfARequestCallsIt() {
+    String kill = "{ at: 1s, kill: { target: backup } }";
+    assertThat(run(SHOP, "faults=[" + kill + "]").idleFaults())
+        .extracting(IdleFault::label)
+        .containsExactly("kill backup");
+    assertThat(run(SHOP, "faults=[" + kill + ", { at: 2s, errors: { target: db } }]").idleFaults())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mqtt, b1", "coap, servers", "redlock, servers", "balancer, b1", "services, hosts"})
+  void isolateCutsAStandaloneServerOffFromItsClients(String protocol, String target) {
+    RunResult result = isolated(protocol, target);
+    assertThat(result.traffic().measured().latencies().count()).isZero();
+    assertThat(result.faults().getFirst().label()).endsWith("(clients cut off)");
+  }
+
+  @Test
+  void isolateLeavesClientsConnectedToAReplicaAndUnderOlderSemantics() {
+    RunResult replicas = isolated("logical-clocks", "all");
+    assertThat(replicas.traffic().measured().latencies().count()).isPositive();
+    assertThat(replicas.faults().getFirst().label()).endsWith("(clients connected)");
+    RunResult stored = isolated("coap", "n1", "semantics=5");
+    assertThat(stored.traffic().measured().latencies().count()).isPositive();
+    assertThat(stored.idleFaults().getFirst().why()).contains("[[n1], [clients]]");
+  }
+
+  private static RunResult isolated(String protocol, String target, String... overrides) {
+    return run(
+        """
+        duration: 3s
+        recovery: false
+        system: { protocol: %s }
+        workload: { clients: 2, rate: 10/s }
+        measure: { from: 1s }
+        faults: [{ at: 1s, partition: { isolate: %s } }]
+        """
+            .formatted(protocol, target),
+        overrides);
+  }
+}

@@ -1,0 +1,5 @@
+/** The matrix of protocols, kinds of fault and targets. */
+@NullMarked
+package dev.faultline.matrix;
+
+import org.jspecify.annotations.NullMarked;
