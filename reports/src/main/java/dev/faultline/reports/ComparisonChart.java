@@ -164,7 +164,8 @@ final class ComparisonChart {
       String name =
           LabelTextFitter.shorten(
               LabelTextFitter.printable(subject.name()), MAX_NAME_LENGTH, String::length);
-      legend.add(ChartLayout.line(name + ": " + verdict, COLORS.get(i), 4));
+      String work = subject.differentWork().isEmpty() ? "" : ", different work";
+      legend.add(ChartLayout.line(name + ": " + verdict + work, COLORS.get(i), 4));
     }
     return legend;
   }

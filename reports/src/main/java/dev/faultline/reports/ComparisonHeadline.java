@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 /**
  * Summarizes a comparison of runs in one sentence. It ranks the runs by availability, then p99
  * latency, then p50 latency. Each run used only one seed, so a winner is named only if another seed
- * is unlikely to reverse the result.
+ * is unlikely to reverse the result, and only if all runs do the same work.
  */
 final class ComparisonHeadline {
   private static final double STANDARD_ERRORS = 3;
@@ -32,6 +32,11 @@ final class ComparisonHeadline {
   private ComparisonHeadline() {}
 
   static String of(List<Subject> subjects) {
+    List<String> differentWork =
+        subjects.stream().flatMap(subject -> subject.differentWork().stream()).distinct().toList();
+    if (!differentWork.isEmpty()) {
+      return "No winner, because the runs do different work: " + String.join(", ", differentWork);
+    }
     if (subjects.stream().noneMatch(subject -> TimeWindows.hasOperations(subject.result()))) {
       return "No operations";
     }

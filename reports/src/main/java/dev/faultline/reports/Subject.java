@@ -1,6 +1,20 @@
 package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
+import java.util.List;
 
-/** One of several runs in a comparison, with its name in the legend. */
-public record Subject(String name, RunResult result) {}
+/**
+ * One of several runs in a comparison, with its name in the legend.
+ *
+ * @param differentWork the settings in which it does other work than the first run
+ */
+public record Subject(String name, RunResult result, List<String> differentWork) {
+  public Subject {
+    differentWork = List.copyOf(differentWork);
+  }
+
+  /** Creates a run that does the same work as the first. */
+  public Subject(String name, RunResult result) {
+    this(name, result, List.of());
+  }
+}

@@ -30,6 +30,14 @@ class ComparisonHeadlineTest {
   }
 
   @Test
+  void runsThatDoDifferentWorkHaveNoWinner() {
+    Subject better = new Subject("b", run("b", 1_000, 0).result(), List.of("steps"));
+
+    assertThat(headline(run("a", 1_000, 500), better))
+        .isEqualTo("No winner, because the runs do different work: steps");
+  }
+
+  @Test
   void aFewFailuresMoreNameNoWinner() {
     assertThat(headline(run("a", 1_000, 89), run("b", 1_000, 86)))
         .isEqualTo("No clear difference: availability 91.1 % to 91.4 %, p99 10 ms");

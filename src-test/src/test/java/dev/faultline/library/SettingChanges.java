@@ -101,7 +101,10 @@ final class SettingChanges {
           .toList();
     }
     return switch (plain.getSimpleName()) {
-      case "Boolean" -> List.of(Boolean.toString(!Boolean.TRUE.equals(value)));
+      case "Boolean" ->
+          value instanceof Boolean truth
+              ? List.of(Boolean.toString(!truth))
+              : List.of("true", "false");
       case "Duration" -> {
         long micros =
             value instanceof Duration time && time.isPositive() ? time.toNanos() / 1000 : 100_000;
@@ -116,6 +119,7 @@ final class SettingChanges {
       case "Memory" -> List.of("1Gi");
       case "Quorum" -> List.of("unanimous");
       case "PolicyName" -> List.of("random", "p2c");
+      case "Step" -> List.of("{ do: open, at: orders }");
       case "Amount" -> List.of("3 things");
       case "String" -> List.of(path.endsWith(".at") ? "mail" : "other");
       default -> throw new IllegalArgumentException("cannot change " + path + ", a " + plain);

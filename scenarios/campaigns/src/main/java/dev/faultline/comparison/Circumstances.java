@@ -116,16 +116,14 @@ public final class Circumstances {
   }
 
   /**
-   * Returns the sections in which the scenario differs from the first, except protocol and config.
+   * Returns the sections in which the scenario differs from the first, except protocol, config and
+   * the {@linkplain WorkDifferences work} that it does.
    */
   public List<String> ownSections(Scenario other) {
     List<String> sections = new ArrayList<>();
     addUnless(recording.system().nodes().equals(other.system().nodes()), "servers", sections);
     addUnless(recording.system().spares().equals(other.system().spares()), "spares", sections);
-    addUnless(
-        recording.system().serviceTime().equals(other.system().serviceTime()),
-        "service time",
-        sections);
+
     addUnless(recording.network().equals(other.network()), "network", sections);
     addUnless(recording.disk().equals(other.disk()), "disk", sections);
     addUnless(recording.clocks().equals(other.clocks()), "clocks", sections);

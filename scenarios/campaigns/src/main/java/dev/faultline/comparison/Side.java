@@ -1,6 +1,7 @@
 package dev.faultline.comparison;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import java.util.LinkedHashMap;
@@ -12,8 +13,18 @@ import java.util.Map;
  *
  * @param name what it is called in tables and charts
  * @param measures the metrics by which it is compared
+ * @param differentWork the settings in which it does other work than the first run
  */
-public record Side(String name, CompletedRun run, Measures measures) {
+public record Side(String name, CompletedRun run, Measures measures, List<String> differentWork) {
+  public Side {
+    differentWork = List.copyOf(differentWork);
+  }
+
+  /** Creates an entry that does the same work as the first run. */
+  public Side(String name, CompletedRun run, Measures measures) {
+    this(name, run, measures, List.of());
+  }
+
   /** Creates an entry of a comparison from a run, with metrics that omit the run's gauges. */
   public Side(String name, CompletedRun run) {
     this(name, run, Measures.of(run.result()));
@@ -34,5 +45,15 @@ public record Side(String name, CompletedRun run, Measures measures) {
               name -> !own.getOrDefault(name.getKey(), name.getValue()).equals(name.getValue()));
     }
     return new NodeNames(names);
+  }
+
+  /** Returns a copy that knows in which settings it does other work than the first run. */
+  public Side comparedWith(CompletedRun first, Protocols protocols) {
+    return new Side(
+        name, run, measures, WorkDifferences.between(first.scenario(), run.scenario(), protocols));
+  }
+
+  public boolean doesDifferentWork() {
+    return !differentWork.isEmpty();
   }
 }

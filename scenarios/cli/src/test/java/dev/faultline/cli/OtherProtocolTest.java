@@ -3,6 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,13 +34,13 @@ class OtherProtocolTest {
       checks: [{ latency: { max: "< 1s" } }]
       """;
 
-  private static final String COMMIT = "system.protocol=two-phase-commit";
+  private static final String COMMIT = "system.protocol=three-phase-commit";
 
   private static final String REFUSAL =
       COMMIT
-          + ": two-phase-commit cannot run the scenario's own services, steps: it has only its"
-          + " built-in ones. Expected saga, saga-by-events or try-confirm-cancel, or also set"
-          + " system.config=null to run the built-in ones\n";
+          + ": three-phase-commit cannot run the scenario's own services, steps: it has only its"
+          + " built-in ones. Expected saga, saga-by-events, try-confirm-cancel or two-phase-commit, or also set"
+          + " system.config=null to run the built-in ones, which is different work and cannot be compared\n";
 
   @TempDir private Path folder;
   private Shell shell;
@@ -60,7 +62,7 @@ class OtherProtocolTest {
         .isEqualTo(new Answer(64, "", "--with " + REFUSAL));
     assertThat(type("run", LOAN, "--set", COMMIT))
         .isEqualTo(new Answer(64, "", "--set " + REFUSAL));
-    assertThat(type("sweep", LOAN, "--vary", "system.protocol=saga,two-phase-commit"))
+    assertThat(type("sweep", LOAN, "--vary", "system.protocol=saga,three-phase-commit"))
         .isEqualTo(new Answer(64, "", "--vary " + REFUSAL));
   }
 
@@ -70,6 +72,31 @@ class OtherProtocolTest {
 
     assertThat(answer.err()).isEmpty();
     assertThat(answer.code()).isZero();
+  }
+
+  @Test
+  void theBuiltInStepsAreMarkedAsDifferentWorkInEveryOutput() throws IOException {
+    String file = shell.write("case.yaml", LOAN).toString();
+    Path out = shell.file("marked");
+
+    Answer answer =
+        shell.run(
+            "compare", file, "--with", COMMIT + " system.config=null", "--out", out.toString());
+
+    Path files = out.resolve("loan/comparison-seed-1");
+    assertThat(answer.code()).isZero();
+    assertThat(Files.readString(files.resolve("report.html")))
+        .contains("<title>Different work, not comparable");
+    assertThat(Files.readString(files.resolve("comparison.svg"))).contains("No winner");
+  }
+
+  @Test
+  void twoPhaseCommitDoesTheSameWorkAsTheSaga() {
+    Answer answer = type("compare", LOAN, "--with", "system.protocol=two-phase-commit");
+
+    assertThat(answer.code()).isZero();
+    assertThat(answer.out()).doesNotContain("different work");
+    assertThat(answer.err()).contains("steps[0].undo has no effect");
   }
 
   @Test

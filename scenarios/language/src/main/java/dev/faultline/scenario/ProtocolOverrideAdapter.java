@@ -7,6 +7,7 @@ import dev.faultline.scenario.form.Words;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Shared;
 import java.lang.reflect.RecordComponent;
@@ -167,7 +168,10 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
           + "; set "
           + CONFIG
           + (left.size() == 1 ? "." + left.getFirst() : "")
-          + "=null to run without";
+          + "=null to run without"
+          + (left.stream().anyMatch(key -> definesWork(earlier, key, protocols))
+              ? ", which is different work"
+              : "");
     }
     List<String> able =
         protocols.names().stream()
@@ -180,7 +184,7 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
         + Words.either(able)
         + ", or also set "
         + CONFIG
-        + "=null to run the built-in ones";
+        + "=null to run the built-in ones, which is different work and cannot be compared";
   }
 
   private static Optional<Value> inSystem(Tree root, String key) {
@@ -195,6 +199,13 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
 
   private static boolean hasKey(String protocol, String key, Protocols protocols) {
     return components(protocol, protocols)
+        .map(RecordShape::key)
+        .anyMatch(renamed(protocol, protocols).former(key)::equals);
+  }
+
+  private static boolean definesWork(String protocol, String key, Protocols protocols) {
+    return components(protocol, protocols)
+        .filter(component -> component.isAnnotationPresent(DefinesWork.class))
         .map(RecordShape::key)
         .anyMatch(renamed(protocol, protocols).former(key)::equals);
   }

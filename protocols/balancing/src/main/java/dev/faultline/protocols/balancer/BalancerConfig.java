@@ -10,6 +10,7 @@ import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Capacity;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
@@ -87,7 +88,8 @@ public record BalancerConfig(
         Optional<Sizes> bytes,
     @About("The share of health probes that each server fails; 0% if omitted.")
         SortedMap<NodeId, Share> probeErrors,
-    @About(
+    @DefinesWork
+        @About(
             "Extra work that is drawn for each attempt. It adds to the request's own work, which is the same in all attempts; none if omitted.")
         Optional<Distribution> attemptWork)
     implements PolicySettings {

@@ -1,9 +1,12 @@
 package dev.faultline.protocols.business;
 
 import dev.faultline.protocols.transactions.commitment.Txid;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The ledger of one server: the balances of its services, and an {@linkplain Entry entry} for each
@@ -34,6 +38,12 @@ public final class Books {
    */
   private final SortedMap<Txid, SequencedMap<String, List<Entry>>> orders = new TreeMap<>();
 
+  /** All entries that are outside their orders; the low-water mark does not apply to them. */
+  private final List<Entry> unmatched = new ArrayList<>();
+
+  /** The late and duplicate executions that reconciliation has not handled, oldest first. */
+  private final Deque<Entry> toReconcile = new ArrayDeque<>();
+
   private Txid oldest = new Txid(0, 0);
   private long count;
   private long held;
@@ -48,7 +58,20 @@ public final class Books {
     /** Refused, and will never be executed. */
     REFUSED,
     /** Compensated; or the compensation arrived first, and the step will never be executed. */
-    UNDONE;
+    UNDONE,
+    /** Executed after its order gave it up. */
+    LATE,
+    /** Executed once more, for a retry without an idempotency key. */
+    DUPLICATE,
+    /** The oldest late or duplicate execution of the step was compensated by reconciliation. */
+    RECONCILED,
+    /** That compensation failed, and is left to an operator. */
+    UNRECONCILED;
+
+    /** Returns whether the entry is outside its order, whose state it leaves unchanged. */
+    public boolean isUnmatched() {
+      return this == LATE || this == DUPLICATE || this == RECONCILED || this == UNRECONCILED;
+    }
 
     private boolean isReversible() {
       return this == DONE || this == STUCK;
@@ -124,6 +147,11 @@ public final class Books {
   public void enter(Entry entry) {
     count = entry.number();
     allOverBefore(entry.oldest());
+    entry.shift().ifPresent(shift -> left.put(shift.shelf(), shift.left()));
+    if (entry.state().isUnmatched()) {
+      enterUnmatched(entry);
+      return;
+    }
     List<Entry> history =
         orders
             .computeIfAbsent(entry.id(), id -> new LinkedHashMap<>())
@@ -131,9 +159,27 @@ public final class Books {
     if (!history.isEmpty()) {
       hold(history.getLast(), -1);
     }
-    entry.shift().ifPresent(shift -> left.put(shift.shelf(), shift.left()));
     hold(entry, 1);
     history.add(entry);
+  }
+
+  private void enterUnmatched(Entry entry) {
+    unmatched.add(entry);
+    if (entry.state() == State.LATE || entry.state() == State.DUPLICATE) {
+      toReconcile.add(entry);
+    } else {
+      toReconcile.stream()
+          .filter(open -> open.id().equals(entry.id()) && open.step().equals(entry.step()))
+          .findFirst()
+          .ifPresent(toReconcile::remove);
+    }
+  }
+
+  /**
+   * Returns the late and duplicate executions that reconciliation has not handled, oldest first.
+   */
+  public Collection<Entry> toReconcile() {
+    return Collections.unmodifiableCollection(toReconcile);
   }
 
   private void hold(Entry entry, int times) {
@@ -186,13 +232,13 @@ public final class Books {
   }
 
   /**
-   * Returns the entries of all unfinished orders in sequence. A restarted server reports them,
-   * because it may have crashed between logging an entry and reporting it.
+   * Returns the unmatched entries and those of all unfinished orders, in sequence. A restarted
+   * server reports them, because it may have crashed between logging an entry and reporting it.
    */
   public List<Entry> entries() {
-    return orders.values().stream()
-        .flatMap(steps -> steps.values().stream())
-        .flatMap(List::stream)
+    Stream<Entry> ofOrders =
+        orders.values().stream().flatMap(steps -> steps.values().stream()).flatMap(List::stream);
+    return Stream.concat(ofOrders, unmatched.stream())
         .sorted(Comparator.comparingLong(Entry::number))
         .toList();
   }

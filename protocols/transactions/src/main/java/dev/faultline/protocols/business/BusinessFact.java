@@ -100,6 +100,52 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
+  /** A durable ledger entry that is outside its order, numbered like those of {@link OfService}. */
+  sealed interface Unmatched extends About {
+    long line();
+
+    String step();
+
+    /** Returns the change of a balance; empty if the step takes nothing. */
+    Optional<Shift> shift();
+  }
+
+  /**
+   * A step took effect although its order does not account for it.
+   *
+   * @param duplicate true for the execution of a retry, false for one that the order had given up
+   */
+  record UnmatchedEffect(long line, Txid id, String step, Optional<Shift> shift, boolean duplicate)
+      implements Unmatched {
+    @Override
+    public String inWords() {
+      return "did "
+          + step
+          + " for "
+          + id
+          + (duplicate ? " again" : " after the order gave it up")
+          + change(shift);
+    }
+  }
+
+  /**
+   * Reconciliation found the oldest unmatched effect of a step.
+   *
+   * @param undone false if the compensation failed, and is left to an operator
+   */
+  record Reconciled(long line, Txid id, String step, Optional<Shift> shift, boolean undone)
+      implements Unmatched {
+    @Override
+    public String inWords() {
+      return (undone ? "undid " : "could not undo ")
+          + step
+          + " for "
+          + id
+          + " in reconciliation"
+          + change(shift);
+    }
+  }
+
   /** An order is set aside (dead-lettered) until an operator resumes it. */
   record SetAside(Txid id, String step) implements About, Escalation {
     @Override
@@ -142,7 +188,11 @@ public sealed interface BusinessFact extends Fact {
 
     @Override
     public Optional<String> comparedAs() {
-      return gauge == Gauge.HALF_DONE ? Optional.of("half done") : Optional.empty();
+      return switch (gauge) {
+        case HALF_DONE -> Optional.of("half done");
+        case UNMATCHED -> Optional.of("unmatched");
+        case IN_FLIGHT, COMPLETING, COMPENSATING, HELD -> Optional.empty();
+      };
     }
 
     @Override
@@ -156,7 +206,8 @@ public sealed interface BusinessFact extends Fact {
     COMPLETING("completing", "orders that can only be completed"),
     COMPENSATING("compensating", "orders to undo"),
     HALF_DONE("halfDone", "orders half done"),
-    HELD("held", "things taken for orders that are not over");
+    HELD("held", "things taken for orders that are not over"),
+    UNMATCHED("unmatched", "late or duplicate executions to reconcile");
 
     private final String level;
     private final String words;
@@ -187,6 +238,22 @@ public sealed interface BusinessFact extends Fact {
           Optional.of(new Undone(entry.number(), entry.id(), entry.step(), entry.shift()));
       case STUCK ->
           Optional.of(new CannotUndo(entry.number(), entry.id(), entry.step(), entry.shift()));
+      case LATE, DUPLICATE ->
+          Optional.of(
+              new UnmatchedEffect(
+                  entry.number(),
+                  entry.id(),
+                  entry.step(),
+                  entry.shift(),
+                  entry.state() == Books.State.DUPLICATE));
+      case RECONCILED, UNRECONCILED ->
+          Optional.of(
+              new Reconciled(
+                  entry.number(),
+                  entry.id(),
+                  entry.step(),
+                  entry.shift(),
+                  entry.state() == Books.State.RECONCILED));
       case SETTLED -> Optional.empty();
     };
   }

@@ -7,13 +7,14 @@ import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.random.Distribution;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
@@ -37,13 +38,26 @@ public final class Desk {
 
   private final Runnable onStepFinished;
 
-  /** The steps in progress, by order. A crash aborts them. */
-  private final SortedMap<Txid, List<Request>> working = new TreeMap<>();
+  /** The executions that orders wait for. A crash aborts them. */
+  private final SortedMap<Txid, List<Execution>> working = new TreeMap<>();
 
-  /** The timers of the steps in progress; null until a step has a duration. */
-  private @Nullable Alarms<Request> workTimers;
+  /** The executions that no order waits for, with the entry that each will make. */
+  private final Map<Execution, State> detached = new LinkedHashMap<>();
+
+  /** The timers of all executions; null until a step has a duration. */
+  private @Nullable Alarms<Execution> workTimers;
+
+  private final Reconciliation reconciliation;
+  private long executions;
 
   private record Request(Txid id, Order order, Step step) {}
+
+  /**
+   * One execution of a request.
+   *
+   * @param number tells apart executions that can overlap; 0 for a step that has none
+   */
+  private record Execution(Request request, long number) {}
 
   public Desk(
       Context<?> context,
@@ -56,7 +70,7 @@ public final class Desk {
 
   /**
    * @param write applies a ledger entry and appends it to the log
-   * @param onStepFinished runs when a step with a duration finishes
+   * @param onStepFinished runs when a step with a duration or a reconciliation job finishes
    */
   public Desk(
       Context<?> context,
@@ -71,69 +85,154 @@ public final class Desk {
     this.rules = rules;
     this.countermeasures = List.copyOf(countermeasures);
     this.write = write;
+    this.reconciliation =
+        new Reconciliation(
+            context,
+            books,
+            write,
+            () -> {
+              retryWaiting();
+              onStepFinished.run();
+            });
+  }
+
+  /** Schedules the reconciliation that an earlier incarnation left. */
+  public void recover(Plan plan) {
+    books.toReconcile().forEach(effect -> reconciliation.schedule(plan.step(effect.step())));
   }
 
   /** Executes or refuses a step after its duration, unless it has to wait on a semantic lock. */
   public void carryOut(Txid id, Order order, Step step) {
     Request request = new Request(id, order, step);
     if (!waiting.contains(request) && rules.mayCarryOut(stateOf(id, step))) {
-      if (step.duration().isPresent()) {
-        beginWork(request, step.duration().get());
-      } else {
+      if (step.duration().isEmpty()) {
         decide(request);
+      } else if (!isWorking(id, step)) {
+        beginWork(request);
       }
     }
   }
 
+  /**
+   * Like {@link #carryOut}, for a request that cannot be recognized as a retry. The first execution
+   * to finish counts for the order, and the others are duplicates.
+   */
+  public void carryOutWithoutKey(Txid id, Order order, Step step) {
+    Request request = new Request(id, order, step);
+    if (isWorking(id, step)) {
+      beginWork(request);
+    } else if (stateOf(id, step)
+        .filter(state -> state != State.REFUSED && state != State.UNDONE)
+        .isEmpty()) {
+      carryOut(id, order, step);
+    } else if (step.duration().isPresent()) {
+      detached.put(startTimer(request), State.DUPLICATE);
+    } else {
+      takeUnmatched(request, State.DUPLICATE);
+    }
+  }
+
   private void decide(Request request) {
-    if (happensWith(request.step().refuses())) {
+    if (happensWith(request.step().refuses(), context)) {
       enter(request, State.REFUSED, Optional.empty());
     } else {
       take(request);
     }
   }
 
-  /** Starts a step's duration. A duplicate request neither restarts nor extends it. */
-  private void beginWork(Request request, Distribution duration) {
+  private void beginWork(Request request) {
+    working.computeIfAbsent(request.id(), id -> new ArrayList<>()).add(startTimer(request));
+  }
+
+  private Execution startTimer(Request request) {
     if (workTimers == null) {
       workTimers = new Alarms<>(context, "step", this::finishWork);
     }
-    List<Request> ofOrder = working.computeIfAbsent(request.id(), id -> new ArrayList<>());
-    if (!ofOrder.contains(request)) {
-      ofOrder.add(request);
-      workTimers.set(request, Duration.ofNanos(duration.sample(context.random().nextLong())));
+    Execution execution =
+        new Execution(request, request.step().mayBeUnmatched() ? ++executions : 0);
+    long nanos = request.step().duration().orElseThrow().sample(context.random().nextLong());
+    workTimers.set(execution, Duration.ofNanos(nanos));
+    return execution;
+  }
+
+  private void finishWork(Execution execution) {
+    Request request = execution.request();
+    State unmatched = detached.remove(execution);
+    if (unmatched != null) {
+      takeUnmatched(request, unmatched);
+    } else if (executionsOf(request.id(), request.step()).contains(execution)) {
+      stopWork(request).stream()
+          .filter(other -> !other.equals(execution))
+          .forEach(other -> detached.put(other, State.DUPLICATE));
+      if (!books.isOver(request.id())) {
+        decide(request);
+        onStepFinished.run();
+      }
     }
   }
 
-  private void finishWork(Request request) {
-    if (stopWork(request) && !books.isOver(request.id())) {
-      decide(request);
-      onStepFinished.run();
-    }
+  /** Returns whether a step is in progress for an order. */
+  public boolean isWorking(Txid id, Step step) {
+    return !executionsOf(id, step).isEmpty();
   }
 
-  /** Returns whether the step was in progress. */
-  private boolean stopWork(Request request) {
-    List<Request> ofOrder = working.get(request.id());
-    if (ofOrder == null || !ofOrder.remove(request)) {
+  private List<Execution> executionsOf(Txid id, Step step) {
+    List<Execution> ofOrder = working.get(id);
+    return ofOrder == null
+        ? List.of()
+        : ofOrder.stream()
+            .filter(each -> each.request().step().name().equals(step.name()))
+            .toList();
+  }
+
+  /** Returns the executions of a request, for which its order no longer waits. */
+  private List<Execution> stopWork(Request request) {
+    List<Execution> stopped = executionsOf(request.id(), request.step());
+    working.computeIfPresent(
+        request.id(),
+        (id, ofOrder) -> {
+          ofOrder.removeAll(stopped);
+          return ofOrder.isEmpty() ? null : ofOrder;
+        });
+    return stopped;
+  }
+
+  /**
+   * Gives up a step, whose work goes on if it is not cancellable. Returns false if its status is
+   * queried and it is still in progress, so that the caller has to ask again.
+   */
+  private boolean abandon(Request request) {
+    Step step = request.step();
+    if (step.queriesStatus() && isWorking(request.id(), step)) {
       return false;
     }
-    if (ofOrder.isEmpty()) {
-      working.remove(request.id());
+    waiting.remove(request);
+    List<Execution> stopped = stopWork(request);
+    if (!step.isCancellable()) {
+      stopped.forEach(execution -> detached.put(execution, State.LATE));
+    } else if (!step.hasIdempotencyKey()) {
+      detached.keySet().removeIf(execution -> execution.request().equals(request));
     }
     return true;
   }
 
-  private void abandon(Request request) {
-    waiting.remove(request);
-    stopWork(request);
+  /** Ends an execution that no order waits for. If the step refuses, it leaves no entry. */
+  private void takeUnmatched(Request request, State state) {
+    Step step = request.step();
+    Optional<String> shelf = step.shelf(request.order());
+    long found = shelf.map(books::left).orElse(0L);
+    long wanted = step.take().map(Amount::count).orElse(0L);
+    if (found >= wanted && !happensWith(step.refuses(), context)) {
+      enter(request, state, shelf.map(each -> new Shift(each, wanted, found, found - wanted)));
+      reconciliation.schedule(step);
+    }
   }
 
   private Optional<State> stateOf(Txid id, Step step) {
     return books.entry(id, step.name()).map(Entry::state);
   }
 
-  private boolean happensWith(Optional<Share> share) {
+  static boolean happensWith(Optional<Share> share, Context<?> context) {
     return share.isPresent() && context.random().nextDouble() < share.get().value();
   }
 
@@ -157,8 +256,7 @@ public final class Desk {
 
   /** Refuses a step of an abandoned order, unless the step already has an entry. */
   public void refuse(Txid id, Order order, Step step) {
-    abandon(new Request(id, order, step));
-    if (stateOf(id, step).isEmpty()) {
+    if (abandon(new Request(id, order, step)) && stateOf(id, step).isEmpty()) {
       enter(id, step, State.REFUSED, Optional.empty());
     }
   }
@@ -171,15 +269,18 @@ public final class Desk {
   }
 
   /**
-   * Compensates a step; the compensation may fail.
+   * Compensates a step; the compensation may fail. It does nothing while a step whose status is
+   * queried {@linkplain #isWorking is in progress}.
    *
    * @param mended whether the order was resumed, so that the compensation no longer fails
    */
   public void undo(Txid id, Order order, Step step, boolean mended) {
-    abandon(new Request(id, order, step));
+    if (!abandon(new Request(id, order, step))) {
+      return;
+    }
     Optional<Entry> before = books.entry(id, step.name());
     if (rules.givesBack(before.map(Entry::state))) {
-      if (!mended && (isStuck(before) || happensWith(step.sticks()))) {
+      if (!mended && (isStuck(before) || happensWith(step.sticks(), context))) {
         before
             .filter(entry -> !isStuck(before))
             .ifPresent(entry -> enter(id, step, State.STUCK, entry.shift().map(this::unchanged)));

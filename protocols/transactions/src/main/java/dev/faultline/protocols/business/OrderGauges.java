@@ -45,6 +45,11 @@ public final class OrderGauges {
     }
   }
 
+  /** Reports the late and duplicate executions of a server that wait for reconciliation. */
+  public void tellUnmatched(Books books) {
+    tell(Gauge.UNMATCHED, books.toReconcile().size());
+  }
+
   public void tell(Gauge gauge, long count) {
     Long before = counts.put(gauge, count);
     if (before == null || before != count) {

@@ -56,7 +56,29 @@ public final class Plan {
 
   /** Returns a plan in which all steps run in parallel and can be compensated. */
   public static Plan atOnce(List<Step> steps, List<String> services) {
+    requireCancellable(
+        steps, "try-confirm-cancel must be able to cancel a try that is in progress");
     return new Plan(steps.stream().map(Step::atOnce).toList(), services);
+  }
+
+  /** Returns a plan whose steps keep their order, and are committed or rolled back together. */
+  public static Plan inTransaction(List<Step> steps, List<String> services) {
+    requireCancellable(
+        steps, "a participant of two-phase commit must be able to roll back until the decision");
+    return new Plan(steps.stream().map(Step::inTransaction).toList(), services);
+  }
+
+  private static void requireCancellable(List<Step> steps, String reason) {
+    for (int i = 0; i < steps.size(); i++) {
+      if (!steps.get(i).isCancellable()) {
+        throw invalid(
+            i,
+            "cancellable",
+            "must be true, because "
+                + reason
+                + "; only saga and saga-by-events can run such a step");
+      }
+    }
   }
 
   // Validation, in this order.
@@ -137,6 +159,12 @@ public final class Plan {
   private void validateStep(int index, Step step) {
     if (step.sticks().isPresent() && step.undo().isEmpty()) {
       throw invalid(index, "sticks", "nothing undoes '" + step.name() + "'; leave it out");
+    }
+    if (step.reconcileEvery().isPresent() && step.undo().isEmpty()) {
+      throw invalid(
+          index,
+          "reconcileEvery",
+          "'" + step.name() + "' must have an undo, which the reconciliation job runs");
     }
     if (isPivot(step)) {
       if (step.undo().isPresent()) {
@@ -236,6 +264,11 @@ public final class Plan {
         .filter(step ->
             left.contains(step.name()) && after(step.name()).stream().noneMatch(left::contains))
         .toList();
+  }
+
+  /** Returns whether a step can have an effect that no order accounts for. */
+  public boolean hasUnmatchedEffects() {
+    return steps.stream().anyMatch(Step::mayBeUnmatched);
   }
 
   /** Returns whether any of these steps takes a resource. */

@@ -40,6 +40,7 @@ public final class WorkflowConfigWarnings {
     return Stream.of(
             inactiveAnywhere(business),
             limits,
+            inactiveForLateEffects(business, plan),
             InactiveSetting.unless(takes(business), TAKING, "isolation", "T15"),
             InactiveSetting.unless(
                 steps.stream().anyMatch(step -> step.sticks().isPresent()),
@@ -49,12 +50,55 @@ public final class WorkflowConfigWarnings {
         .toList();
   }
 
+  private static Stream<InactiveSetting> inactiveForLateEffects(Business business, Plan plan) {
+    Predicate<Step> canBeGivenUp =
+        step -> step.duration().isPresent() && (step.undo().isPresent() || plan.isPivot(step));
+    return Stream.of(
+            eachStep(
+                business,
+                "cancellable",
+                "duration, and undo or pivot, in the same step",
+                canBeGivenUp),
+            eachStep(
+                business,
+                "statusQuery",
+                "cancellable: false and duration in the same step",
+                canBeGivenUp.and(step -> !step.isCancellable())),
+            eachStep(
+                business,
+                "reconcileEvery",
+                "idempotencyKey: false, or cancellable: false and duration without statusQuery",
+                step ->
+                    !step.hasIdempotencyKey()
+                        || (canBeGivenUp.test(step) && step.mayBeUnmatched())))
+        .flatMap(each -> each);
+  }
+
+  /** Services that react to events get no retried requests. */
+  public static List<InactiveSetting> inactiveInChoreography(Business business) {
+    return Stream.concat(inactiveInSaga(business).stream(), onlyInOrchestration(business)).toList();
+  }
+
+  /** An atomic commit protocol rolls back; it neither compensates nor has a pivot. */
+  public static List<InactiveSetting> inactiveInTransaction(Business business) {
+    return inactiveOutsideSagas(business, "undo", "pivot", "sticks");
+  }
+
   public static List<InactiveSetting> inactiveAtOnce(Business business) {
-    return Stream.concat(
-            inactiveAnywhere(business),
-            Stream.of("after", "pivot", "sticks")
-                .flatMap(key -> eachStep(business, key, SAGA, step -> false)))
+    return inactiveOutsideSagas(business, "after", "pivot", "sticks");
+  }
+
+  private static List<InactiveSetting> inactiveOutsideSagas(Business business, String... keys) {
+    Stream<InactiveSetting> ofSagas =
+        Stream.concat(Stream.of(keys), Stream.of("cancellable", "statusQuery", "reconcileEvery"))
+            .flatMap(key -> eachStep(business, key, SAGA, step -> false));
+    return Stream.of(inactiveAnywhere(business), ofSagas, onlyInOrchestration(business))
+        .flatMap(each -> each)
         .toList();
+  }
+
+  private static Stream<InactiveSetting> onlyInOrchestration(Business business) {
+    return eachStep(business, "idempotencyKey", "protocol: saga", step -> false);
   }
 
   private static Stream<InactiveSetting> inactiveAnywhere(Business business) {
@@ -77,14 +121,15 @@ public final class WorkflowConfigWarnings {
   }
 
   /** Warns of each step whose median duration reaches its timeout. */
-  static List<Misfit> ofSlowSteps(Plan plan, Duration defaultTimeout) {
+  public static List<Misfit> ofSlowSteps(
+      Plan plan, Duration defaultTimeout, String defaultSetting) {
     List<Misfit> misfits = new ArrayList<>();
     for (Step step : plan.steps()) {
       Duration limit = plan.limit(step, defaultTimeout);
       if (!plan.isBehindPivot(step)
           && step.duration().filter(times -> median(times).compareTo(limit) >= 0).isPresent()) {
         String setting =
-            step.within().isPresent() && !plan.isPivot(step) ? "its within" : "patience";
+            step.within().isPresent() && !plan.isPivot(step) ? "its within" : defaultSetting;
         String problem =
             "most orders time out, since '"
                 + step.name()
@@ -98,7 +143,7 @@ public final class WorkflowConfigWarnings {
   }
 
   /** Warns if the expected orders for the most popular key exceed the initial balance. */
-  static List<Misfit> ofOpening(Business business, RunSettings run) {
+  public static List<Misfit> ofOpening(Business business, RunSettings run) {
     if (run.workload().isEmpty() || !run.operations().isEmpty()) {
       return List.of();
     }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.business;
 
 import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
+import dev.faultline.figures.Meter;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
  * @param <M> the protocol's messages
  * @param <C> its configuration
  */
-public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends ShopDeployment<M> {
+public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends ShopDeployment<M>
+    implements Meter.Provider {
   /** The time that a new order may wait until slow services have cleared their backlog. */
   protected static final Duration BACKLOG = Duration.ofSeconds(10);
 
@@ -103,7 +105,20 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
 
   @Override
   public final List<Misfit> misfits(RunSettings run) {
-    return run.replayed() ? List.of() : WorkflowConfigWarnings.ofSlowSteps(plan, config.patience());
+    return run.replayed()
+        ? List.of()
+        : WorkflowConfigWarnings.ofSlowSteps(plan, config.patience(), "patience");
+  }
+
+  @Override
+  public final List<Meter> meters(long warmUpNanos, long durationNanos) {
+    return List.of(
+        new HalfDoneMeter(plan, durationNanos), new StepTimeoutMeter(plan, runsLateSteps()));
+  }
+
+  /** Returns whether the protocol accepts steps that are not cancellable. */
+  protected boolean runsLateSteps() {
+    return true;
   }
 
   @Override
@@ -137,7 +152,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
   /**
    * Returns a recovery phase that is extended by the step durations of two orders: one in flight
    * and the next. Requests for steps in progress use up retries, so each such step may also wait
-   * for the maximum backoff.
+   * for the maximum backoff. Quiescence also waits for the next reconciliation.
    */
   protected final Recovery withDurations(Duration bound, Duration rest, Duration perOrder) {
     List<Duration> longest =
@@ -147,6 +162,11 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
             .toList();
     Duration work = longest.stream().reduce(Duration.ZERO, Duration::plus).multipliedBy(2);
     Duration retries = config.retry().max().multipliedBy(longest.size());
-    return recovery(bound.plus(work), rest.plus(work), perOrder.plus(retries));
+    Duration reconciliation =
+        plan.steps().stream()
+            .flatMap(step -> step.reconcileEvery().stream())
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    return recovery(bound.plus(work), rest.plus(work).plus(reconciliation), perOrder.plus(retries));
   }
 }

@@ -7,6 +7,7 @@ import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.values.About;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Shared;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.Optional;
 public record ChoreographyConfig(
     @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
     @Shared @About("The steps of each order.") List<Step> steps,
-    @Shared @About(WorkflowConfig.ABOUT_OPENING) long opening,
+    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long opening,
     @About(WorkflowConfig.ABOUT_ISOLATION) List<Countermeasure> isolation,
     @About(
             "How long a step may take before the order is abandoned and compensated; above 0."

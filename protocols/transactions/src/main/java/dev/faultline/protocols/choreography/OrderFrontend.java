@@ -8,6 +8,7 @@ import dev.faultline.protocols.business.OrderTimeoutReporting;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Progress;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepTimedOut;
 import dev.faultline.protocols.choreography.Change.ClientRequest;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Submit;
@@ -53,7 +54,7 @@ final class OrderFrontend {
     this.service = service;
     this.log = log;
     this.progress = new Progress(context, plan);
-    this.timeouts = new Alarms<>(context, "time limit", log::emit);
+    this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
   }
 
   void start() {
@@ -157,6 +158,11 @@ final class OrderFrontend {
   private void end(Txid id, boolean completed, OrdersResult result) {
     answer(id, result);
     log.emit(new Ended(id, completed));
+  }
+
+  private void onTimeout(Late late) {
+    context.report(new StepTimedOut(late.id(), late.step()));
+    log.emit(late);
   }
 
   /** Keeps a timeout running for each awaited step while the order can still be abandoned. */

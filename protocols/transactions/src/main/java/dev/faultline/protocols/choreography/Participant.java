@@ -113,6 +113,10 @@ final class Participant implements Role<ChoreographyMessage> {
       ready = true;
       frontend.ifPresent(OrderFrontend::start);
       service.books().entries().forEach(this::report);
+      if (plan.hasUnmatchedEffects()) {
+        desk.recover(plan);
+        gauges.tellUnmatched(service.books());
+      }
       publish(service.outbox());
       service.orderStates().forEach(state -> log.markChanged(state.id()));
       reportGauge();
@@ -155,6 +159,8 @@ final class Participant implements Role<ChoreographyMessage> {
   private void advance(OrderState state) {
     Optional<Order> order = state.order();
     if (state.isOver()) {
+      // A step whose status is still being queried may have ended the order by refusing it.
+      own(plan.steps()).forEach(step -> stop(new Compensation(state.id(), step.name())));
       desk.settle(state.id());
     } else if (order.isPresent()) {
       advance(state, order.get());
@@ -189,6 +195,9 @@ final class Participant implements Role<ChoreographyMessage> {
     OrderState state = service.state(task.id());
     Step step = plan.step(task.step());
     desk.undo(task.id(), state.order().orElseThrow(), step, state.isResumed());
+    if (desk.isWorking(task.id(), step)) {
+      return; // The next attempt queries its status again.
+    }
     boolean stuck =
         service
             .books()
@@ -217,6 +226,7 @@ final class Participant implements Role<ChoreographyMessage> {
       case REFUSED -> log.emit(new Event.Refused(line.id(), line.step()));
       case UNDONE -> log.emit(new Event.Undone(line.id(), line.step()));
       case STUCK, SETTLED -> {} // these states publish no event
+      case LATE, DUPLICATE, RECONCILED, UNRECONCILED -> gauges.tellUnmatched(service.books());
     }
   }
 

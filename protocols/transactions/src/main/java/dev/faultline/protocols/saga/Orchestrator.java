@@ -12,6 +12,7 @@ import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Progress;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepTimedOut;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
@@ -237,6 +238,8 @@ final class Orchestrator implements Role<SagaMessage> {
   private void onTimeout(Call call) {
     if (call instanceof Call.Execute(Txid id, String step)) {
       Optional<Saga> saga = log.find(id).filter(Saga::isForward);
+      saga.filter(it -> !it.isTimedOut(step))
+          .ifPresent(it -> context.report(new StepTimedOut(id, step)));
       if (plan.isPivot(plan.step(step))) {
         saga.ifPresent(it -> askToRefuse(it, step));
         timeouts.set(call, config.patience());

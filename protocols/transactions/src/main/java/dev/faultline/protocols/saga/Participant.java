@@ -66,6 +66,10 @@ final class Participant implements Role<SagaMessage> {
     wal.whenDurable(() -> {
       ready = true;
       books.entries().forEach(this::report);
+      if (plan.hasUnmatchedEffects()) {
+        desk.recover(plan);
+        gauges.tellUnmatched(books);
+      }
       if (wal.size() > 0) {
         reportGauge();
       }
@@ -90,7 +94,11 @@ final class Participant implements Role<SagaMessage> {
     switch (request) {
       case Do(Txid id, Txid oldest, Order order, String step) -> {
         Optional<Entry> before = books.entry(id, step);
-        desk.carryOut(id, order, plan.step(step));
+        if (plan.step(step).hasIdempotencyKey()) {
+          desk.carryOut(id, order, plan.step(step));
+        } else {
+          desk.carryOutWithoutKey(id, order, plan.step(step));
+        }
         repeat(before, books.entry(id, step), Participant::answerToDo);
       }
       case Refuse(Txid id, Txid oldest, Order order, String step) -> {
@@ -113,7 +121,10 @@ final class Participant implements Role<SagaMessage> {
   /** Appends a ledger entry, and replies once it is durable. */
   private void write(Entry entry) {
     wal.append(entry);
-    if (entry.state() != State.SETTLED) {
+    if (entry.state().isUnmatched()) {
+      gauges.tellUnmatched(books);
+      wal.sync(() -> report(entry));
+    } else if (entry.state() != State.SETTLED) {
       wal.sync(() -> {
         report(entry);
         context.send(orchestrator, replyFor(entry));
@@ -146,6 +157,8 @@ final class Participant implements Role<SagaMessage> {
     return switch (entry.state()) {
       case DONE, STUCK, SETTLED -> new Done(entry.id(), entry.step());
       case REFUSED, UNDONE -> new Refused(entry.id(), entry.step());
+      case LATE, DUPLICATE, RECONCILED, UNRECONCILED ->
+          throw new IllegalStateException("no order waits for " + entry);
     };
   }
 

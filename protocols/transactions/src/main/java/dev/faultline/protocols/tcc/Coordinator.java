@@ -11,6 +11,7 @@ import dev.faultline.protocols.business.OrderTimeoutReporting;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepTimedOut;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
@@ -88,8 +89,7 @@ final class Coordinator implements Role<TccMessage> {
     this.log = new TccLog(context.disk(), config.compactEvery().orElse(0));
     this.gauges = new OrderGauges(context);
     this.calls = new Retries<>(context, "retry", config.retry(), this::sendCall);
-    this.timeouts =
-        new Alarms<>(context, "time limit", call -> cancel(call.id(), timedOut(call.step())));
+    this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
   }
 
   /**
@@ -220,6 +220,11 @@ final class Coordinator implements Role<TccMessage> {
     } else if (stop(Phase.CANCEL, id, step) && !isPending(Phase.CANCEL, id)) {
       cancelled(id);
     }
+  }
+
+  private void onTimeout(Call call) {
+    context.report(new StepTimedOut(call.id(), call.step()));
+    cancel(call.id(), timedOut(call.step()));
   }
 
   private OrdersResult timedOut(String step) {

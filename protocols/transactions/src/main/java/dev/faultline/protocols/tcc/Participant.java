@@ -170,6 +170,8 @@ final class Participant implements Role<TccMessage> {
       case REFUSED -> new Refused(entry.id(), entry.step());
       case SETTLED -> new Confirmed(entry.id(), entry.step());
       case UNDONE -> new Cancelled(entry.id(), entry.step());
+      case LATE, DUPLICATE, RECONCILED, UNRECONCILED ->
+          throw new IllegalStateException("no order waits for " + entry);
     };
   }
 

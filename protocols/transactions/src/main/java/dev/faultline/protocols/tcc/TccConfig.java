@@ -6,6 +6,7 @@ import dev.faultline.protocols.business.WorkflowConfig;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import dev.faultline.values.Shared;
@@ -21,7 +22,7 @@ public record TccConfig(
             "The steps of each order, which are reserved in parallel and then confirmed or"
                 + " cancelled; after, pivot and undoFails have no effect here.")
         List<Step> steps,
-    @Shared @About(WorkflowConfig.ABOUT_OPENING) long opening,
+    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long opening,
     @About(
             "How long a service may take to reserve before the order is cancelled; above 0. On"
                 + " a slow network the default is eight round trips.")

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.transactions;
 
+import java.util.List;
 import java.util.Optional;
 
 /** An operation of a transaction on one key. */
@@ -19,6 +20,22 @@ public sealed interface Item {
   record Deposit(String key, long amount) implements Item {}
 
   /**
+   * A step of a workflow, which takes from a balance that has enough.
+   *
+   * @param key the balance; the step's name if it takes nothing
+   * @param amount 0 if it takes nothing, and so locks nothing
+   * @param opening the value of a balance that was never written
+   */
+  record Take(String key, String step, long amount, long opening) implements Item {
+    /** Returns the items that read or write their key. */
+    public static List<Item> withKeys(List<Item> items) {
+      return items.stream()
+          .filter(item -> !(item instanceof Take take && take.amount() == 0))
+          .toList();
+    }
+  }
+
+  /**
    * Returns the value after this operation.
    *
    * @param found the value before, if any
@@ -31,6 +48,8 @@ public sealed interface Item {
       case Append append -> Optional.of(Optional.of(found.orElse("") + append.suffix()));
       case Withdraw withdraw -> account(found, -withdraw.amount());
       case Deposit deposit -> account(found, deposit.amount());
+      case Take take ->
+          account(found.or(() -> Optional.of(Long.toString(take.opening()))), -take.amount());
     };
   }
 
@@ -42,6 +61,7 @@ public sealed interface Item {
       case Read read -> 0;
       case Write write -> 0;
       case Append append -> 0;
+      case Take take -> 0; // no transfer between accounts
     };
   }
 

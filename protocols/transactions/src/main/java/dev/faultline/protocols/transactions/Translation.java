@@ -42,6 +42,15 @@ public interface Translation<O, R> {
    */
   R result(O operation, Optional<List<Seen>> seen);
 
+  /**
+   * Returns the result of a transaction that was rolled back because of one of its steps.
+   *
+   * @param timedOut false if the step refused
+   */
+  default R failure(O operation, String step, boolean timedOut) {
+    return result(operation, Optional.empty());
+  }
+
   /** Returns the value that was read for a key. */
   static Optional<String> at(String key, List<Seen> seen) {
     for (Seen each : seen) {

@@ -19,12 +19,16 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Busy;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Conflict;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Done;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.Failed;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inner;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inquiry;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Prepare;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadRequest;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResponse;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Refusal;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.Response;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.StepEnded;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Timestamped;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
@@ -54,6 +58,9 @@ final class Coordinator {
   private final Reminders voteTimeouts;
 
   private final Reminders commitRetries;
+
+  /** Present if the scenario has its own steps. */
+  private final Optional<StepDispatcher> steps;
 
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
@@ -122,6 +129,25 @@ final class Coordinator {
     this.voteTimeouts = new Reminders(context, "votes", config.patience(), this::onVoteTimeout);
     this.commitRetries =
         new Reminders(context, "acknowledgements", config.patience(), this::sendCommit);
+    this.steps =
+        Workflow.of(config, shards.participants())
+            .map(own -> new StepDispatcher(context, own, config.patience(), new StepListener()));
+  }
+
+  private final class StepListener implements StepDispatcher.Listener {
+    @Override
+    public void onAllExecuted(Txid id) {
+      undecided(id).ifPresent(Coordinator.this::prepare);
+    }
+
+    @Override
+    public void onFailed(Txid id, String step, boolean timedOut) {
+      undecided(id)
+          .ifPresent(attempt -> {
+            abort(attempt);
+            respond(attempt, new Failed(attempt.session.life(), attempt.number, step, timedOut));
+          });
+    }
   }
 
   /** Resends the recovered commit decisions, which participants may not have received. */
@@ -143,16 +169,18 @@ final class Coordinator {
     switch (message) {
       case Submit submit -> submit(from, submit);
       case ReadResponse response -> onRead(from, response);
+      case StepEnded ended -> steps.ifPresent(dispatcher -> dispatcher.onEnded(ended));
       case Yes yes -> vote(from, yes);
       case Conflict(Txid id) -> undecided(id).ifPresent(this::abortForRetry);
       case Refusal(Txid id) -> undecided(id).ifPresent(this::refuse);
       case Inquiry(Txid id) -> sendOutcome(from, id);
       case Acknowledgement(Txid id) -> acknowledge(from, id);
       case ReadRequest request -> {} // for participants
+      case ExecuteStep request -> {} // for participants
       case Prepare prepare -> {} // for participants
       case Decision decision -> {} // for participants
       case Timestamped decision -> {} // for participants
-      case Done done -> {} // for clients
+      case Response response -> {} // for clients
       case Busy busy -> {} // for clients
       case AskElsewhere refusal -> {} // for clients
       case Inner inner -> {} // for the log
@@ -163,7 +191,7 @@ final class Coordinator {
 
   private void submit(NodeId client, Submit submit) {
     Session session = new Session(client, submit.life());
-    Optional<Done> answer = decisions.answer(session);
+    Optional<Response> answer = decisions.answer(session);
     if (answer.isPresent() && answer.get().number() >= submit.number()) {
       if (answer.get().number() == submit.number()) {
         log.sync(() -> context.send(client, answer.get()));
@@ -188,16 +216,20 @@ final class Coordinator {
             ? items.stream().takeWhile(Item.Read.class::isInstance).toList()
             : List.of();
     List<Item> locked = items.subList(reads.size(), items.size());
-    Attempt attempt =
-        new Attempt(id, session, submit, new ReadPhase(reads, shards), shards.split(locked));
+    boolean hasSteps = Workflow.isMadeOfSteps(items);
+    SortedMap<NodeId, List<Item>> parts =
+        hasSteps
+            ? steps.orElseThrow().begin(id, submit.age().orElse(id), items)
+            : shards.split(locked);
+    Attempt attempt = new Attempt(id, session, submit, new ReadPhase(reads, shards), parts);
     context.report(new Attempted(session, submit.number(), id));
     open.put(id, attempt);
     latest.put(session, new Request(submit.number(), id));
-    if (reads.isEmpty()) {
-      prepare(attempt);
-    } else {
+    if (!reads.isEmpty()) {
       voteTimeouts.remind(id);
       attempt.reads.sendRequests(id, context);
+    } else if (!hasSteps) {
+      prepare(attempt);
     }
   }
 
@@ -278,7 +310,10 @@ final class Coordinator {
   }
 
   private void respond(Attempt attempt, Optional<List<Seen>> seen) {
-    Done answer = new Done(attempt.session.life(), attempt.number, seen);
+    respond(attempt, new Done(attempt.session.life(), attempt.number, seen));
+  }
+
+  private void respond(Attempt attempt, Response answer) {
     log.append(new Change.Answered(attempt.session, answer));
     log.sync(() -> context.send(attempt.session.client(), answer));
   }
@@ -314,8 +349,10 @@ final class Coordinator {
       return; // No participant has been asked to prepare.
     }
     context.report(attempt.decision(false));
-    attempt.participants.forEach(
-        participant -> context.send(participant, new Decision(attempt.id, false)));
+    steps
+        .flatMap(dispatcher -> dispatcher.abort(attempt.id))
+        .orElse(attempt.participants)
+        .forEach(participant -> context.send(participant, new Decision(attempt.id, false)));
   }
 
   private void close(Attempt attempt) {

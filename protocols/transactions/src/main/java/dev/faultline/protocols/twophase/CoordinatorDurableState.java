@@ -5,6 +5,7 @@ import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Done;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.Response;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +22,7 @@ final class CoordinatorDurableState {
   private long life;
   private final SortedMap<Txid, Change.Committed> committed = new TreeMap<>();
   private final SortedMap<Txid, Txid> commitTimestamps = new TreeMap<>();
-  private final ReplyCache<Done> answers = new ReplyCache<>();
+  private final ReplyCache<Response> answers = new ReplyCache<>();
 
   sealed interface Change {
     /**
@@ -51,7 +52,7 @@ final class CoordinatorDurableState {
     /** The end record: all participants have committed, so none will inquire (R*). */
     record Ended(Txid id) implements Change {}
 
-    record Answered(Session session, Done answer) implements Change {}
+    record Answered(Session session, Response answer) implements Change {}
 
     /** The current term, in a snapshot. */
     record Lives(long count) implements Change {}
@@ -72,7 +73,7 @@ final class CoordinatorDurableState {
         committed.remove(id);
         commitTimestamps.remove(id);
       }
-      case Change.Answered(Session session, Done answer) -> remember(session, answer);
+      case Change.Answered(Session session, Response answer) -> remember(session, answer);
       case Change.Lives(long count) -> life = count;
     }
   }
@@ -85,7 +86,7 @@ final class CoordinatorDurableState {
   }
 
   /** Caches a response, unless a later request of the session has finished first. */
-  private void remember(Session session, Done answer) {
+  private void remember(Session session, Response answer) {
     answers.complete(new RequestId(session, answer.number()), answer);
   }
 
@@ -104,7 +105,7 @@ final class CoordinatorDurableState {
   }
 
   /** Returns the last response to a client. */
-  Optional<Done> answer(Session session) {
+  Optional<Response> answer(Session session) {
     return answers.lastReply(session);
   }
 

@@ -17,11 +17,13 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.About;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Acknowledgement;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Conflict;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inquiry;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Prepare;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadRequest;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResponse;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Refusal;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.StepEnded;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Timestamped;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
 import dev.faultline.values.NodeId;
@@ -36,7 +38,11 @@ final class Participant implements Role<TwoPhaseMessage> {
   private final ConcurrencyControl control;
   private final ParticipantLog log;
   private final Holdings holdings;
-  private final Turns<Prepare> lockQueue;
+  private final Turns<About> lockQueue;
+
+  /** Present if the scenario has its own steps. */
+  private final Optional<ActiveBranches> steps;
+
   private final ReadQueue reads;
   private final Reminders inquiries;
   private final LevelsTold gauges;
@@ -51,6 +57,15 @@ final class Participant implements Role<TwoPhaseMessage> {
       List<NodeId> coordinators,
       TwoPhaseConfig config,
       TwoPhaseRules rules) {
+    this(context, coordinators, config, rules, Optional.empty());
+  }
+
+  Participant(
+      Context<TwoPhaseMessage> context,
+      List<NodeId> coordinators,
+      TwoPhaseConfig config,
+      TwoPhaseRules rules,
+      Optional<Workflow> workflow) {
     this.context = context;
     this.coordinators = coordinators;
     this.coordinator = coordinators.getFirst();
@@ -58,7 +73,9 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.control = config.isolation().concurrencyControl(rules);
     this.log = new ParticipantLog(context.disk(), config.compactEvery().orElse(0));
     this.holdings = log.holdings();
-    this.lockQueue = new Turns<>(config.locks(), this::execute, this::conflict);
+    this.lockQueue = new Turns<>(config.locks(), this::onLocked, this::conflict);
+    this.steps =
+        workflow.map(own -> new ActiveBranches(context, own, holdings, lockQueue, this::expire));
     this.reads = new ReadQueue(context, control, log);
     this.inquiries = new Reminders(context, "in doubt", config.inquiry(), this::resolve);
     this.gauges = new LevelsTold(context);
@@ -88,12 +105,14 @@ final class Participant implements Role<TwoPhaseMessage> {
     if (message instanceof About about) {
       switch (about) {
         case ReadRequest request -> reads.read(from, request);
+        case ExecuteStep request -> executeStep(from, request);
         case Prepare prepare -> prepare(from, prepare);
         case Decision(Txid id, boolean commit) -> finish(from, id, commit, Optional.empty());
         case Timestamped(Decision(Txid id, boolean commit), Txid timestamp) ->
             finish(from, id, commit, Optional.of(timestamp));
         case Inquiry(Txid id) -> answerInquiry(from, id);
         case ReadResponse response -> {} // for the coordinator
+        case StepEnded ended -> {} // for the coordinator
         case Yes yes -> {} // for the coordinator
         case Conflict conflict -> {} // for the coordinator
         case Refusal refusal -> {} // for the coordinator
@@ -103,25 +122,77 @@ final class Participant implements Role<TwoPhaseMessage> {
     }
   }
 
+  private void noteCoordinator(NodeId from, Txid id) {
+    if (id.life() >= coordinatorTerm) {
+      coordinatorTerm = id.life();
+      coordinator = from;
+    }
+  }
+
+  /** Releases a transaction's locks, and drops its steps if it has not prepared. */
+  private void release(Txid id) {
+    steps.ifPresent(active -> active.rollBack(id));
+    lockQueue.release(id);
+  }
+
+  private void onLocked(About request) {
+    if (request instanceof Prepare prepare) {
+      execute(prepare);
+    } else {
+      steps.orElseThrow().onLocked(request.id());
+    }
+  }
+
+  // The execution phase of a workflow.
+
+  private void executeStep(NodeId from, ExecuteStep request) {
+    noteCoordinator(from, request.id());
+    if (holdings.prepared(request.id()).isEmpty()
+        && rules.mayTakePart(request.id(), holdings.oldest(), holdings.over())) {
+      steps.orElseThrow().execute(from, request);
+    }
+  }
+
+  private void expire(Txid id) {
+    release(id);
+    reportGauges();
+  }
+
   // Phase 1.
 
   private void prepare(NodeId from, Prepare prepare) {
-    if (prepare.id().life() >= coordinatorTerm) {
-      coordinatorTerm = prepare.id().life();
-      coordinator = from;
-    }
+    noteCoordinator(from, prepare.id());
     holdings.allDecidedBefore(prepare.oldest());
     Optional<Branch> before = holdings.prepared(prepare.id());
     if (before.isPresent()) {
       vote(before.get());
+    } else if (Workflow.isMadeOfSteps(prepare.items())) {
+      prepareSteps(prepare);
     } else if (!lockQueue.isWaiting(prepare.id())
         && rules.mayTakePart(prepare.id(), holdings.oldest(), holdings.over())) {
       lockQueue.queueUp(prepare.id(), prepare.age(), prepare.items(), prepare);
     }
   }
 
-  private void conflict(Prepare prepare) {
-    context.send(coordinator, new Conflict(prepare.id()));
+  /** Prepares a transaction that has had its locks since its first step here. */
+  private void prepareSteps(Prepare prepare) {
+    if (steps.orElseThrow().complete(prepare.id())) {
+      execute(
+          new Prepare(
+              prepare.id(),
+              prepare.age(),
+              prepare.oldest(),
+              Item.Take.withKeys(prepare.items()),
+              prepare.participants()));
+    } else {
+      release(prepare.id());
+      conflict(prepare);
+    }
+  }
+
+  private void conflict(About request) {
+    steps.ifPresent(active -> active.rollBack(request.id()));
+    context.send(coordinator, new Conflict(request.id()));
   }
 
   private boolean hasWriteConflict(Prepare prepare) {
@@ -177,7 +248,7 @@ final class Participant implements Role<TwoPhaseMessage> {
     }
     inquiries.forget(id);
     reads.onFinished(id);
-    lockQueue.release(id);
+    release(id);
   }
 
   // In-doubt transactions.
@@ -219,7 +290,7 @@ final class Participant implements Role<TwoPhaseMessage> {
     }
     if (holdings.outcome(id).isEmpty()) {
       log.finish(id, false, Optional.empty());
-      lockQueue.release(id);
+      release(id);
     }
     boolean commit = holdings.outcome(id).orElseThrow();
     About decision = new Decision(id, commit).at(log.versions().commitTimestamp(id));

@@ -1,13 +1,19 @@
 package dev.faultline.protocols.twophase;
 
+import dev.faultline.protocols.business.Business;
+import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.transactions.commitment.LockPolicy;
 import dev.faultline.values.About;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
+import dev.faultline.values.Shared;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** The configuration of two-phase commit. */
@@ -46,7 +52,25 @@ public record TwoPhaseConfig(
             "The isolation level: serializable locks what it reads and writes; snapshot-isolation"
                 + " reads a snapshot and allows write skew; read-committed also allows lost updates"
                 + " and read skew.")
-        Isolation isolation) {
+        Isolation isolation,
+    @Shared
+        @About(
+            "The services of the steps, assigned round robin to the participants; those of saga if omitted.")
+        Optional<List<String>> services,
+    @Shared
+        @About(
+            "The steps of each order, for the service orders. They run in one transaction, which holds their locks until the decision; undo, pivot and undoFails have no effect here. Without services, steps and initialBalance, an order is one prepare request for the built-in shop.")
+        Optional<List<Step>> steps,
+    @Shared
+        @DefinesWork
+        @About("The initial balance of every resource of the steps; 100 if omitted.")
+        Optional<Long> opening,
+    @About(
+            "How long a step without within may take, including its wait for locks, before the order is rolled back; above 0. If omitted, 1s or twice the timeout, whichever is longer.")
+        Optional<Duration> stepTimeout) {
+  /** The default of a saga, so that the same steps time out alike. */
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(1);
+
   public static final TwoPhaseConfig DEFAULT =
       new TwoPhaseConfig(
           Coordination.ALONE,
@@ -65,6 +89,39 @@ public record TwoPhaseConfig(
     Require.positive("inquiry", inquiry);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
+    services = services.map(List::copyOf);
+    steps = steps.map(List::copyOf);
+    opening.ifPresent(balance -> Require.atLeast(0, "opening", balance));
+    stepTimeout.ifPresent(timeout -> Require.positive("stepTimeout", timeout));
+  }
+
+  /** Creates a configuration for the built-in shop. */
+  public TwoPhaseConfig(
+      Coordination coordinator,
+      int replicas,
+      DurationRange electionTimeout,
+      LockPolicy locks,
+      Duration patience,
+      Duration inquiry,
+      DurationRange backOff,
+      Duration clientRetry,
+      Optional<Integer> compactEvery,
+      Isolation isolation) {
+    this(
+        coordinator,
+        replicas,
+        electionTimeout,
+        locks,
+        patience,
+        inquiry,
+        backOff,
+        clientRetry,
+        compactEvery,
+        isolation,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public TwoPhaseConfig(
@@ -126,5 +183,21 @@ public record TwoPhaseConfig(
 
   public int coordinators() {
     return coordinator == Coordination.ALONE ? 1 : replicas;
+  }
+
+  /** Returns the scenario's own workflow; empty if it states no part of one. */
+  public Optional<Business> business() {
+    return services.isEmpty() && steps.isEmpty() && opening.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Business(
+                services.orElse(Business.SERVICES),
+                steps.orElse(Business.STEPS),
+                opening.orElse(Business.OPENING)));
+  }
+
+  Duration effectiveStepTimeout() {
+    return stepTimeout.orElseGet(
+        () -> Collections.max(List.of(STEP_TIMEOUT, patience.multipliedBy(2))));
   }
 }

@@ -28,7 +28,20 @@ public sealed interface TwoPhaseMessage {
    * @param life the id of the client's incarnation
    * @param seen the values that were read; empty if the application refused
    */
-  record Done(long life, long number, Optional<List<Seen>> seen) implements TwoPhaseMessage {}
+  record Done(long life, long number, Optional<List<Seen>> seen)
+      implements TwoPhaseMessage, Response {}
+
+  /**
+   * To a client: the transaction was rolled back because of a step of the workflow.
+   *
+   * @param timedOut false if the step refused
+   */
+  record Failed(long life, long number, String step, boolean timedOut) implements Response {}
+
+  /** The final response to a request, which the coordinator caches for its retries. */
+  sealed interface Response extends TwoPhaseMessage {
+    long number();
+  }
 
   /**
    * To a client: the attempt was aborted by a conflict or a timeout, and may be retried.
@@ -59,6 +72,21 @@ public sealed interface TwoPhaseMessage {
       keys = List.copyOf(keys);
     }
   }
+
+  /**
+   * Asks a participant to execute a step of the workflow, and to keep its locks until the decision.
+   *
+   * @param age as in {@link Prepare}
+   * @param items all steps of this participant
+   */
+  record ExecuteStep(Txid id, Txid age, String step, List<Item> items) implements About {
+    public ExecuteStep {
+      items = List.copyOf(items);
+    }
+  }
+
+  /** A step has ended. Its effect is neither visible nor durable. */
+  record StepEnded(Txid id, String step, boolean refused) implements About {}
 
   /** The values for a {@link ReadRequest}. */
   record ReadResponse(Txid id, List<Seen> seen) implements About {

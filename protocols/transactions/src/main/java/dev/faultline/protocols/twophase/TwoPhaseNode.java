@@ -24,7 +24,8 @@ public final class TwoPhaseNode extends DurableNode<TwoPhaseMessage> {
         context,
         coordinators.contains(context.self())
             ? coordinator(DecisionLog.of(config, coordinators), context, shards, config, rules)
-            : new Participant(context, coordinators, config, rules),
+            : new Participant(
+                context, coordinators, config, rules, Workflow.of(config, shards.participants())),
         FoundDamage::new);
   }
 

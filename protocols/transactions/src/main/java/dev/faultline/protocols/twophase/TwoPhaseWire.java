@@ -27,6 +27,8 @@ public final class TwoPhaseWire implements TransactionWire<TwoPhaseMessage> {
     return switch (message) {
       case Done(var life, var number, var seen) ->
           Optional.of(new TransactionReply.Done(life, number, seen));
+      case TwoPhaseMessage.Failed(var life, var number, var step, var timedOut) ->
+          Optional.of(new TransactionReply.Failed(life, number, step, timedOut));
       case Busy(var life, var number, var age) ->
           Optional.of(new TransactionReply.Busy(life, number, age));
       case AskElsewhere(var life, var number) ->

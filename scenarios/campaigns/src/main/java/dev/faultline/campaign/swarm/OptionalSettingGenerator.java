@@ -5,6 +5,7 @@ import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Share;
+import dev.faultline.values.Varied;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -63,6 +64,8 @@ final class OptionalSettingGenerator {
           case Optional<?> section when section.orElse(null) instanceof Record present ->
               Optional.of(
                   components(present, changed -> isValid.test(Optional.of(changed)), false, luck));
+          case Optional<?> given when given.orElse(null) instanceof List<?> list ->
+              Optional.of(elements(list, changed -> isValid.test(Optional.of(changed)), luck));
           case Capacity limit when limit.isUnlimited() && luck.chance(FILL_PROBABILITY) ->
               luck.at("limit").pick(LIMITS);
           case Map<?, ?> map when map.isEmpty() && luck.chance(FILL_PROBABILITY) ->
@@ -83,10 +86,22 @@ final class OptionalSettingGenerator {
               tried.set(place, changed);
               return isValid.test(List.copyOf(tried));
             };
-        drawn.set(i, components(element, fits, true, luck.at("element", i)));
+        Luck own = luck.at("element", i);
+        drawn.set(i, variant(components(element, fits, true, own), fits, own.at("variant")));
       }
     }
     return List.copyOf(drawn);
+  }
+
+  /** For some seeds, replaces a list element with one of the variants that it offers. */
+  private Object variant(Object element, Predicate<Object> isValid, Luck luck) {
+    List<? extends Varied> variants =
+        element instanceof Varied varied ? varied.variants(servers) : List.of();
+    if (variants.isEmpty() || !luck.chance(FILL_PROBABILITY)) {
+      return element;
+    }
+    Object drawn = luck.at("choice").pick(variants);
+    return isValid.test(drawn) ? drawn : element;
   }
 
   private Object components(

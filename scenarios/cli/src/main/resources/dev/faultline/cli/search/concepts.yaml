@@ -363,6 +363,21 @@
       definition: Repeating a request has no further effect, so it is safe to retry.
       example: The broker redelivers events, and no customer pays twice.
       scenarios: [saga-by-events/delivered-twice, saga/flaw-t12-charged-twice, kafka/retries-duplicate, raft/flaw-r30-executed-twice]
+    - terms: [idempotency key]
+      chinese: [幂等键]
+      definition: A request carries a key by which the receiver recognizes its retries.
+      example: No retry charges twice, but a late payment still charges a customer without an order.
+      scenarios: [saga/idempotency-key, saga/outside-payment]
+    - terms: [status query, status polling]
+      chinese: [状态查询]
+      definition: After a timeout, the caller asks for the outcome until it is final, and only then compensates.
+      example: A payment that ends after its timeout is refunded.
+      scenarios: [saga/status-query, saga/slow-payment]
+    - terms: [payment reconciliation]
+      chinese: [对账]
+      definition: A periodic job compares payments with orders, and refunds those that have none.
+      example: Late and duplicate payments are refunded within a minute.
+      scenarios: [saga/reconciliation]
     - terms: [try-confirm-cancel, TCC]
       chinese: [TCC 事务, 空回滚, 悬挂]
       definition: Services first reserve resources, and then all confirm or all cancel.

@@ -225,6 +225,18 @@ class CampaignDrawsTest {
   }
 
   @Test
+  void slowStepsBecomeNotCancellableOnlyWithACountermeasure() {
+    String saga =
+        "system: { protocol: saga, config: { steps: [{ do: pay, undo: refund, at: payment, duration: 50ms }] } }";
+    assertThat(drawn(saga))
+        .map(each -> ((SagaConfig) each.system().config()).steps().getFirst())
+        .filteredOn(step -> step.cancellable().isPresent())
+        .anyMatch(step -> step.statusQuery().isPresent())
+        .anyMatch(step -> step.idempotencyKey().isPresent())
+        .allMatch(step -> step.statusQuery().isPresent() || step.reconcileEvery().isPresent());
+  }
+
+  @Test
   void attemptsTimeOutAndServersFail() {
     assertThat(configs("balancer", BalancerConfig.class))
         .anyMatch(config -> config.clientCalls().attemptTimeout().isPresent())

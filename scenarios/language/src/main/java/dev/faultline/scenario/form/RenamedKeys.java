@@ -35,7 +35,7 @@ public record RenamedKeys(SortedMap<String, String> currentByFormer) {
           Map.entry(
               "protocols.consensus",
               Map.of("patience", "timeout", "groupPatience", "groupTimeout")),
-          Map.entry("protocols.twophase", Map.of("patience", "timeout")),
+          Map.entry("protocols.twophase", ORDERS),
           Map.entry(
               "protocols.threephase", Map.of("patience", "timeout", "silence", "failureTimeout")),
           Map.entry("protocols.primarybackup", Map.of("silence", "failureTimeout")),

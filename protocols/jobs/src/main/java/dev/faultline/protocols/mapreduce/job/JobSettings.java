@@ -4,6 +4,7 @@ import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.util.List;
@@ -15,7 +16,8 @@ public record JobSettings(
     @About(
             "What the job computes: sum, word-count, sort, or the name of a MapReduceJob on --classpath.")
         String function,
-    @About(
+    @DefinesWork
+        @About(
             "The size of the input, rounded up to whole blocks. It is required, except in the default job, which reads as many blocks as there are workers.")
         Optional<DataSize> input,
     @About(

@@ -4,17 +4,20 @@ import dev.faultline.network.Bandwidth;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.Require;
 import java.util.Optional;
 
 /** How long the tasks of a stage compute, and how much they write. */
 public record TaskCost(
-    @About("The rate at which a task processes its input, on a machine that is not slowed.")
+    @DefinesWork
+        @About("The rate at which a task processes its input, on a machine that is not slowed.")
         Bandwidth rate,
-    @About(
+    @DefinesWork
+        @About(
             "Further time that depends on the data (skew): drawn for each task, and the same in all its attempts and seeds.")
         Optional<Distribution> work,
-    @About("Further time that is drawn for each attempt, such as for starting a JVM.")
+    @DefinesWork @About("Further time that is drawn for each attempt, such as for starting a JVM.")
         Optional<Distribution> overhead,
     @About("The size of a task's output divided by the size of its input; 0 to 1000.")
         double outputRatio) {

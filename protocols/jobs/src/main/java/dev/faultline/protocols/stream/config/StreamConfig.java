@@ -8,6 +8,7 @@ import dev.faultline.random.Luck;
 import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -24,7 +25,8 @@ public record StreamConfig(
         Duration outOfOrderness,
     @About("The time without records after which a partition no longer holds back the watermark.")
         Optional<Duration> idleness,
-    @About("The time that a window subtask needs for each record.") Duration processingTime,
+    @DefinesWork @About("The time that a window subtask needs for each record.")
+        Duration processingTime,
     @About("The time that a window subtask needs to upload a snapshot, while it keeps processing.")
         Duration uploadTime,
     @About("The time that a window subtask needs to load its state from a checkpoint.")

@@ -3,6 +3,7 @@ package dev.faultline.protocols.kafka.config;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +14,8 @@ public record GroupConfig(
         Optional<String> topic,
     @About("The number of consumers; groups that omit it share the remaining ones.")
         Optional<Integer> members,
-    @About("The time that the application needs for one record.") Distribution processing,
+    @DefinesWork @About("The time that the application needs for one record.")
+        Distribution processing,
     @About(
             "Whether records are handed to another thread, so that offsets can be committed before they are processed.")
         boolean async,

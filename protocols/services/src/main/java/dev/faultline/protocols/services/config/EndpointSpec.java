@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.config;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.DefinesWork;
 import dev.faultline.values.KeyHint;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
@@ -18,9 +19,10 @@ import java.util.List;
     keys = {"timeout", "retries"},
     advice = "set it in the caller, under edges.NAME for this service")
 public record EndpointSpec(
-    @About("The CPU time of a request.") Distribution cpu,
+    @DefinesWork @About("The CPU time of a request.") Distribution cpu,
     @About("The share of requests that fail after their CPU work.") Share errors,
     @Spelled("wait")
+        @DefinesWork
         @About("Further time in which it holds its thread but no CPU, such as for I/O.")
         Distribution waitTime,
     @About("The calls to other services, one after the other.") List<Step> calls) {

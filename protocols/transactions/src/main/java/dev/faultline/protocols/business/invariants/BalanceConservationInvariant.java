@@ -9,7 +9,9 @@ import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Reconciled;
 import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.BusinessFact.Unmatched;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 final class BalanceConservationInvariant extends NamedInvariant {
   private final long opening;
   private final LatestStepReportIndex reports;
+  private final UnmatchedEffectIndex unmatched = new UnmatchedEffectIndex();
 
   private final SortedMap<String, Balance> balances = new TreeMap<>();
 
@@ -50,7 +53,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
         protocol + "/conserved",
         "Money and goods are only transferred. If a balance differs from what the orders"
             + " account for, some has been created or lost.",
-        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Unmatched.class));
     this.opening = opening;
     this.reports = reports;
   }
@@ -62,13 +65,19 @@ final class BalanceConservationInvariant extends NamedInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    OfService report = (OfService) fact;
-    if (reports.add(report, verdicts.sighting()) && report.shift().isPresent()) {
-      Shift shift = report.shift().get();
-      long more = held(report) - reports.replaced().map(seen -> held(seen.fact())).orElse(0L);
-      Balance before = balances.getOrDefault(shift.shelf(), new Balance(opening, List.of()));
-      balances.put(shift.shelf(), before.after(shift, more, verdicts.sighting()));
+    Sighting seen = verdicts.sighting();
+    if (fact instanceof Unmatched effect && unmatched.add(effect, seen)) {
+      long sign = effect instanceof Reconciled ? -1 : 1;
+      effect.shift().ifPresent(shift -> book(shift, sign * shift.taken(), seen));
+    } else if (fact instanceof OfService report && reports.add(report, seen)) {
+      long more = held(report) - reports.replaced().map(last -> held(last.fact())).orElse(0L);
+      report.shift().ifPresent(shift -> book(shift, more, seen));
     }
+  }
+
+  private void book(Shift shift, long taken, Sighting seen) {
+    Balance before = balances.getOrDefault(shift.shelf(), new Balance(opening, List.of()));
+    balances.put(shift.shelf(), before.after(shift, taken, seen));
   }
 
   /** Returns the amount that a step holds according to a report. */
@@ -92,7 +101,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
             balance.wrong(),
             "%s has %d left for %s, where all orders together leave %d",
             last.node(),
-            ((OfService) last.fact()).shift().orElseThrow().left(),
+            SagaClaimExtractor.shift(last.fact()).orElseThrow().left(),
             name,
             balance.expected());
       }

@@ -20,7 +20,7 @@ public final class BusinessInvariants {
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     LatestStepReportIndex reports = new LatestStepReportIndex();
     return List.of(
-        new ExactlyOnceStepInvariant(protocol, reports),
+        new ExactlyOnceStepInvariant(protocol, plan, reports),
         new CompensationOrderInvariant(protocol, plan, reports),
         new NoSpuriousCompensationInvariant(protocol),
         recordedFirst(protocol),

@@ -9,6 +9,8 @@ import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.BusinessFact.Unmatched;
+import dev.faultline.protocols.business.Plan;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -21,13 +23,16 @@ import java.util.stream.Stream;
  */
 final class ExactlyOnceStepInvariant extends NamedInvariant {
   private final LatestStepReportIndex reports;
+  private final UnmatchedEffectIndex unmatched = new UnmatchedEffectIndex();
+  private final Plan plan;
 
-  ExactlyOnceStepInvariant(String protocol, LatestStepReportIndex reports) {
+  ExactlyOnceStepInvariant(String protocol, Plan plan, LatestStepReportIndex reports) {
     super(
         protocol + "/exactly-once",
         "Messages can be duplicated or late. A service that is not idempotent charges"
             + " twice, or refunds what was never paid.",
-        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Unmatched.class));
+    this.plan = plan;
     this.reports = reports;
   }
 
@@ -38,8 +43,9 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    OfService report = (OfService) fact;
-    if (reports.add(report, verdicts.sighting())) {
+    if (fact instanceof Unmatched effect) {
+      unmatched.add(effect, verdicts.sighting());
+    } else if (fact instanceof OfService report && reports.add(report, verdicts.sighting())) {
       Optional<Sighting> before = reports.replaced();
       violation(before.map(Sighting::fact), report)
           .ifPresent(violation ->
@@ -70,5 +76,16 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
           Optional.of("undid %s for %s, which it never did");
       default -> Optional.empty();
     };
+  }
+
+  /** Reconciliation may still compensate a duplicate execution, so it is judged at quiescence. */
+  @Override
+  public boolean judgesRest() {
+    return plan.hasUnmatchedEffects();
+  }
+
+  @Override
+  public void atRest(Verdicts verdicts) {
+    unmatched.requireNone(/* duplicate= */ true, verdicts);
   }
 }

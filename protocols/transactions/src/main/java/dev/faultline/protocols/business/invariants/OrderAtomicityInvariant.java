@@ -11,6 +11,7 @@ import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.BusinessFact.Unmatched;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 final class OrderAtomicityInvariant extends NamedInvariant {
   private final Plan plan;
   private final LatestStepReportIndex reports;
+  private final UnmatchedEffectIndex unmatched = new UnmatchedEffectIndex();
 
   /** The first report of each order's end; never iterated. */
   private final Map<Txid, Sighting> ends = new HashMap<>();
@@ -39,7 +41,13 @@ final class OrderAtomicityInvariant extends NamedInvariant {
         protocol + "/all-or-nothing",
         "A customer either pays and gets the goods, or keeps the money. A partial order"
             + " causes a loss for one side.",
-        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
+        List.of(
+            CarriedOut.class,
+            Declined.class,
+            Undone.class,
+            CannotUndo.class,
+            Unmatched.class,
+            Ended.class));
     this.plan = plan;
     this.reports = reports;
   }
@@ -59,6 +67,7 @@ final class OrderAtomicityInvariant extends NamedInvariant {
       }
       case OfService report when reports.add(report, verdicts.sighting()) ->
           check(report.id(), plan.step(report.step()), verdicts);
+      case Unmatched effect -> unmatched.add(effect, verdicts.sighting());
       default -> {}
     }
   }
@@ -78,5 +87,16 @@ final class OrderAtomicityInvariant extends NamedInvariant {
             step.name());
       }
     }
+  }
+
+  /** Reconciliation may still compensate a late execution, so it is judged at quiescence. */
+  @Override
+  public boolean judgesRest() {
+    return plan.hasUnmatchedEffects();
+  }
+
+  @Override
+  public void atRest(Verdicts verdicts) {
+    unmatched.requireNone(/* duplicate= */ false, verdicts);
   }
 }

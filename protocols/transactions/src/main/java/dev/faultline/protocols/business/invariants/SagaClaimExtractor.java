@@ -1,6 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
+import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
@@ -14,6 +15,8 @@ import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.BusinessFact.Unmatched;
+import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -30,6 +33,7 @@ final class SagaClaimExtractor {
     return switch (fact) {
       case Recorded(Txid id) -> order(id, "recorded");
       case OfService report -> order(report.id(), report.step() + " " + state(report));
+      case UnmatchedEffect effect -> order(effect.id(), effect.step() + " done");
       case SetAside(Txid id, String step) -> order(id, "set aside");
       case Resumed(Txid id) -> order(id, "resumed");
       case Ended(Txid id, boolean completed) -> order(id, completed ? "completed" : "undone");
@@ -46,6 +50,7 @@ final class SagaClaimExtractor {
     return switch (fact) {
       case Asked(Txid id, String step) -> step(id, step, "not done");
       case OfService report -> step(report.id(), report.step(), state(report));
+      case UnmatchedEffect effect -> step(effect.id(), effect.step(), "done again");
       default -> Optional.empty();
     };
   }
@@ -77,9 +82,16 @@ final class SagaClaimExtractor {
   }
 
   static Optional<Claim> left(Fact fact) {
-    return fact instanceof OfService report
-        ? report.shift().map(shift -> new Claim(shift.shelf(), shift.left() + " left"))
-        : Optional.empty();
+    return shift(fact).map(shift -> new Claim(shift.shelf(), shift.left() + " left"));
+  }
+
+  /** Returns the change of a balance that a fact reports. */
+  static Optional<Shift> shift(Fact fact) {
+    return switch (fact) {
+      case OfService report -> report.shift();
+      case Unmatched effect -> effect.shift();
+      default -> Optional.empty();
+    };
   }
 
   /** Returns the claim about the amount that a server holds for compensations. */

@@ -1,12 +1,15 @@
 package dev.faultline.protocols.choreography.system;
 
+import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.business.WorkflowProtocol;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
 import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.flawed.ChoreographyFlaw;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +43,11 @@ public final class ChoreographyProtocol extends WorkflowProtocol<ChoreographyCon
   public Deployment<?> deploy(
       ChoreographyConfig config, List<NodeId> nodes, Optional<String> flaw) {
     return new ChoreographyDeployment(config, nodes, rules(flaw, ChoreographyRules::new));
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(ChoreographyConfig config, RunSettings run) {
+    return WorkflowConfigWarnings.inactiveInChoreography(config.business());
   }
 
   @Override

@@ -48,6 +48,11 @@ final class TccDeployment extends WorkflowDeployment<TccMessage, TccConfig> {
   }
 
   @Override
+  protected boolean runsLateSteps() {
+    return false;
+  }
+
+  @Override
   public List<Sometimes> sometimes() {
     return List.of(
         new Sign<>(TccProtocol.NAME + "/confirmed", true, Ended.class, Ended::completed),

@@ -90,15 +90,18 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
 
   private void receive(Open<O, R> current, NodeId from, TransactionReply reply) {
     switch (reply) {
-      case Done done -> {
-        asking.answered(from);
-        open = null;
-        context.report(
-            new Answered(new Session(context.self(), life), number, done.seen().isPresent()));
-        current
-            .done()
-            .accept(new Outcome.Ok<>(translation.result(current.operation(), done.seen())));
-      }
+      case Done done ->
+          complete(
+              current,
+              from,
+              done.seen().isPresent(),
+              translation.result(current.operation(), done.seen()));
+      case TransactionReply.Failed failed ->
+          complete(
+              current,
+              from,
+              /* tookEffect= */ false,
+              translation.failure(current.operation(), failed.step(), failed.timedOut()));
       case Busy busy -> {
         Request again = current.request().withAgeIfAbsent(busy.age());
         open = new Open<>(current.operation(), again, current.done());
@@ -106,6 +109,13 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
       }
       case AskElsewhere refusal -> asking.askElsewhere(from, backOff());
     }
+  }
+
+  private void complete(Open<O, R> current, NodeId from, boolean tookEffect, R result) {
+    asking.answered(from);
+    open = null;
+    context.report(new Answered(new Session(context.self(), life), number, tookEffect));
+    current.done().accept(new Outcome.Ok<>(result));
   }
 
   private Duration backOff() {

@@ -25,6 +25,14 @@ public sealed interface TransactionReply {
    */
   record Busy(long life, long number, Txid age) implements TransactionReply {}
 
+  /**
+   * The transaction was rolled back because of one of its steps, and must not be retried.
+   *
+   * @param timedOut false if the step refused
+   */
+  record Failed(long life, long number, String step, boolean timedOut)
+      implements TransactionReply {}
+
   /** This server is not the coordinator. The transaction may still take effect. */
   record AskElsewhere(long life, long number) implements TransactionReply {}
 }

@@ -3,11 +3,15 @@ package dev.faultline.protocols.twophase.system;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Sign;
 import dev.faultline.disk.DiskSettings;
+import dev.faultline.figures.Meter;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
+import dev.faultline.protocols.business.StepTimeoutMeter;
+import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.transactions.BankService;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
@@ -20,22 +24,29 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage;
 import dev.faultline.protocols.twophase.TwoPhaseNode;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.TwoPhaseWire;
+import dev.faultline.protocols.twophase.Workflow;
 import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ConsistencyGuarantees;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 
 /** Deploys coordinators and participants. */
 record TwoPhaseDeployment(
-    DeploymentSpec<TwoPhaseMessage> spec, TwoPhaseConfig config, List<NodeId> coordinators)
-    implements DeclaredDeployment<TwoPhaseMessage>, ConsistencyGuarantees {
+    DeploymentSpec<TwoPhaseMessage> spec,
+    TwoPhaseConfig config,
+    List<NodeId> coordinators,
+    Optional<Workflow> workflow)
+    implements DeclaredDeployment<TwoPhaseMessage>, ConsistencyGuarantees, Meter.Provider {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   /**
@@ -49,6 +60,7 @@ record TwoPhaseDeployment(
     Shards shards = new Shards(servers.subList(config.coordinators(), servers.size()));
     Function<Context<TwoPhaseMessage>, Node<TwoPhaseMessage>> node =
         context -> new TwoPhaseNode(context, coordinators, shards, config, rules);
+    Optional<Workflow> workflow = Workflow.of(config, shards.participants());
     int mayStop = log.map(replicated -> replicated.system().budget().stopped()).orElse(0);
     DeploymentSpec<TwoPhaseMessage> spec =
         new DeploymentSpec<TwoPhaseMessage>(TwoPhaseProtocol.NAME)
@@ -65,7 +77,10 @@ record TwoPhaseDeployment(
             .maySee("back-in-doubt", InDoubt.class)
             .timeouts(
                 List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.patience())))
-            .recovery(() -> recovery(config, log, servers.size() - mayStop));
+            .recovery(() -> {
+              Recovery usual = recovery(config, log, servers.size() - mayStop);
+              return workflow.map(own -> withSteps(usual, own)).orElse(usual);
+            });
     log.ifPresent(replicated ->
         spec.invariants(() -> replicated.system().rulesInside())
             .timeouts(
@@ -77,7 +92,41 @@ record TwoPhaseDeployment(
                 replicated.system().format(server, replicated.disk(disk));
               }
             }));
-    return new TwoPhaseDeployment(spec, config, coordinators);
+    return new TwoPhaseDeployment(spec, config, coordinators, workflow);
+  }
+
+  /**
+   * Adds the services of a workflow, and a single coordinator as its orchestrator, so that the
+   * faults of a saga's scenario keep their targets.
+   */
+  @Override
+  public SequencedMap<String, List<NodeId>> groups() {
+    SequencedMap<String, List<NodeId>> groups = DeclaredDeployment.super.groups();
+    workflow.ifPresent(own -> {
+      groups.putAll(own.places().groups());
+      if (coordinators.size() == 1) {
+        groups.putIfAbsent("orchestrator", coordinators);
+      }
+    });
+    return groups;
+  }
+
+  @Override
+  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    return workflow
+        .map(own ->
+            List.of(
+                new WorkflowMeter(), new StepTimeoutMeter(own.plan(), /* runsLateSteps= */ false)))
+        .orElse(List.of());
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    return workflow
+        .filter(own -> !run.replayed())
+        .map(
+            own -> WorkflowConfigWarnings.ofSlowSteps(own.plan(), own.stepTimeout(), "stepTimeout"))
+        .orElse(List.of());
   }
 
   @Override
@@ -87,7 +136,13 @@ record TwoPhaseDeployment(
         coordinators,
         new TwoPhaseWire(),
         TwoPhaseWire.patience(config),
-        Translation.of(service, TwoPhaseProtocol.NAME));
+        translation(service));
+  }
+
+  private Translation<?, ?> translation(String service) {
+    return workflow.isPresent() && service.equals(OrdersService.NAME)
+        ? workflow.get()
+        : Translation.of(service, TwoPhaseProtocol.NAME);
   }
 
   /**
@@ -130,5 +185,18 @@ record TwoPhaseDeployment(
             required,
             Optional.empty());
     return recovery.restingWithin(config.patience().plus(config.inquiry()).multipliedBy(3));
+  }
+
+  /**
+   * Extends the recovery phase for a workflow. An attempt, and one that a coordinator left behind,
+   * may hold its locks until the transaction timeout, and orders may have to take turns.
+   */
+  private static Recovery withSteps(Recovery usual, Workflow workflow) {
+    Duration attempt = workflow.transactionTimeout();
+    return usual
+        .delayedBy(attempt.multipliedBy(2))
+        .withTurn(usual.turn().plus(attempt))
+        .withCatchUp(attempt)
+        .restingWithin(usual.rest().plus(attempt.multipliedBy(2)));
   }
 }

@@ -1,7 +1,9 @@
 package dev.faultline.protocols.twophase.system;
 
+import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.twophase.ComparingRules;
 import dev.faultline.protocols.twophase.Coordination;
@@ -13,6 +15,7 @@ import dev.faultline.protocols.twophase.flawed.TwoPhaseFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -50,7 +53,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
 
   @Override
   public List<InactiveSetting> inactiveSettings(TwoPhaseConfig config, RunSettings run) {
-    return Stream.concat(
+    return Stream.of(
             InactiveSetting.unless(
                 config.coordinator() != Coordination.ALONE,
                 "coordinator: raft or multi-paxos",
@@ -60,8 +63,35 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
                 config.isolation() == Isolation.SNAPSHOT_ISOLATION,
                 "isolation: snapshot-isolation",
                 TwoPhaseFlaw.T26.name(),
-                TwoPhaseFlaw.T27.name()))
+                TwoPhaseFlaw.T27.name()),
+            inactiveInWorkflow(config, run))
+        .flatMap(each -> each)
         .toList();
+  }
+
+  private static Stream<InactiveSetting> inactiveInWorkflow(
+      TwoPhaseConfig config, RunSettings run) {
+    if (!placesOrders(run)) {
+      return InactiveSetting.unless(
+          false, "workload.service: orders", "services", "steps", "opening", "stepTimeout");
+    }
+    return config
+        .business()
+        .map(business -> WorkflowConfigWarnings.inactiveInTransaction(business).stream())
+        .orElseGet(() -> InactiveSetting.unless(false, "steps", "stepTimeout"));
+  }
+
+  private static boolean placesOrders(RunSettings run) {
+    return run.workload().filter(load -> load.service().equals(OrdersService.NAME)).isPresent();
+  }
+
+  @Override
+  public List<Misfit> unsuitableDefaults(TwoPhaseConfig config, RunSettings run) {
+    return config
+        .business()
+        .filter(business -> placesOrders(run))
+        .map(business -> WorkflowConfigWarnings.ofOpening(business, run))
+        .orElse(List.of());
   }
 
   @Override
@@ -81,6 +111,10 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
   @Override
   public void checkUpgrade(TwoPhaseConfig config, TwoPhaseConfig upgraded) {
     DecisionLog.checkUpgrade(config, upgraded);
+    if (!config.business().equals(upgraded.business())) {
+      throw new IllegalArgumentException(
+          "an upgrade cannot change services, steps or opening, because orders go on meanwhile");
+    }
     if (config.isolation() != upgraded.isolation()) {
       throw new IllegalArgumentException(
           "an upgrade must keep isolation: the coordinator and the participants must agree on how transactions read");

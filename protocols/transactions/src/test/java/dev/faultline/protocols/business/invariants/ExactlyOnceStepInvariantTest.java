@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class ExactlyOnceStepInvariantTest {
   private final InvariantHarness court =
-      new InvariantHarness(new ExactlyOnceStepInvariant("saga", new LatestStepReportIndex()));
+      new InvariantHarness(
+          new ExactlyOnceStepInvariant("saga", Reports.PLAN, new LatestStepReportIndex()));
 
   @Test
   @DisplayName("a step that is done again breaks the rule")

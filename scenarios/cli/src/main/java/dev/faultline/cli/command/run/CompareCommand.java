@@ -51,7 +51,9 @@ import picocli.CommandLine.Spec;
       "over the same period.",
       "Latency covers only successful operations, so a system that abandons slow ones looks",
       "faster. A fault hits the same server as in the first run, whatever role that server has in",
-      "the others. One seed is one sample: try several before you call a system better."
+      "the others. One seed is one sample: try several before you call a system better.",
+      "A run that does different work, such as other steps or service times, is marked, and no",
+      "winner is named."
     },
     footer = {
       "",
@@ -170,7 +172,9 @@ public final class CompareCommand implements Callable<Integer> {
         if (!own.isEmpty()) {
           notes.add(other.getKey() + ": its own " + String.join(", ", own));
         }
-        sides.add(new Side(other.getKey(), next.get(), Measures.of(next.get(), protocols)));
+        sides.add(
+            new Side(other.getKey(), next.get(), Measures.of(next.get(), protocols))
+                .comparedWith(run.get(), protocols));
       }
     }
     return sides;

@@ -40,11 +40,15 @@ record ComparisonFiles(
   /**
    * Writes the files and returns an exit code.
    *
-   * @param title the title of the chart and the page
+   * @param subject what is compared, for the title of the charts and the page
    * @param folderNames what each run's folder is named after
    * @param json the contents of {@code comparison.json}
    */
-  int write(Path folder, String title, List<Side> sides, List<String> folderNames, String json) {
+  int write(Path folder, String subject, List<Side> sides, List<String> folderNames, String json) {
+    String title =
+        sides.stream().anyMatch(Side::doesDifferentWork)
+            ? "Different work, not comparable: " + subject
+            : subject;
     SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
     Map<Path, List<NodeLog>> logs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
@@ -56,7 +60,7 @@ record ComparisonFiles(
         RunFolder.Contents contents = contents(side.run(), place, bar);
         contents
             .page()
-            .ifPresent(page -> pages.add(PackedRun.of(page.labelled(side.name()), sides.size())));
+            .ifPresent(page -> pages.add(PackedRun.of(page.labelled(label(side)), sides.size())));
         contents.nondeterminism().ifPresent(words -> divergences.add(side.name() + ": " + words));
         logs.put(folder.relativize(place), contents.logs());
         runs.put(place, contents.withoutPage());
@@ -85,6 +89,10 @@ record ComparisonFiles(
     return divergences.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
   }
 
+  private static String label(Side side) {
+    return side.doesDifferentWork() ? side.name() + " (different work)" : side.name();
+  }
+
   private RunFolder.Contents contents(CompletedRun run, Path place, LateBar bar) {
 
     String replay = environment.commandLine(classPath, "replay", place);
@@ -96,7 +104,9 @@ record ComparisonFiles(
   private void draw(String title, List<Side> sides, Path fresh) throws IOException {
     try {
       List<Subject> subjects =
-          sides.stream().map(side -> new Subject(side.name(), side.run().result())).toList();
+          sides.stream()
+              .map(side -> new Subject(side.name(), side.run().result(), side.differentWork()))
+              .toList();
       CompletedRun first = sides.getFirst().run();
       Charts.compare(
           title,

@@ -7,6 +7,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CounterfactualSummary;
+import dev.faultline.cli.terminal.DifferentWorkText;
 import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
@@ -56,7 +57,7 @@ record WhatIfReplay(
     List<Side> sides =
         List.of(
             new Side(CounterfactualSummary.WAS, recorded),
-            new Side(CounterfactualSummary.WOULD, modified));
+            new Side(CounterfactualSummary.WOULD, modified).comparedWith(recorded, protocols));
     String command = command(argument);
     String json = ComparisonJson.of(sides, firstDifference, environment.version(), command);
     environment.print(
@@ -64,8 +65,13 @@ record WhatIfReplay(
             ? json
             : CounterfactualSummary.of(
                 recorded, modified, whatIf.settings, firstDifference, environment.ink()));
+    List<Side> labelled =
+        List.of(
+            new Side(CounterfactualSummary.RECORDED, recorded),
+            new Side(CounterfactualSummary.MODIFIED, modified).comparedWith(recorded, protocols));
     Rows rows = new Rows(environment.ink());
-    int written = whatIf.noFiles ? ExitCode.AS_EXPECTED : write(recorded, modified, json, rows);
+    rows.sentences("not the same", DifferentWorkText.of(labelled));
+    int written = whatIf.noFiles ? ExitCode.AS_EXPECTED : write(labelled, json, rows);
     if (!whatIf.json) {
       environment.print(rows.whole("replay", command).toString());
     }
@@ -79,11 +85,8 @@ record WhatIfReplay(
     }
   }
 
-  private int write(CompletedRun recorded, CompletedRun modified, String json, Rows rows) {
-    List<Side> labelled =
-        List.of(
-            new Side(CounterfactualSummary.RECORDED, recorded),
-            new Side(CounterfactualSummary.MODIFIED, modified));
+  private int write(List<Side> labelled, String json, Rows rows) {
+    CompletedRun recorded = labelled.getFirst().run();
     List<String> folderNames = List.of(CounterfactualSummary.WAS, CounterfactualSummary.WOULD);
     Path folder =
         RunFolder.ofScenario(whatIf.out(), recorded.scenario().name())

@@ -1,0 +1,168 @@
+package dev.faultline.protocols.twophase;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.transactions.Item;
+import dev.faultline.protocols.transactions.commitment.Branch;
+import dev.faultline.protocols.transactions.commitment.Holdings;
+import dev.faultline.protocols.transactions.commitment.Turns;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.About;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.StepEnded;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * A participant's part of the execution phase: the transactions whose steps it runs, until they
+ * prepare. A transaction locks all its keys at this server before its first step here. This state
+ * is volatile, and the participant may still abort on its own, which it does after the transaction
+ * timeout.
+ */
+final class ActiveBranches {
+  private final Context<TwoPhaseMessage> context;
+  private final Workflow workflow;
+  private final Holdings holdings;
+  private final Turns<About> locks;
+  private final Alarms<Work> work;
+  private final Alarms<Txid> expiries;
+
+  /** Never iterated. */
+  private final Map<Txid, Active> active = new HashMap<>();
+
+  private record Work(Active branch, String step) {}
+
+  private static final class Active {
+    private final Txid id;
+    private final NodeId coordinator;
+    private final List<Item> items;
+    private final List<String> requested = new ArrayList<>();
+
+    /** The response for each step that has ended; never iterated. */
+    private final Map<String, StepEnded> responses = new HashMap<>();
+
+    private final List<Item> executed = new ArrayList<>();
+    private boolean locked;
+
+    Active(Txid id, NodeId coordinator, List<Item> items) {
+      this.id = id;
+      this.coordinator = coordinator;
+      this.items = items;
+    }
+  }
+
+  /**
+   * @param locks calls {@link #onLocked} or {@link #rollBack} for each request that is added here
+   * @param onExpiry rolls back a transaction that was not prepared in time
+   */
+  ActiveBranches(
+      Context<TwoPhaseMessage> context,
+      Workflow workflow,
+      Holdings holdings,
+      Turns<About> locks,
+      Consumer<Txid> onExpiry) {
+    this.context = context;
+    this.workflow = workflow;
+    this.holdings = holdings;
+    this.locks = locks;
+    this.work = new Alarms<>(context, "step", this::finish);
+    this.expiries = new Alarms<>(context, "transaction timeout", onExpiry);
+  }
+
+  /** Executes a step once its transaction has the locks. A retry gets the same response. */
+  void execute(NodeId coordinator, ExecuteStep request) {
+    Txid id = request.id();
+    Active branch = active.get(id);
+    if (branch == null) {
+      branch = new Active(id, coordinator, request.items());
+      branch.requested.add(request.step());
+      active.put(id, branch);
+      expiries.set(id, workflow.transactionTimeout());
+      locks.queueUp(id, request.age(), Item.Take.withKeys(request.items()), request);
+      if (locks.isWaiting(id)) {
+        context.report(new LockFact.Waits(id));
+      }
+    } else if (!branch.requested.contains(request.step())) {
+      branch.requested.add(request.step());
+      if (branch.locked) {
+        start(branch, request.step());
+      }
+    } else if (branch.responses.containsKey(request.step())) {
+      context.send(branch.coordinator, branch.responses.get(request.step()));
+    }
+  }
+
+  void onLocked(Txid id) {
+    Active branch = Objects.requireNonNull(active.get(id));
+    branch.locked = true;
+    if (!Item.Take.withKeys(branch.items).isEmpty()) {
+      context.report(new LockFact.Acquired(id));
+    }
+    branch.requested.forEach(step -> start(branch, step));
+  }
+
+  private void start(Active branch, String step) {
+    Work started = new Work(branch, step);
+    workflow
+        .plan()
+        .step(step)
+        .duration()
+        .ifPresentOrElse(
+            times -> work.set(started, Duration.ofNanos(times.sample(context.random().nextLong()))),
+            () -> finish(started));
+  }
+
+  private void finish(Work done) {
+    Active branch = done.branch();
+    List<Item> executed = new ArrayList<>(branch.executed);
+    branch.items.stream()
+        .filter(item -> Workflow.stepOf(item).equals(done.step()))
+        .forEach(executed::add);
+    boolean refused =
+        workflow
+                .plan()
+                .step(done.step())
+                .refuses()
+                .filter(share -> context.random().nextDouble() < share.value())
+                .isPresent()
+            || Branch.of(
+                    branch.id, branch.id, Item.Take.withKeys(executed), List.of(), holdings::value)
+                .isEmpty();
+    if (!refused) {
+      branch.executed.add(executed.getLast());
+    }
+    StepEnded response = new StepEnded(branch.id, done.step(), refused);
+    branch.responses.put(done.step(), response);
+    context.send(branch.coordinator, response);
+  }
+
+  /**
+   * Hands a transaction over to the prepare phase, with its locks. Returns false if a crash or the
+   * transaction timeout has lost some of its steps.
+   */
+  boolean complete(Txid id) {
+    Active branch = active.get(id);
+    if (branch == null || branch.executed.size() < branch.items.size()) {
+      return false;
+    }
+    active.remove(id);
+    expiries.cancel(id);
+    return true;
+  }
+
+  /** Drops a transaction, if it is in this phase. The caller releases its locks. */
+  void rollBack(Txid id) {
+    Active branch = active.remove(id);
+    if (branch != null) {
+      expiries.cancel(id);
+      branch.requested.forEach(step -> work.cancel(new Work(branch, step)));
+      context.report(new LockFact.Released(id));
+    }
+  }
+}
