@@ -49,6 +49,12 @@ public final class Simulation {
   private final List<FactWatch> watches = new ArrayList<>();
   private @Nullable LongConsumer beforeEach;
 
+  /** Is told of each step of the set-up; null once the run is set up. */
+  private @Nullable Runnable onSetUpStep;
+
+  /** Counts what is progress but no event: checked facts, and the set-up of the baseline. */
+  private long steps;
+
   /** The latest {@linkplain #withoutFaults fault-free rerun}, to which recovery is compared. */
   private @Nullable Simulation baseline;
 
@@ -68,17 +74,28 @@ public final class Simulation {
    * @throws IllegalArgumentException when the settings name nodes or a service that do not exist
    */
   public Simulation(Deployment<?> deployment, RunSettings settings, Options options) {
+    this(deployment, settings, options, () -> {});
+  }
+
+  Simulation(
+      Deployment<?> deployment, RunSettings settings, Options options, Runnable onSetUpStep) {
+    this.onSetUpStep = onSetUpStep;
     this.deployment = deployment;
     this.settings = settings;
     this.options = options;
-    this.wiring = new SimulationAssembler(deployment, settings, options, this::notifyWatches);
+    this.wiring = new SimulationAssembler(deployment, settings, options, this::onFact, onSetUpStep);
     this.engine = wiring.engine;
     this.recorder = wiring.recorder;
     this.judges = wiring.judges;
     this.contract = wiring.contract;
+    this.onSetUpStep = null;
   }
 
-  private void notifyWatches(Fact fact) {
+  private void onFact(Fact fact) {
+    steps++;
+    if (onSetUpStep != null) {
+      onSetUpStep.run();
+    }
     for (int i = 0; i < watches.size(); i++) {
       FactWatch watch = watches.get(i);
       if (watch.found == null && watch.wanted.test(fact)) {
@@ -331,12 +348,13 @@ public final class Simulation {
   }
 
   /**
-   * Returns a counter for hang detection. It advances with each event of this run or of its
-   * fault-free baseline, so it is constant only while one handler or check is executing.
+   * Returns a counter for hang detection. It advances with each event and each checked fact of this
+   * run or of its fault-free baseline, so it is constant only while one handler or check is
+   * executing.
    */
   public long progress() {
     Simulation other = baseline;
-    return events() + (other == null ? 0 : other.events());
+    return events() + steps + (other == null ? 0 : other.progress());
   }
 
   // For the phases of the run.
@@ -351,7 +369,8 @@ public final class Simulation {
                 .withFaults(List.of(), List.of())
                 .with(Retention.SUMMARY)
                 .withWarmUp(Duration.ZERO),
-            options.choices().map(unwatched::choosing).orElse(unwatched));
+            options.choices().map(unwatched::choosing).orElse(unwatched),
+() -> steps++);
     baseline = other;
     return other;
   }

@@ -75,6 +75,7 @@ final class SimulationAssembler {
   private final RunSettings settings;
   private final FactObserver[] observers;
   private final Consumer<Fact> listener;
+  private final Runnable onSetUpStep;
   private final @Nullable CallGraphMeter calls;
   private final @Nullable LogMeter log;
   private final @Nullable Meter figures;
@@ -82,12 +83,18 @@ final class SimulationAssembler {
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
 
-  /** Builds the run; the listener receives each fact after the invariants and observers. */
+  /**
+   * Builds the run.
+   *
+   * @param listener receives each fact after the invariants and observers
+   * @param onSetUpStep runs whenever a server has been built, or a node has started
+   */
   SimulationAssembler(
-      Deployment<?> deployment, RunSettings settings, Options options, Consumer<Fact> listener) {
+      Deployment<?> deployment, RunSettings settings, Options options, Consumer<Fact> listener, Runnable onSetUpStep) {
     this.deployment = deployment;
     this.settings = settings;
     this.listener = listener;
+    this.onSetUpStep = onSetUpStep;
     this.judges = new Judges(options.invariants().orElseGet(deployment::invariants));
     if (LogMeters.isPartitionedLog(deployment) || Meters.isMetered(deployment)) {
       // Figures such as losses are only known once retries, consumers and repairs have finished.
@@ -184,7 +191,10 @@ final class SimulationAssembler {
   }
 
   private boolean begin() {
-    cluster.all().forEach(machine -> machine.start(0));
+    cluster.all().forEach(machine -> {
+machine.start(0);
+onSetUpStep.run();
+});
     if (workload != null) {
       workload.begin();
     }
@@ -312,6 +322,7 @@ final class SimulationAssembler {
             .ifPresent(formatter -> machine.format(formatter::formatSpare));
       }
       cluster.addServer(machine, member);
+      onSetUpStep.run();
     }
     ServerGroups.checked(system.groups(), settings.nodes())
         .forEach((name, servers) ->

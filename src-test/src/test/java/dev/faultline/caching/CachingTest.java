@@ -145,6 +145,19 @@ class CachingTest {
     assertThat(figure(result, "cacheHitRate")).isCloseTo(0.6, within(0.04));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1000000, 1, 0.001", "500000, 0.5, 0.06"})
+  void theHitRateOfAMillionKeysIsTheShareThatIsWarm(int warmKeys, double rate, double error) {
+    RunResult result =
+        run(
+            STAMPEDE,
+            "duration=3s",
+            "workload.rate=400/s",
+            "workload.keys.count=1000000",
+            "system.config.cache={warmKeys: " + warmKeys + ", ttl: 24h}");
+    assertThat(figure(result, "cacheHitRate")).isCloseTo(rate, within(error));
+  }
+
   @Test
   void aLostInvalidationLastsUntilExpiryOrARetry() {
     assertThat(figure(run(LOST_INVALIDATION), "longestStaleHit")).isBetween(2e9, 5e9);

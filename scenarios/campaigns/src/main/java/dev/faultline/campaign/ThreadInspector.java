@@ -1,5 +1,6 @@
 package dev.faultline.campaign;
 
+import java.util.List;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 
@@ -12,6 +13,11 @@ interface ThreadInspector {
 
   /** Returns whether the thread sleeps or is blocked on a lock or I/O, not merely descheduled. */
   boolean isBlocked(Thread thread);
+
+  /** Returns the thread's stack, innermost frame first. */
+  default List<StackTraceElement> stack(Thread thread) {
+    return List.of(thread.getStackTrace());
+  }
 
   final class OfJvm implements ThreadInspector {
     private OfJvm() {}

@@ -5,7 +5,6 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.WorkerSupervisor;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Detects a hung thread: one whose simulation stays at the same event while the thread computes or
  * waits for longer than the timeout. It counts only the time in which the thread uses the processor
  * or is blocked, so other load on the machine causes no false alarms.
+ *
+ * <p>The timeout is meant for users' code. {@link BuiltInCode} does work that the limits of its
+ * settings bound, such as loading a million keys in one handler, and how long that takes depends
+ * on the machine. It gets {@link #BUILT_IN_TIMEOUT}, which only a defect of ours exceeds.
  */
 final class Watchdog {
   /**
@@ -21,6 +24,9 @@ final class Watchdog {
    * checks, so time in which the machine is suspended is ignored.
    */
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** The least time that built-in code may take for one event. */
+  static final Duration BUILT_IN_TIMEOUT = Duration.ofMinutes(10);
 
   /** The most polls of one event before the thread is inspected. Most slow events end sooner. */
   private static final long GRACE_POLLS = 20;
@@ -34,6 +40,9 @@ final class Watchdog {
   private long clock;
   private long worked;
   private long waited;
+
+  /** The part of {@link #worked} and {@link #waited} that built-in code took. */
+  private long builtIn;
 
   /** The run that a thread is executing. The simulation is empty during setup. */
   record ActiveRun(Thread thread, Scenario scenario, Optional<Simulation> simulation) {
@@ -70,9 +79,15 @@ final class Watchdog {
     if (++polls >= gracePolls) {
       measure(now.thread());
     }
-    return polls > gracePolls && worked + waited >= timeout.toNanos()
+    return polls > gracePolls && isOverdue()
         ? Optional.of(hang(now, waited > worked ? Hang.Cause.WAITS : Hang.Cause.WORKS))
         : Optional.empty();
+  }
+
+  private boolean isOverdue() {
+    long total = worked + waited;
+    return total - builtIn >= timeout.toNanos()
+        || total >= Math.max(timeout.toNanos(), BUILT_IN_TIMEOUT.toNanos());
   }
 
   private boolean waitsForWorker(ActiveRun run) {
@@ -94,15 +109,23 @@ final class Watchdog {
     if (polls == gracePolls) {
       worked = 0;
       waited = 0;
-    } else if (clock - before < POLL_INTERVAL.toNanos() / 2 && probe.isBlocked(thread)) {
-      waited += POLL_INTERVAL.toNanos();
+      builtIn = 0;
+      return;
+    }
+    long spent = clock - before;
+    if (spent < POLL_INTERVAL.toNanos() / 2 && probe.isBlocked(thread)) {
+      spent = POLL_INTERVAL.toNanos();
+      waited += spent;
     } else {
-      worked += clock - before;
+      worked += spent;
+    }
+    if (BuiltInCode.isAllOf(probe.stack(thread))) {
+      builtIn += spent;
     }
   }
 
   private Hang hang(ActiveRun at, Hang.Cause cause) {
     return Hang.of(
-        at.scenario(), cause, at.events(), at.now(), List.of(at.thread().getStackTrace()));
+        at.scenario(), cause, at.events(), at.now(), probe.stack(at.thread()));
   }
 }

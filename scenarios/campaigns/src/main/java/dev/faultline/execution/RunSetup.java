@@ -1,5 +1,6 @@
 package dev.faultline.execution;
 
+import dev.faultline.simulation.SetUpProgress;
 import dev.faultline.check.FactObserver;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -45,7 +46,7 @@ public final class RunSetup {
     for (FactObserver observer : observers) {
       all = all.observing(observer);
     }
-    Simulation simulation = new Simulation(prepared.deployment(), prepared.settings(), all);
+    Simulation simulation = SetUpProgress.observe(prepared.deployment(), prepared.settings(), all, () -> vigil.sees(scenario, Optional.empty()));
     vigil.sees(scenario, Optional.of(simulation));
     return simulation;
   }

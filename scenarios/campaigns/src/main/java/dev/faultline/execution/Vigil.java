@@ -9,7 +9,7 @@ public interface Vigil {
   Vigil NONE = (scenario, simulation) -> {};
 
   /**
-   * Is called before a run is set up, and before it starts or resumes.
+   * Is called before a run is set up, after each step of that, and before it starts or resumes.
    *
    * @param simulation the run; empty while it is set up, which includes the start of its nodes
    */

@@ -1,5 +1,11 @@
 package dev.faultline.campaign;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.faultline.simulation.Options;
+import dev.faultline.execution.RunSetup;
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Protocols;
@@ -23,7 +29,7 @@ class WatchdogTest {
       new Watchdog.ActiveRun(new Thread(() -> {}), scenario, Optional.empty());
 
   /** A thread that gets so much of a processor between two looks. */
-  private static final class Script implements ThreadInspector {
+  private static class Script implements ThreadInspector {
     private final Duration share;
     private final boolean waiting;
     private long worked;
@@ -75,6 +81,51 @@ class WatchdogTest {
   @Test
   void whoGetsNoProcessorAtAllIsNotToBlame() {
     assertThat(found(new Script(Duration.ZERO, false), 100 * LOOKS, Hang.Cause.WORKS)).isEmpty();
+  }
+
+  private static Script workingIn(String... classes) {
+    return new Script(Watchdog.POLL_INTERVAL, false) {
+      @Override
+      public List<StackTraceElement> stack(Thread thread) {
+        return Stream.of(classes).map(name -> new StackTraceElement(name, "run", null, 1)).toList();
+      }
+    };
+  }
+
+  @Test
+  void builtInCodeMayWorkFarLongerThanTheTimeoutButNotForever() {
+    Script loading =
+        workingIn(
+            "dev.faultline.protocols.cache.CacheServer",
+            "dev.faultline.node.Machine",
+            "com.example.StoreTest");
+    long limit = Watchdog.BUILT_IN_TIMEOUT.dividedBy(Watchdog.POLL_INTERVAL);
+
+    assertThat(found(loading, 2 * limit, Hang.Cause.WORKS))
+        .hasValueSatisfying(poll -> assertThat(poll).isBetween(limit, limit + 30));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"com.example.Node", "dev.faultline.testkit.ProbeProtocol"})
+  void aUsersLoopIsReportedWhileItCallsBuiltInCode(String handler) {
+    Script looping =
+        workingIn("dev.faultline.values.Hash", handler, "dev.faultline.node.Machine");
+
+    assertThat(found(looping, 2 * LOOKS, Hang.Cause.WORKS)).isPresent();
+  }
+
+  @Test
+  void theSetUpReportsProgressForEachServer() {
+    Protocols protocols = Protocols.of(List.of(new ProbeProtocol()));
+    Scenario four =
+        new ScenarioLoader(protocols)
+            .parse("system: { protocol: probe, nodes: 4 }\n", "probe.yaml", List.of());
+    List<Boolean> isSetUp = new ArrayList<>();
+
+    new RunSetup(four, protocols, (seen, simulation) -> isSetUp.add(simulation.isPresent()))
+        .start(Options.DEFAULT);
+
+    assertThat(isSetUp).endsWith(true).filteredOn(done -> !done).hasSizeGreaterThan(2 * 4);
   }
 
   @Test

@@ -34,7 +34,7 @@ public final class CacheServer implements Node<CacheMessage> {
   private final Context<CacheMessage> context;
   private final CacheSetup setup;
   private final CacheConfig config;
-  private final int warmKeys;
+  private final WarmKeys warmKeys;
   private final long startNanos;
 
   /** The least recently used entry is first. An expired one stays until it is replaced. */
@@ -51,27 +51,26 @@ public final class CacheServer implements Node<CacheMessage> {
     this.context = context;
     this.setup = setup;
     this.config = setup.config();
-    this.warmKeys = isRestart ? 0 : config.warmKeys();
+    this.warmKeys = new WarmKeys(setup, context.self(), isRestart ? 0 : config.warmKeys(), context.semantics());
     this.startNanos = context.nanoTime();
   }
 
   /** Loads the warm keys that fit. A workload's most popular key, k1, is the last to be evicted. */
   @Override
   public void start() {
-    List<String> own =
-        IntStream.rangeClosed(1, warmKeys)
-            .mapToObj(rank -> "k" + rank)
-            .flatMap(key -> setup.store().keysOf(key).stream())
-            .filter(key -> setup.nodeOf(key, node -> true).equals(context.self()))
-            .limit(config.capacity().most())
-            .toList();
-    for (String key : own.reversed()) {
-      Object result = setup.store().initialResult(key);
-      store(
-          key,
-          setup.value(result, Optional.empty(), setup.drawRecomputeNanos(context)),
-          false,
-          Share.ALL);
+    warmKeys.atStart().reversed().forEach(this::warm);
+  }
+
+  /** Stores the initial value of a key as of the node's start. */
+  private void warm(String key) {
+    Object result = setup.store().initialResult(key);
+    CachedValue value = setup.value(result, Optional.empty(), setup.drawRecomputeNanos(context));
+    store(key, value, false, Share.ALL, 0);
+  }
+
+  private void warmIfDeferred(String key) {
+    if (warmKeys.isFirstUseOfDeferred(key)) {
+      warm(key);
     }
   }
 
@@ -91,6 +90,7 @@ public final class CacheServer implements Node<CacheMessage> {
 
   private CacheMessage lookUp(CacheGet get) {
     String key = get.key();
+    warmIfDeferred(key);
     Entry entry = entries.get(key);
     if (entry == null || entry.expiry() <= uptime()) {
       MissCause cause = entry == null ? MissCause.ABSENT : MissCause.EXPIRED;
@@ -139,7 +139,7 @@ public final class CacheServer implements Node<CacheMessage> {
 
   private void refill(CacheSet set) {
     if (set.lease().isEmpty() || redeem(set.key(), set.lease().get())) {
-      store(set.key(), set.value(), true, config.ttlJitter());
+      store(set.key(), set.value(), true, config.ttlJitter(), uptime());
     } else {
       context.report(new RefillRejected(set.key()));
     }
@@ -153,22 +153,23 @@ public final class CacheServer implements Node<CacheMessage> {
 
   private CacheInvalidated invalidate(CacheInvalidate invalidation) {
     String key = invalidation.key();
+    warmIfDeferred(key);
     context.report(new EntryInvalidated(invalidation.write(), key));
     if (setup.rules().voidsLease(entries.remove(key) != null)) {
       leases.remove(key);
     }
-    invalidation.replacement().ifPresent(value -> store(key, value, false, config.ttlJitter()));
+    invalidation.replacement().ifPresent(value -> store(key, value, false, config.ttlJitter(), uptime()));
     return new CacheInvalidated(invalidation.call());
   }
 
-  private void store(String key, CachedValue value, boolean isRefill, Share jitter) {
+  private void store(String key, CachedValue value, boolean isRefill, Share jitter, long uptime) {
     long ttl = config.ttl().toNanos();
     long life = ttl - (long) (ttl * jitter.value() * context.random().nextDouble());
-    entries.putLast(key, new Entry(value, uptime() + life));
+    entries.putLast(key, new Entry(value, uptime + life));
     if (entries.size() > config.capacity().most()) {
       context.report(new EntryEvicted(entries.pollFirstEntry().getKey()));
     }
-    context.report(new EntryStored(key, value, isRefill, uptime()));
+    context.report(new EntryStored(key, value, isRefill, uptime));
   }
 
   private long uptime() {

@@ -15,7 +15,7 @@ public final class HangTimeoutOption {
       names = NAME,
       paramLabel = "T",
       description =
-          "reports a handler or check as hung, which is a failure, when it runs or blocks"
+          "reports your handler or check as hung, which is a failure, when it runs or blocks"
               + " for this long (default: 10s)")
   private String text = "10s";
 

@@ -75,6 +75,8 @@ public final class StaleEntryMeter implements Meter {
       case DatabaseReturned call -> order.returned(call, time);
       case CallFinished call -> order.finished(call.id(), time);
       case EntryInvalidated invalidated -> order.invalidated(invalidated.write());
+      // A warm entry is as old as its node, even if it is created at its first use.
+      case EntryStored warm when warm.value().source().isEmpty() -> {}
       case EntryStored set when period.contains(time) -> sets.add(order.ofSet(set), time);
       case EntryServed hit when period.contains(time) -> hits.add(order.ofHit(hit), time);
       default -> {}
