@@ -2,6 +2,7 @@ package dev.faultline.cli.command.reference;
 
 import dev.faultline.cli.importer.ScenarioImporter;
 import dev.faultline.cli.importer.traces.TraceReader;
+import dev.faultline.cli.record.WholeFile;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
@@ -9,10 +10,8 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.InputException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -147,12 +146,7 @@ public final class ImportCommand implements Callable<Integer> {
         environment.print(imported.text());
         return ExitCode.AS_EXPECTED;
       }
-      Path folder = file.getParent();
-      if (folder != null) {
-        Files.createDirectories(folder);
-      }
-      Files.writeString(
-          file, imported.text(), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+      WholeFile.write(file, imported.text());
       Rows rows = new Rows(environment.ink());
       environment.print(
           rows.whole("wrote", file.toString())
