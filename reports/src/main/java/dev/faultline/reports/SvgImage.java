@@ -4,6 +4,7 @@ import java.awt.Dimension;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGeneratorContext;
@@ -20,6 +21,10 @@ final class SvgImage {
 
   /** Labels are positioned for DejaVu Sans; the fallback Verdana has the same character widths. */
   private static final String FONTS = "DejaVu Sans,Verdana,sans-serif";
+
+  /** What XML 1.0 forbids even as a character reference (section 2.2). */
+  private static final Pattern NOT_IN_XML =
+      Pattern.compile("[\\x00-\\x1F\\p{Cs}\\x{FFFE}\\x{FFFF}&&[^\\t\\n\\r]]");
 
   private SvgImage() {}
 
@@ -100,7 +105,10 @@ final class SvgImage {
   }
 
   private static String escaped(String text) {
-    return text.replace("&", "&amp;")
+    return NOT_IN_XML
+        .matcher(text)
+        .replaceAll("\uFFFD")
+        .replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")
         .replace("\"", "&quot;");

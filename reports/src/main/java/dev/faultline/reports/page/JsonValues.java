@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -19,6 +20,8 @@ import tools.jackson.core.json.JsonFactory;
  * start-up time of a third of a second is long for a single run.
  */
 public final class JsonValues {
+  private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
+
   private JsonValues() {}
 
   static String text(Record record) {
@@ -26,7 +29,14 @@ public final class JsonValues {
     try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
       value(json, record);
     }
-    return text.toString();
+    return escapeLoneSurrogates(text.toString());
+  }
+
+  /** UTF-8 has no bytes for half of a surrogate pair, but JSON has an escape. */
+  private static String escapeLoneSurrogates(String json) {
+    return LONE_SURROGATE
+        .matcher(json)
+        .replaceAll(half -> "\\\\u" + Integer.toHexString(half.group().charAt(0)));
   }
 
   /** Converts nanoseconds to milliseconds without rounding. */

@@ -64,8 +64,8 @@ public final class CampaignFolder implements AutoCloseable {
         of(finding),
         fresh -> {
           for (Map.Entry<String, String> file : files.entrySet()) {
-            Files.writeString(
-                fresh.resolve(file.getKey()), file.getValue(), StandardCharsets.UTF_8);
+            Files.write(
+                fresh.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
           }
         });
   }

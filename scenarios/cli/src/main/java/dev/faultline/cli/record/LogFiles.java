@@ -1,8 +1,11 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.recording.NodeLog;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +22,11 @@ public final class LogFiles {
   public static void write(Path run, List<NodeLog> logs) throws IOException {
     for (NodeLog log : logs) {
       Path folder = Files.createDirectories(run.resolve(FOLDER));
-      try (Writer out = Files.newBufferedWriter(folder.resolve(log.node() + ".log"))) {
+      Path file = folder.resolve(log.node() + ".log");
+      // Unlike Files.newBufferedWriter, this replaces half of a surrogate pair instead of failing.
+      try (Writer out =
+          new BufferedWriter(
+              new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8))) {
         if (log.dropped() > 0) {
           out.write(omission(log) + "\n");
         }

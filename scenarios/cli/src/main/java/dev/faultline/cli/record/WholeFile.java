@@ -16,8 +16,10 @@ public final class WholeFile {
 
   /** Writes a file; if that fails, the old file is kept. */
   public static void write(Path file, String text) throws IOException {
+    // Unlike Files.writeString, this replaces half of a surrogate pair instead of failing.
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     if (Files.isSymbolicLink(file) || isSpecial(file)) {
-      Files.writeString(file, text, StandardCharsets.UTF_8);
+      Files.write(file, bytes);
       return;
     }
     Path folder = file.toAbsolutePath().resolveSibling("");
@@ -26,7 +28,7 @@ public final class WholeFile {
     String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
     Path fresh = folder.resolve("." + unique + ".new");
     try {
-      Files.writeString(fresh, text, StandardCharsets.UTF_8);
+      Files.write(fresh, bytes);
       move(fresh, file);
     } finally {
       Files.deleteIfExists(fresh);

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 public final class TreePrinter {
   private static final int WIDTH = 120;
 
+  /** YAML allows 1024 characters for a key without a question mark before it. */
+  private static final int MAX_IMPLICIT_KEY = 1000;
+
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
   /** Matches text that needs no quotes in flow style. */
@@ -41,7 +44,8 @@ public final class TreePrinter {
   }
 
   private void entry(Entry entry, int indent) {
-    out.append(" ".repeat(indent)).append(key(entry)).append(':');
+    String margin = " ".repeat(indent);
+    out.append(margin).append(key(entry, "\n" + margin)).append(':');
     value(entry.value(), indent);
   }
 
@@ -97,14 +101,19 @@ public final class TreePrinter {
       case Mapping mapping when mapping.entries().isEmpty() -> "{}";
       case Mapping mapping ->
           mapping.entries().stream()
-              .map(entry -> key(entry) + ": " + inLine(entry.value()))
+              .map(entry -> key(entry, " ") + ": " + inLine(entry.value()))
               .collect(Collectors.joining(", ", "{ ", " }"));
     };
   }
 
-  /** Quotes a key unless it is a plain word; YAML 1.2 reads even {@code on} as a string. */
-  private static String key(Entry entry) {
-    return WORD.matcher(entry.key()).matches() ? entry.key() : quoted(entry.key());
+  /**
+   * Quotes a key unless it is a plain word; YAML 1.2 reads even {@code on} as a string.
+   *
+   * @param separator what must stand between an explicit key and its colon
+   */
+  private static String key(Entry entry, String separator) {
+    String key = WORD.matcher(entry.key()).matches() ? entry.key() : quoted(entry.key());
+    return key.length() <= MAX_IMPLICIT_KEY ? key : "? " + key + separator;
   }
 
   private static String scalar(Scalar scalar, Pattern plain) {
@@ -138,6 +147,9 @@ public final class TreePrinter {
   }
 
   private static boolean isVisible(int c) {
+    if (c == 0xFFFE || c == 0xFFFF) {
+      return false; // the only other characters that YAML forbids (section 5.1)
+    }
     return switch (Character.getType(c)) {
       case Character.CONTROL,
           Character.FORMAT,

@@ -420,10 +420,9 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
   private void summarizeForGitHub() throws IOException {
     String file = environment.variables().get("GITHUB_STEP_SUMMARY");
     if (file != null && !file.isEmpty()) {
-      Files.writeString(
+      Files.write(
           Path.of(file),
-          GitHubText.summary(reports),
-          StandardCharsets.UTF_8,
+          GitHubText.summary(reports).getBytes(StandardCharsets.UTF_8),
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     }
