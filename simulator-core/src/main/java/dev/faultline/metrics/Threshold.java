@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record Threshold(Comparison comparison, double limit, Unit unit) {
   private static final Pattern SYNTAX = Pattern.compile("(<=|>=|<|>)\\s*(.+)");
-  private static final Pattern NUMBER = Pattern.compile("[0-9]{0,15}\\.?[0-9]{1,15}");
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+|[0-9]*\\.[0-9]+");
 
   /** How a measured value relates to its limit. */
   public enum Comparison {

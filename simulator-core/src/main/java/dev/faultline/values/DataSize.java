@@ -26,7 +26,12 @@ public record DataSize(long bytes) {
     }
     int power = parts.group(2) == null ? 0 : 1 + PREFIXES.indexOf(parts.group(2).replace('k', 'K'));
     double unit = StrictMath.pow("i".equals(parts.group(3)) ? 1024 : 1000, power);
-    return new DataSize(Math.round(Double.parseDouble(parts.group(1)) * unit));
+    double bytes = Double.parseDouble(parts.group(1)) * unit;
+    if (bytes > MAX_BYTES || (bytes > 0 && Math.round(bytes) == 0)) {
+      throw new IllegalArgumentException(
+          "expected a size of 0B, or from 1B to 1PB, got '" + text + "'");
+    }
+    return new DataSize(Math.round(bytes));
   }
 
   /** Returns the exact size in the largest unit that divides it. */

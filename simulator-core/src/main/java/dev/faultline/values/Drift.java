@@ -47,7 +47,11 @@ public record Drift(long partsPerBillion) {
     if (value.abs().compareTo(BigDecimal.valueOf(10_000_000_000L)) > 0) {
       throw new IllegalArgumentException("a drift must be between -90% and 800%, got " + trimmed);
     }
-    return new Drift(value.setScale(0, RoundingMode.HALF_EVEN).longValue());
+    long rounded = value.setScale(0, RoundingMode.HALF_EVEN).longValue();
+    if (rounded == 0 && value.signum() != 0) {
+      throw new IllegalArgumentException("a drift must be 0ppb or at least 1ppb, got " + trimmed);
+    }
+    return new Drift(rounded);
   }
 
   @Override

@@ -40,6 +40,10 @@ public final class Durations {
     if (nanos.compareTo(BigDecimal.valueOf(MAX_NANOS)) > 0) {
       throw new IllegalArgumentException("a duration must be at most 10000h, got '" + text + "'");
     }
+    if (nanos.signum() > 0 && nanos.longValue() == 0) {
+      throw new IllegalArgumentException(
+          "a duration must be 0s or at least 1ns, got '" + text + "'");
+    }
     return nanos.longValue();
   }
 

@@ -59,7 +59,8 @@ public record Rate(double perSecond) {
       return perMinuteForm;
     }
     String perHourForm = rounded(perSecond * 3600) + "/h";
-    return roundTrips(perHourForm) ? perHourForm : perSecondForm;
+    boolean isRoundedToZero = perHourForm.equals("0/h");
+    return !isRoundedToZero && roundTrips(perHourForm) ? perHourForm : perSecondForm;
   }
 
   private boolean roundTrips(String form) {

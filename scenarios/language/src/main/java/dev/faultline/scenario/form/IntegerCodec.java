@@ -11,23 +11,30 @@ record IntegerCodec(long least, long most) implements Form<Long> {
     if (least <= Integer.MIN_VALUE && most >= Integer.MAX_VALUE) {
       return "a whole number";
     }
-    return most >= Integer.MAX_VALUE
-        ? "a whole number of at least " + least
-        : "a whole number from " + least + " to " + most;
+    return most >= Integer.MAX_VALUE ? "a whole number of at least " + least : range();
   }
 
   @Override
   public Long read(Value value) {
     String text = value.scalar(this, Kind.NUMBER);
+    if (!text.matches("[+-]?[0-9]+")) {
+      throw value.expected(what());
+    }
     try {
       long number = Long.parseLong(text);
       if (number >= least && number <= most) {
         return number;
       }
-    } catch (NumberFormatException e) {
-      throw value.expected(what());
+    } catch (NumberFormatException beyond64Bits) {
+      // Reported below, like any other number that is out of range.
     }
-    throw value.expected(what());
+    // Otherwise what() leaves out the limits of the type, which are of no interest.
+    boolean isHuge = text.length() >= Integer.toString(Integer.MAX_VALUE).length();
+    throw value.expected(isHuge ? range() : what());
+  }
+
+  private String range() {
+    return "a whole number from " + least + " to " + most;
   }
 
   @Override

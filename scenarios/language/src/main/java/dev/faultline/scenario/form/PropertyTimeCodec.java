@@ -39,6 +39,9 @@ record PropertyTimeCodec(Duration unit, String unitName) implements Form<Duratio
       if (count.compareTo(BigInteger.valueOf(-1)) < 0) {
         throw value.expected("a time that is not negative, or -1 where that means no limit");
       }
+      if (count.bitLength() >= Long.SIZE) {
+        throw value.expected("at most " + Long.MAX_VALUE);
+      }
       return unit.multipliedBy(count.min(BigInteger.valueOf(LONGEST.dividedBy(unit))).longValue());
     }
     if (!text.matches("[0-9.]+ *\\p{L}+")) {
