@@ -370,7 +370,7 @@ public final class Simulation {
                 .with(Retention.SUMMARY)
                 .withWarmUp(Duration.ZERO),
             options.choices().map(unwatched::choosing).orElse(unwatched),
-() -> steps++);
+            () -> steps++);
     baseline = other;
     return other;
   }

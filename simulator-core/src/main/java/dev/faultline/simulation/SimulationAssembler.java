@@ -90,7 +90,11 @@ final class SimulationAssembler {
    * @param onSetUpStep runs whenever a server has been built, or a node has started
    */
   SimulationAssembler(
-      Deployment<?> deployment, RunSettings settings, Options options, Consumer<Fact> listener, Runnable onSetUpStep) {
+      Deployment<?> deployment,
+      RunSettings settings,
+      Options options,
+      Consumer<Fact> listener,
+      Runnable onSetUpStep) {
     this.deployment = deployment;
     this.settings = settings;
     this.listener = listener;
@@ -191,10 +195,12 @@ final class SimulationAssembler {
   }
 
   private boolean begin() {
-    cluster.all().forEach(machine -> {
-machine.start(0);
-onSetUpStep.run();
-});
+    cluster
+        .all()
+        .forEach(machine -> {
+          machine.start(0);
+          onSetUpStep.run();
+        });
     if (workload != null) {
       workload.begin();
     }

@@ -1,8 +1,8 @@
 package dev.faultline.campaign;
 
-import java.util.List;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.List;
 
 /** Inspects the CPU time and the state of another thread. */
 interface ThreadInspector {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * or is blocked, so other load on the machine causes no false alarms.
  *
  * <p>The timeout is meant for users' code. {@link BuiltInCode} does work that the limits of its
- * settings bound, such as loading a million keys in one handler, and how long that takes depends
- * on the machine. It gets {@link #BUILT_IN_TIMEOUT}, which only a defect of ours exceeds.
+ * settings bound, such as loading a million keys in one handler, and how long that takes depends on
+ * the machine. It gets {@link #BUILT_IN_TIMEOUT}, which only a defect of ours exceeds.
  */
 final class Watchdog {
   /**
@@ -125,7 +125,6 @@ final class Watchdog {
   }
 
   private Hang hang(ActiveRun at, Hang.Cause cause) {
-    return Hang.of(
-        at.scenario(), cause, at.events(), at.now(), probe.stack(at.thread()));
+    return Hang.of(at.scenario(), cause, at.events(), at.now(), probe.stack(at.thread()));
   }
 }

@@ -85,9 +85,14 @@ public final class ComparedScenarios {
     return "with " + variant.replaceAll("(?<![^\\s])system\\.(config\\.)?", "");
   }
 
+  /** Splits the argument of {@code --with} into its overrides. */
+  public static List<String> settingsOf(String variant) {
+    return List.of(BETWEEN_SETTINGS.split(variant.strip()));
+  }
+
   private Scenario variant(
       Path file, List<String> settings, String variant, Scenario original, List<String> warnings) {
-    List<String> own = List.of(BETWEEN_SETTINGS.split(variant.strip()));
+    List<String> own = settingsOf(variant);
     List<String> added = new ArrayList<>(own);
     try {
       ProtocolOverrideAdapter change =

@@ -1,11 +1,11 @@
 package dev.faultline.execution;
 
-import dev.faultline.simulation.SetUpProgress;
 import dev.faultline.check.FactObserver;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.SetUpProgress;
 import dev.faultline.simulation.Simulation;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,12 @@ public final class RunSetup {
     for (FactObserver observer : observers) {
       all = all.observing(observer);
     }
-    Simulation simulation = SetUpProgress.observe(prepared.deployment(), prepared.settings(), all, () -> vigil.sees(scenario, Optional.empty()));
+    Simulation simulation =
+        SetUpProgress.observe(
+            prepared.deployment(),
+            prepared.settings(),
+            all,
+            () -> vigil.sees(scenario, Optional.empty()));
     vigil.sees(scenario, Optional.of(simulation));
     return simulation;
   }

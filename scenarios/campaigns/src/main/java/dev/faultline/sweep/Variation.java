@@ -129,6 +129,11 @@ public final class Variation {
     return i + 1;
   }
 
+  /** Returns the values and ranges as they were written. */
+  public List<String> items() {
+    return List.copyOf(items);
+  }
+
   InputException error(String problem) {
     return new InputException(Place.whole("--vary " + text), problem);
   }

@@ -1,21 +1,21 @@
 package dev.faultline.campaign;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.faultline.simulation.Options;
-import dev.faultline.execution.RunSetup;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.execution.RunSetup;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.Options;
 import dev.faultline.testkit.ProbeProtocol;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No time passes here: each look is one of the watch's own, and the pulse is a script. */
 class WatchdogTest {
@@ -108,8 +108,7 @@ class WatchdogTest {
   @ParameterizedTest
   @ValueSource(strings = {"com.example.Node", "dev.faultline.testkit.ProbeProtocol"})
   void aUsersLoopIsReportedWhileItCallsBuiltInCode(String handler) {
-    Script looping =
-        workingIn("dev.faultline.values.Hash", handler, "dev.faultline.node.Machine");
+    Script looping = workingIn("dev.faultline.values.Hash", handler, "dev.faultline.node.Machine");
 
     assertThat(found(looping, 2 * LOOKS, Hang.Cause.WORKS)).isPresent();
   }

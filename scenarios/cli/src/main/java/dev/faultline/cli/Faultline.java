@@ -31,6 +31,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.tree.Secrets;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -42,6 +43,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /** The command-line application: it turns arguments into an exit code, and never exits the JVM. */
 public final class Faultline {
@@ -119,11 +121,30 @@ public final class Faultline {
     root.setErr(environment.err());
     root.setParameterExceptionHandler((exception, words) -> usageError(exception));
     root.setExecutionExceptionHandler((exception, failed, result) -> failed(exception));
+    root.setExecutionStrategy(this::executeWithoutSecrets);
     return root;
   }
 
+  private int executeWithoutSecrets(ParseResult parsed) {
+    Optional<List<String>> masked;
+    try {
+      masked = ArgumentMask.masked(parsed);
+    } catch (RuntimeException e) {
+      return failed(e); // picocli handles only the exceptions of commands
+    }
+    if (masked.isEmpty()) {
+      return new CommandLine.RunLast().execute(parsed);
+    }
+    // Argument files have been expanded, so a remaining @ is literal and must be escaped.
+    return execute(
+        masked.get().stream()
+            .map(each -> each.startsWith("@") ? "@" + each : each)
+            .toArray(String[]::new));
+  }
+
   private int usageError(ParameterException exception) {
-    environment.complain(UsageErrorHandler.explain(exception, environment.command()));
+    environment.complain(
+        Secrets.masked(UsageErrorHandler.explain(exception, environment.command())));
     return ExitCode.BAD_INPUT;
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Finds the {@link PropertySection}s of a configuration, whose keys may contain dots. */
 public final class PropertySections {
-  private static final List<List<String>> ROOTS =
+  static final List<List<String>> ROOTS =
       List.of(List.of("system", "config"), List.of("system", "upgrade"), List.of("fuzz", "config"));
 
   private PropertySections() {}

@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.tree.Secrets;
+
 /**
  * Reports an invalid scenario. The message is one line for the user: the position, what was
  * expected, what was found, and the nearest valid spelling.
@@ -9,6 +11,6 @@ public final class ScenarioException extends RuntimeException {
 
   /** Creates an exception whose message is shown to the user unchanged. */
   public ScenarioException(String message) {
-    super(message);
+    super(Secrets.masked(message));
   }
 }

@@ -149,7 +149,7 @@ public final class ScenarioLoader {
   }
 
   /** Returns the class of a protocol's configuration; empty if its defaults are invalid. */
-  private static Optional<Class<?>> configClass(Protocol<?> protocol) {
+  static Optional<Class<?>> configClass(Protocol<?> protocol) {
     try {
       return Optional.of(protocol.defaults().getClass());
     } catch (IllegalArgumentException broken) {

@@ -23,11 +23,9 @@ import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.IntStream;
 
 /** A cache node: entries in memory, with expiry, LRU eviction and leases. */
 public final class CacheServer implements Node<CacheMessage> {
@@ -51,7 +49,8 @@ public final class CacheServer implements Node<CacheMessage> {
     this.context = context;
     this.setup = setup;
     this.config = setup.config();
-    this.warmKeys = new WarmKeys(setup, context.self(), isRestart ? 0 : config.warmKeys(), context.semantics());
+    this.warmKeys =
+        new WarmKeys(setup, context.self(), isRestart ? 0 : config.warmKeys(), context.semantics());
     this.startNanos = context.nanoTime();
   }
 
@@ -158,7 +157,9 @@ public final class CacheServer implements Node<CacheMessage> {
     if (setup.rules().voidsLease(entries.remove(key) != null)) {
       leases.remove(key);
     }
-    invalidation.replacement().ifPresent(value -> store(key, value, false, config.ttlJitter(), uptime()));
+    invalidation
+        .replacement()
+        .ifPresent(value -> store(key, value, false, config.ttlJitter(), uptime()));
     return new CacheInvalidated(invalidation.call());
   }
 

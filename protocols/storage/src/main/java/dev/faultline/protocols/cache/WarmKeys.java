@@ -1,7 +1,7 @@
 package dev.faultline.protocols.cache;
 
-import dev.faultline.values.Semantics;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -92,9 +92,7 @@ record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
     if (own.contains(key)) {
       return true;
     }
-    boolean isIgnored =
-        catalog.ignoredKeys().contains(key)
-            || catalog.ignoredPrefixes().stream().anyMatch(key::startsWith);
+    boolean isIgnored = ignores(key);
     if (!isIgnored && (!inFile || isMistake(key))) {
       throw new InputException(entry.place(), section.child(key) + ": unknown key" + advice(key));
     }
@@ -104,6 +102,12 @@ record PropertyKeys(List<String> own, PropertyCatalog catalog, Path folder) {
         .files()
         .ifPresent(files -> files.ignore(section.path(), isIgnored ? shown : shown + " (unknown)"));
     return false;
+  }
+
+  /** Returns whether a key that the record lacks is accepted, because the real system has it. */
+  boolean ignores(String key) {
+    return catalog.ignoredKeys().contains(key)
+        || catalog.ignoredPrefixes().stream().anyMatch(key::startsWith);
   }
 
   private boolean isMistake(String key) {

@@ -98,6 +98,11 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return PropertySection.class.isAssignableFrom(type);
   }
 
+  /** Returns whether this is a property section that accepts a key and drops its value. */
+  public boolean ignores(String key) {
+    return !names().contains(key) && propertyKeys().filter(keys -> keys.ignores(key)).isPresent();
+  }
+
   Optional<PropertyKeys> propertyKeys() {
     return isPropertySection()
         ? RecordShape.defaults(type)

@@ -1,5 +1,6 @@
 package dev.faultline.scenario.tree;
 
+import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.io.IOContext;
@@ -36,7 +38,7 @@ final class AnchorAwareYamlParser extends YAMLParser {
 
   static AnchorAwareYamlParser of(String text) {
     return (AnchorAwareYamlParser)
-        new Factory().createParser(ObjectReadContext.empty(), new StringReader(text));
+        new Factory().createParser(ObjectReadContext.empty(), new CodePointReader(text));
   }
 
   /** Returns the anchor of the current key or value, which must not be an alias. */
@@ -49,6 +51,35 @@ final class AnchorAwareYamlParser extends YAMLParser {
   /** Returns whether the current key or value is an unquoted scalar. */
   boolean isPlain() {
     return _lastEvent instanceof ScalarEvent scalar && scalar.isPlain();
+  }
+
+  /** Returns where the current key or value ends. */
+  Mark end() {
+    return _lastEvent.getEndMark().orElseThrow();
+  }
+
+  /** Returns whether the current key is separated from a value by a comma and nothing else. */
+  boolean followsComma(Mark valueEnd) {
+    Mark start = _lastEvent.getStartMark().orElseThrow();
+    return start.getLine() == valueEnd.getLine() && start.getColumn() == valueEnd.getColumn() + 1;
+  }
+
+  /**
+   * Never ends a read within a surrogate pair. SnakeYAML would read the second half past the end of
+   * its buffer.
+   */
+  private static final class CodePointReader extends StringReader {
+    CodePointReader(String text) {
+      super(text);
+    }
+
+    @Override
+    public int read(char[] buffer, int offset, int length) throws IOException {
+      int count = super.read(buffer, offset, length);
+      return count > 1 && Character.isHighSurrogate(buffer[offset + count - 1])
+          ? count + (int) skip(-1)
+          : count;
+    }
   }
 
   private static final class Factory extends YAMLFactory {

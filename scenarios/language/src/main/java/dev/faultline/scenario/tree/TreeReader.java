@@ -49,7 +49,11 @@ public final class TreeReader {
    * @throws InputException when the text is not YAML or uses an unsupported feature
    */
   public static Optional<Tree> file(String file, String text) {
-    return read(text, (line, column) -> new Place(file, line, column));
+    try {
+      return read(text, (line, column) -> new Place(file, line, column));
+    } catch (InputException e) {
+      throw Secrets.masked(e, text);
+    }
   }
 
   /**
@@ -154,23 +158,52 @@ public final class TreeReader {
   private Tree mapping(Place place) {
     SequencedMap<String, Entry> entries = new LinkedHashMap<>();
     boolean merges = false;
+    Optional<Mark> plainEnd = Optional.empty();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
       Place keyPlace = place();
+      boolean followsComma = parser.isPlain() && plainEnd.filter(parser::followsComma).isPresent();
+      Mark keyEnd = parser.end();
       refuseTag(keyPlace);
       parser
           .anchor()
           .ifPresent(name -> anchors.define(name, new Tree.Scalar(key, Kind.TEXT, keyPlace)));
       merges |= key.equals(MERGE) && parser.isPlain();
+      Tree value = value(parser.nextToken());
+      if (followsComma && isRest(key, value, entries.lastEntry().getValue())) {
+        Entry whole = joined(entries.lastEntry().getValue(), key);
+        entries.put(whole.key(), whole);
+        plainEnd = Optional.of(keyEnd);
+        continue;
+      }
+      plainEnd = !isForeign && parser.isPlain() ? Optional.of(parser.end()) : Optional.empty();
       Entry duplicate = entries.get(key);
       if (duplicate != null && !isForeign) {
         throw new InputException(
             keyPlace,
             "the key '" + key + "' is given twice, first in line " + duplicate.place().line());
       }
-      entries.put(key, new Entry(key, value(parser.nextToken()), keyPlace));
+      entries.put(key, new Entry(key, value, keyPlace));
     }
     return new Tree.Mapping(merges ? merged(entries) : List.copyOf(entries.values()), place);
+  }
+
+  /**
+   * Returns whether a key without a value is the rest of the value before its comma. YAML reads
+   * {@code { a: 1,5 }} as {@code a: 1} and a key {@code 5}; an error should be about {@code 1,5}.
+   */
+  private static boolean isRest(String key, Tree value, Entry before) {
+    return value instanceof Tree.Scalar none
+        && none.kind() == Kind.NOTHING
+        && before.value() instanceof Tree.Scalar start
+        && (Secrets.isSecret(before.key())
+            || (start.text().matches(".*[0-9]") && key.matches("[0-9].*")));
+  }
+
+  private static Entry joined(Entry start, String rest) {
+    String text = ((Tree.Scalar) start.value()).text() + "," + rest;
+    return new Entry(
+        start.key(), new Tree.Scalar(text, Kind.TEXT, start.value().place()), start.place());
   }
 
   /**

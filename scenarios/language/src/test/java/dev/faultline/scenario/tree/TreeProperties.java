@@ -16,6 +16,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.arbitraries.StringArbitrary;
 
 /** Any tree that is printed reads back the same, with the places of its values. */
@@ -26,6 +28,32 @@ class TreeProperties {
     assertThat(TreeReader.file("f", printed).map(TreeProperties::withoutPlaces))
         .as(printed)
         .contains(document);
+  }
+
+  /** Long texts cross the parser's buffer, and exceed the length of a key without a mark. */
+  @Property(tries = 60, seed = "7", shrinking = ShrinkingMode.OFF)
+  void anyCodePointsReadBackAsKeyAndValue(@ForAll("codePoints") String text) {
+    Tree value = Tree.text(text);
+    Mapping document =
+        Tree.mapping(
+            List.of(
+                Tree.entry("#" + text, value),
+                Tree.entry("rows", Tree.list(List.of(Tree.mapping(text, value))))));
+
+    assertThat(TreeReader.file("f", TreePrinter.print(document)).map(TreeProperties::withoutPlaces))
+        .contains(document);
+  }
+
+  @Provide
+  Arbitrary<String> codePoints() {
+    return Arbitraries.oneOf(
+            Arbitraries.integers().between(0, Character.MAX_CODE_POINT),
+            Arbitraries.of(0x85, 0xD800, 0xDC00, 0xFEFF, 0xFFFE, 0xFFFF, 0x1F600, 0x20, 0x61))
+        .map(Character::toString)
+        .list()
+        .ofMaxSize(3_000)
+        .withSizeDistribution(RandomDistribution.uniform())
+        .map(parts -> String.join("", parts));
   }
 
   @Example

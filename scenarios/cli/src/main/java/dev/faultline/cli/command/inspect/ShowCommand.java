@@ -5,6 +5,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.tree.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -43,10 +44,15 @@ public final class ShowCommand implements Callable<Integer> {
     boolean changed =
         options.seed().isPresent() || options.swarm() || !options.overrides().isEmpty();
     ScenarioSource source = new ScenarioSource(environment, options);
+    String written = effective || changed ? "" : Files.readString(source.file());
+    boolean hasSecrets = Secrets.areIn(written);
+    if (hasSecrets) {
+      environment.remark("note: the file seems to have a password, so this is as with --effective");
+    }
     environment.print(
-        effective || changed
+        effective || changed || hasSecrets
             ? new ScenarioWriter(source.protocols()).print(source.scenario(), Optional.empty())
-            : Files.readString(source.file()));
+            : written);
     return ExitCode.AS_EXPECTED;
   }
 }

@@ -1,0 +1,103 @@
+package dev.faultline.cli;
+
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.comparison.ComparedScenarios;
+import dev.faultline.scenario.OverrideMask;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Secrets;
+import dev.faultline.sweep.Variation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Removes secrets from the command line before any command sees it, so that none can print them,
+ * store them or pass them to another JVM.
+ */
+final class ArgumentMask {
+  private static final List<String> OPTIONS = List.of("--set", "--with", "--vary");
+
+  private final OverrideMask mask;
+
+  private ArgumentMask(OverrideMask mask) {
+    this.mask = mask;
+  }
+
+  /** Returns the arguments with their secrets hidden; empty if they have none. */
+  static Optional<List<String>> masked(ParseResult parsed) {
+    CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+    OverrideMask mask =
+        new OverrideMask(() ->
+            classPaths(command)
+                .findFirst()
+                .map(ClassPathOption::protocols)
+                .orElseGet(Protocols::installed));
+    List<String> arguments = parsed.expandedArgs();
+    return Optional.of(new ArgumentMask(mask).masked(arguments))
+        .filter(masked -> !masked.equals(arguments));
+  }
+
+  private static Stream<ClassPathOption> classPaths(CommandSpec command) {
+    return command.userObject() instanceof ClassPathOption option
+        ? Stream.of(option)
+        : command.mixins().values().stream().flatMap(ArgumentMask::classPaths);
+  }
+
+  private List<String> masked(List<String> arguments) {
+    List<String> masked = new ArrayList<>();
+    String previous = "";
+    for (String argument : arguments) {
+      int equals = argument.indexOf('=');
+      String name = argument.substring(0, Math.max(0, equals));
+      if (OPTIONS.contains(previous)) {
+        masked.add(masked(previous, argument));
+      } else if (OPTIONS.contains(name)) {
+        masked.add(name + "=" + masked(name, argument.substring(equals + 1)));
+      } else {
+        masked.add(argument);
+      }
+      previous = argument;
+    }
+    return masked;
+  }
+
+  private String masked(String option, String value) {
+    return switch (option) {
+      case "--with" -> variant(value);
+      case "--vary" -> variation(value);
+      default -> mask.masked(value);
+    };
+  }
+
+  private String variant(String text) {
+    List<String> settings = ComparedScenarios.settingsOf(text);
+    List<String> masked = settings.stream().map(mask::masked).toList();
+    return masked.equals(settings) ? text : String.join(" ", masked);
+  }
+
+  private String variation(String text) {
+    String path = text.substring(0, Math.max(0, text.indexOf('=')));
+    List<String> values;
+    try {
+      values = new Variation(text).items();
+    } catch (InputException malformed) {
+      if (mask.hides(path) || Secrets.areIn(text)) {
+        throw new ScenarioException(
+            "--vary " + path + ": expected values between commas; put each password in quotes");
+      }
+      return text; // the command reports it
+    }
+    // The points of a sweep must differ, even if their runs do not.
+    List<String> masked =
+        IntStream.range(0, values.size())
+            .mapToObj(i -> mask.masked(path, values.get(i), Secrets.HIDDEN + "-" + (i + 1)))
+            .toList();
+    return masked.equals(values) ? text : path + "=" + String.join(",", masked);
+  }
+}
