@@ -648,7 +648,7 @@
             <!-- The Javadoc shows only the types whose signatures are pinned, so that nobody relies on the others.
                  The export warns of every Maven property, so .mvn/jvm.config silences this plugin's warnings. -->
             <id>list-documented-sources</id>
-            <phase>validate</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -805,6 +805,18 @@
       <build>
         <defaultGoal>validate javadoc:aggregate</defaultGoal>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Only here: in a module it would need the jars of the others. -->
+                <id>list-documented-sources</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
