@@ -91,7 +91,7 @@ final class Outputs {
     return InProcess.run(command)
         .output()
         .replace(RELEASE.file("recordings").toString(), "recordings")
-        .replaceAll("(?m)^([A-Z].* simulated.*? in )[\\d.]+ \\S+", "$1…")
+        .replaceAll("(?m)^(.* simulated.*? in )[\\d.]+ \\S+", "$1…")
         .replaceAll("(\"(?:version|wallMillis)\": )[^,\\n]+", "$1\"…\"");
   }
 

@@ -12,6 +12,9 @@ record Headline(CompletedRun run, UncheckedProblems problems, Ink ink) {
   private static final String GAP = "  ";
   private static final String WIDE_GAP = "   ";
 
+  /** Stands in for the wall time, so that the line breaks do not depend on the machine. */
+  private static final String USUAL_WALL_TIME = "12.3 ms";
+
   void write(Rows rows) {
     String word = word();
     String verdict = ComparisonTable.coloured(run, problems, word, ink) + GAP;
@@ -33,12 +36,13 @@ record Headline(CompletedRun run, UncheckedProblems problems, Ink ink) {
   private void identify(Rows rows, String prefix, int prefixWidth) {
     String name = run.scenario().name();
     String seed = GAP + "seed " + run.result().seed();
-    String statistics = WIDE_GAP + statistics();
+    String statistics = statistics(Figures.duration(run.wallNanos()));
+    int width = prefixWidth + (name + seed + WIDE_GAP + statistics(USUAL_WALL_TIME)).length();
     String first = prefix + ink.strong(name) + seed;
-    if (prefixWidth + name.length() + seed.length() + statistics.length() <= Rows.WIDTH) {
-      rows.line(0, first + statistics);
+    if (width <= Rows.WIDTH) {
+      rows.line(0, first + WIDE_GAP + statistics);
     } else {
-      rows.line(0, first).line(2, statistics.strip());
+      rows.line(0, first).line(2, statistics);
     }
   }
 
@@ -50,7 +54,7 @@ record Headline(CompletedRun run, UncheckedProblems problems, Ink ink) {
     return word + (run.asExpected() ? ", as expected" : ", not as expected");
   }
 
-  private String statistics() {
+  private String statistics(String wallTime) {
     RunResult result = run.result();
     long planned = result.duration();
     String length =
@@ -63,7 +67,7 @@ record Headline(CompletedRun run, UncheckedProblems problems, Ink ink) {
             : Figures.duration(planned) + " simulated";
     return length
         + " in "
-        + Figures.duration(run.wallNanos())
+        + wallTime
         + RecoveryText.ifLong(planned, result.end() - planned, Figures::duration)
         + " · "
         + Figures.count(result.events(), "event");

@@ -110,8 +110,7 @@ final class LinkMeter implements Meter {
             UNDETECTED.exactly(undetected)),
         List.of(),
         notes(),
-        hidden,
-        UNDETECTED.problemIfAny(undetected, "corrupt frame", "accepted").stream().toList());
+        hidden);
   }
 
   private List<String> notes() {
