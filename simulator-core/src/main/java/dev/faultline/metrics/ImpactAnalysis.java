@@ -351,7 +351,8 @@ final class ImpactAnalysis {
   }
 
   private TimeTo detection(FaultSpan fault, long until, TimeTo recovery) {
-    if (symptoms.suspicions().isEmpty()) {
+    // A rollout is no failure, and a suspicion of its service may be due to any other fault.
+    if (symptoms.suspicions().isEmpty() || fault.kind().equals("rollout")) {
       return TimeTo.UNTOLD;
     }
     Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();

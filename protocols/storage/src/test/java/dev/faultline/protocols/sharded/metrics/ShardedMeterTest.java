@@ -44,8 +44,8 @@ class ShardedMeterTest {
             ShardFigure.MOVE_TIME.exactly(160),
             ShardFigure.REBALANCE_TIME.exactly(200),
             ShardFigure.UNAVAILABLE_TIME.exactly(20),
-            ShardFigure.P99_DURING_MOVES.exactly(50),
-            ShardFigure.P99_OUTSIDE_MOVES.exactly(7));
+            ShardFigure.P99_DURING_MOVES.figure().percentile(99, 50, 1),
+            ShardFigure.P99_OUTSIDE_MOVES.figure().percentile(99, 7, 1));
   }
 
   @Test
