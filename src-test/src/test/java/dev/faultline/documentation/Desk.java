@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,10 @@ final class Desk implements AutoCloseable {
   /** How the documentation calls the jars of the program. */
   static final String JARS = "scenarios/target/dist/faultline/lib/*";
 
-  private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
+  /** A shell word, which may join quoted and plain parts. */
+  private static final Pattern WORD = Pattern.compile("(?:'[^']*+'|\"[^\"]*+\"|\\\\.|\\S)++");
+
+  private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\\\(.)");
 
   /** A reader's terminal shows a bar instead, and the order of these lines depends on timing. */
   private static final Pattern PROGRESS = Pattern.compile("(?m)^faultline: progress: .*\\R");
@@ -30,6 +34,10 @@ final class Desk implements AutoCloseable {
   private static final List<String> JVM_OPTIONS =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
   private static final Path LIBRARY = Path.of("scenarios/library");
+
+  /** The folders of the checkout that commands read, but never write. */
+  private static final List<Path> LINKED =
+      List.of(Path.of("docs/examples"), Path.of("src-test/guests"));
 
   private final Path folder;
   private final CommandJvm shared;
@@ -55,11 +63,42 @@ final class Desk implements AutoCloseable {
         }
       }
     }
+    for (Path linked : LINKED) {
+      Files.createDirectories(folder.resolve(linked).getParent());
+      Files.createSymbolicLink(folder.resolve(linked), Page.ROOT.resolve(linked));
+    }
   }
+
+  /** Copies the files that pages and commands have written so far. */
+  Snapshot snapshot() throws IOException {
+    Map<Path, byte[]> contents = new LinkedHashMap<>();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (!file.startsWith(folder.resolve(LIBRARY))) {
+          contents.put(file, Files.readAllBytes(file));
+        }
+      }
+    }
+    return new Snapshot(contents, lastExit);
+  }
+
+  /** Undoes all that has happened since the snapshot. */
+  void restore(Snapshot snapshot) throws IOException {
+    clear();
+    for (Map.Entry<Path, byte[]> file : snapshot.files().entrySet()) {
+      Files.createDirectories(file.getKey().getParent());
+      Files.write(file.getKey(), file.getValue());
+    }
+    lastExit = snapshot.lastExit();
+  }
+
+  record Snapshot(Map<Path, byte[]> files, int lastExit) {}
 
   @Override
   public void close() {
     shared.close();
+    // JUnit warns of each link that it deletes.
+    LINKED.forEach(linked -> folder.resolve(linked).toFile().delete());
   }
 
   /**
@@ -107,15 +146,10 @@ final class Desk implements AutoCloseable {
   }
 
   static List<String> words(String command) {
-    List<String> words = new ArrayList<>();
-    Matcher word = WORD.matcher(command);
-    while (word.find()) {
-      words.add(
-          word.group(1) != null
-              ? word.group(1)
-              : word.group(2) != null ? word.group(2) : word.group(3));
-    }
-    return words;
+    return WORD.matcher(command)
+        .results()
+        .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2$3"))
+        .toList();
   }
 
   /** The classes of a user stay loaded, and may change between commands: those get a fresh JVM. */

@@ -3,13 +3,15 @@ package dev.faultline.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.documentation.Page.Block;
+import dev.faultline.documentation.PageFollower.Ran;
+import dev.faultline.documentation.PageFollower.Scope;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -27,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentationTest {
   private static final boolean UPDATE = Boolean.getBoolean("faultline.docs.update");
 
-  /** Shows the exit code of the command before it; without, that has to be 0. */
-  private static final String EXIT = "echo $?";
+  private static final Path README = Page.ROOT.resolve("README.md");
 
   /** What a snippet of a scenario leaves out. */
   private static final String SYSTEM = "system: { protocol: raft, nodes: 5 }\n";
@@ -41,107 +42,39 @@ class DocumentationTest {
   @TestFactory
   @DisplayName("each page's files and commands do what it says")
   Stream<DynamicTest> pages() throws IOException {
+    // The README has a test of its own, and TranslationTest compares the Chinese one with it.
+    return follow(name -> !name.startsWith("README."), UPDATE ? Scope.UPDATE : Scope.QUICK);
+  }
+
+  @Tag("system")
+  @Test
+  @DisplayName("every command of the README works, and so does every command that they print")
+  void readme() throws IOException, InterruptedException {
+    try (Desk desk = new Desk(folder)) {
+      List<Ran> ran = PageFollower.follow(Page.read(README), desk, Scope.ALL);
+
+      assertThat(ran)
+          .map(each -> Desk.words(each.command()).get(1) + " " + each.exit())
+          .containsExactly("run 0", "fuzz 1", "compare 0", "run 0", "check 1", "list 0");
+    }
+  }
+
+  @Tag("nightly")
+  @TestFactory
+  @DisplayName("every command of the guides works, and so does every command that they print")
+  Stream<DynamicTest> guides() throws IOException {
+    return follow(name -> name.startsWith("docs/guides/"), Scope.ALL);
+  }
+
+  private Stream<DynamicTest> follow(Predicate<String> isIncluded, Scope scope) throws IOException {
     Pattern only = Pattern.compile(System.getProperty("faultline.docs.only", ""));
     List<Page> pages = Page.all();
     Desk desk = new Desk(folder);
     return pages.stream()
-        // TranslationTest shows that its commands are those of README.md.
-        .filter(page -> !page.name().equals("README.zh-CN.md"))
-        .filter(page -> only.matcher(page.name()).find())
-        .map(page -> DynamicTest.dynamicTest(page.name(), () -> follow(page, desk)))
+        .filter(page -> isIncluded.and(only.asPredicate()).test(page.name()))
+        .map(page ->
+            DynamicTest.dynamicTest(page.name(), () -> PageFollower.follow(page, desk, scope)))
         .onClose(desk::close);
-  }
-
-  private void follow(Page page, Desk desk) throws IOException, InterruptedException {
-    desk.clear();
-    for (Block block : page.blocks()) {
-      if (block.title().isPresent() && !isEdit(block)) {
-        desk.write(block.title().get(), block.text());
-      }
-    }
-    List<String> tests = new ArrayList<>();
-    List<String> updated = new ArrayList<>(page.lines());
-    for (Block block : page.blocks()) {
-      if (isEdit(block)) {
-        desk.edit(block.title().orElseThrow(), block.lines());
-      }
-      block.title().filter(file -> file.startsWith("src/test/java/")).ifPresent(tests::add);
-      List<String> dialogue = play(block, desk);
-      if (block.language().equals("console") && !block.lines().contains(Transcript.ANYTHING)) {
-        int end = updated.size() - (page.lines().size() - block.firstLine() - block.lines().size());
-        updated.subList(end - block.lines().size(), end).clear();
-        updated.addAll(end - block.lines().size(), dialogue);
-      }
-    }
-    for (String test : tests) {
-      Desk.Done done = desk.type("javac -cp " + Desk.JARS + " -d target/test-classes " + test);
-      assertThat(done.exit()).as(done.output()).isZero();
-    }
-    if (UPDATE) {
-      Files.write(page.file(), updated);
-    }
-  }
-
-  /** A titled {@code diff} block changes its file at that point of the page. */
-  private static boolean isEdit(Block block) {
-    return block.title().isPresent() && block.language().equals("diff");
-  }
-
-  /** Types the commands of a block; gives back the dialogue as it was. */
-  private static List<String> play(Block block, Desk desk)
-      throws IOException, InterruptedException {
-    List<String> dialogue = new ArrayList<>();
-    List<Transcript.Step> steps = Transcript.of(block).steps();
-    for (int i = 0; i < steps.size(); i++) {
-      Transcript.Step step = steps.get(i);
-      if (isForTheReaderAlone(step.command())) {
-        continue;
-      }
-      boolean exitIsShown = i + 1 < steps.size() && steps.get(i + 1).command().equals(EXIT);
-      Desk.Done done = desk.type(step.command());
-      String what = block + "\n$ " + step.command() + "\n" + done.output();
-      assertThat(exitIsShown || done.exit() == 0).as("exit %d of %s", done.exit(), what).isTrue();
-      boolean mayChange = UPDATE && !step.command().equals(EXIT);
-      assertThat(mayChange || step.printed(done.output())).as("what is printed: %s", what).isTrue();
-      dialogue.add("$ " + step.command());
-      done.output().lines().map(String::stripTrailing).forEach(dialogue::add);
-    }
-    return dialogue;
-  }
-
-  /** Builds take too long here; CI runs both. What they name has to be there. */
-  private static boolean isForTheReaderAlone(String command) {
-    List<String> words = Desk.words(command);
-    String program = words.get(0);
-    if (program.equals("mvn")) {
-      words.stream()
-          .filter(word -> word.startsWith("-Dtest="))
-          .flatMap(word -> Stream.of(word.substring("-Dtest=".length()).split(",")))
-          .forEach(name -> assertThat(isTest(name)).as("%s is a test", name).isTrue());
-      return true;
-    }
-    if (program.equals(".ci/run") || program.equals("src-test/benchmark")) {
-      assertThat(Page.ROOT.resolve(program)).isExecutable();
-      return true;
-    }
-    return false;
-  }
-
-  private static boolean isTest(String name) {
-    // Only sources are searched: other tests create and delete files in the build's folders.
-    try {
-      for (Path module : Modules.all()) {
-        Path tests = Page.ROOT.resolve(module).resolve("src/test");
-        try (Stream<Path> files = Files.exists(tests) ? Files.walk(tests) : Stream.empty()) {
-          if (files.anyMatch(file -> file.endsWith(name + ".java"))) {
-            return true;
-          }
-        }
-      }
-      return false;
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
   }
 
   @TestFactory
@@ -171,7 +104,7 @@ class DocumentationTest {
   @DisplayName("the README shows exactly two commands before anything else: run, and test")
   void twoCommands() throws IOException {
     List<String> commands =
-        Page.read(Page.ROOT.resolve("README.md")).blocks().stream()
+        Page.read(README).blocks().stream()
             .filter(block -> block.language().equals("sh"))
             .limit(2)
             .flatMap(block -> block.lines().stream())

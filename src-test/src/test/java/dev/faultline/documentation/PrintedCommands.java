@@ -1,0 +1,93 @@
+package dev.faultline.documentation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.support.ExitCode;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Runs the commands that a command prints, as a user who copies them would. */
+final class PrintedCommands {
+  /** A row of a summary whose value is a command. Two spaces end the row's label. */
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^ *(?:(\\S+(?: \\S+)*) {2,})?((?:\\./faultline|javac|mvn) .+)$");
+
+  private static final Pattern FINGERPRINT = Pattern.compile("(?m)^ +fingerprint +(\\p{XDigit}+)$");
+
+  /** The commands that print {@code replay} for a failure, rather than for their own run. */
+  private static final Set<String> FAILURE_FINDERS = Set.of("fuzz", "shrink", "merge");
+
+  private final Desk desk;
+  private final Set<String> seen = new HashSet<>();
+
+  PrintedCommands(Desk desk) {
+    this.desk = desk;
+  }
+
+  /** A command in an output, and the label of its row. */
+  record Printed(String label, String command) {}
+
+  static List<Printed> in(String output) {
+    return ROW.matcher(output)
+        .results()
+        .map(row -> new Printed(Optional.ofNullable(row.group(1)).orElse(""), row.group(2).strip()))
+        .toList();
+  }
+
+  /**
+   * Runs what a command printed, and what those commands print. The page's later commands do not
+   * see the files that they write.
+   */
+  void runAllOf(String command, Desk.Done done) throws IOException, InterruptedException {
+    seen.add(command);
+    if (in(done.output()).stream().anyMatch(printed -> !seen.contains(printed.command()))) {
+      Desk.Snapshot before = desk.snapshot();
+      follow(command, done);
+      desk.restore(before);
+    }
+  }
+
+  private void follow(String command, Desk.Done done) throws IOException, InterruptedException {
+    for (Printed printed : in(done.output())) {
+      if (printed.command().startsWith("mvn ")) {
+        return; // The commands after it need its build. NewProgramTest runs them.
+      }
+      if (seen.add(printed.command())) {
+        Desk.Done next = desk.type(printed.command());
+        verify(command, done, printed, next);
+        follow(printed.command(), next);
+      }
+    }
+  }
+
+  /** Fails unless the printed command worked, and a replay or a rerun had the same result. */
+  static void verify(String command, Desk.Done done, Printed printed, Desk.Done next) {
+    String what =
+        "$ %s%n%s%n$ %s%n%s".formatted(command, done.output(), printed.command(), next.output());
+    assertHasVerdict(next, what);
+    if (printed.label().equals("again")) {
+      assertThat(next.exit()).as("the exit code of the rerun: %s", what).isEqualTo(done.exit());
+    } else if (printed.label().equals("replay")) {
+      if (FAILURE_FINDERS.contains(Desk.words(command).get(1))) {
+        assertThat(next.output()).as("the replayed failure: %s", what).contains("VIOLATION");
+      } else if (fingerprints(done).size() == 1) {
+        assertThat(fingerprints(next)).as("the replay: %s", what).isEqualTo(fingerprints(done));
+      }
+    }
+  }
+
+  /** Fails after bad usage, bad input, nondeterminism or an internal error. */
+  static void assertHasVerdict(Desk.Done done, String what) {
+    assertThat(done.exit())
+        .as("the exit code: %s", what)
+        .isIn(ExitCode.AS_EXPECTED, ExitCode.NOT_AS_EXPECTED, ExitCode.UNDECIDED);
+  }
+
+  private static List<String> fingerprints(Desk.Done done) {
+    return FINGERPRINT.matcher(done.output()).results().map(row -> row.group(1)).toList();
+  }
+}
