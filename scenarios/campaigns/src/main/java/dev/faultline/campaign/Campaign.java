@@ -212,7 +212,8 @@ public final class Campaign {
     recoveryNanos += run.result().end() - run.result().measured();
     clientBusy += run.result().clientBusy();
     run.violation()
-        .flatMap(violation -> groups.add(seed, run, violation))
+        .flatMap(
+            violation -> groups.add(FailedSeeds.of(seed, run, violation, runner.protocols()), run))
         .ifPresent(this::reportFailure);
     watcher.counted(tally.counts(), groups.size(), simulatedNanos - recoveryNanos);
     boolean enough =

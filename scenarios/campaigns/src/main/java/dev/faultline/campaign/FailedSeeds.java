@@ -2,6 +2,8 @@ package dev.faultline.campaign;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Violation;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.budget.Tolerance;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,13 +16,22 @@ import java.util.stream.Stream;
  */
 public record FailedSeeds(
     Shape signature, long count, List<Long> seeds, SeedFingerprint shortest, long events) {
+  private static final String BEYOND_BUDGET = " (beyond the fault budget)";
+
   public FailedSeeds {
     seeds = List.copyOf(seeds);
   }
 
-  static FailedSeeds of(long seed, SeedRun run, Violation violation) {
+  /**
+   * Returns one failed seed. A run beyond the fault budget gets a signature of its own, so that it
+   * cannot hide a bug that violates the same check.
+   */
+  static FailedSeeds of(long seed, SeedRun run, Violation violation, Protocols protocols) {
+    Shape shape = Shape.of(violation);
     return new FailedSeeds(
-        Shape.of(violation),
+        Tolerance.excess(run.scenario(), protocols).isEmpty()
+            ? shape
+            : new Shape(shape.check(), shape.text() + BEYOND_BUDGET, shape.standstill()),
         1,
         List.of(seed),
         new SeedFingerprint(seed, run.result().fingerprint()),

@@ -1,7 +1,6 @@
 package dev.faultline.campaign;
 
 import dev.faultline.campaign.run.SeedRun;
-import dev.faultline.check.Violation;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,9 +38,9 @@ final class FailureGrouper {
   }
 
   /** Adds a failing run, and returns its group if the run has the fewest events in it so far. */
-  Optional<FailureGroup> add(long seed, SeedRun run, Violation violation) {
-    GroupBuilder group = addToGroup(FailedSeeds.of(seed, run, violation));
-    if (group.seeds.shortest().seed() != seed) {
+  Optional<FailureGroup> add(FailedSeeds failed, SeedRun run) {
+    GroupBuilder group = addToGroup(failed);
+    if (!group.seeds.shortest().equals(failed.shortest())) {
       return Optional.empty();
     }
     group.shortest = run;

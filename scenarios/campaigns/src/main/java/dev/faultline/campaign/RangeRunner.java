@@ -6,6 +6,7 @@ import dev.faultline.campaign.RangeResult.HangSite;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
+import dev.faultline.scenario.Protocols;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class RangeRunner {
   private static final int MAX_SIGNATURES = 10_000;
 
   private final Seeds seeds;
+  private final Protocols protocols;
   private final Campaign campaign;
   private final Consumer<RangeResult> checkpoints;
 
@@ -43,6 +45,7 @@ public final class RangeRunner {
       CampaignWatcher watcher,
       Consumer<RangeResult> checkpoints) {
     this.seeds = settings.seeds();
+    this.protocols = runner.protocols();
     this.checkpoints = checkpoints;
     this.campaign =
         new Campaign(settings, strategy, facts, runner, watcher, Campaign.GENERATION, this::count);
@@ -67,7 +70,8 @@ public final class RangeRunner {
   /** Records a run, and returns false because no run ends the range. */
   private boolean count(SeedRun run) {
     int known = failures.size();
-    run.violation().ifPresent(violation -> add(FailedSeeds.of(run.seed(), run, violation)));
+    run.violation()
+        .ifPresent(violation -> add(FailedSeeds.of(run.seed(), run, violation, protocols)));
     boolean mayBeNewGroup = failures.size() > known && known < FailureGrouper.MAX_GROUPS;
     if (++counted % Campaign.GENERATION == 0 || mayBeNewGroup) {
       checkpoints.accept(unfinished(campaign.result()));

@@ -2,6 +2,7 @@ package dev.faultline.junit;
 
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ReplayCheck;
+import dev.faultline.campaign.fuzz.BudgetExcess;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.terminal.Ink;
@@ -38,7 +39,11 @@ final class FailureText {
   String of(SeedRun failed) {
     Execution execution = new Execution(failed.scenario(), protocols, false);
     CompletedRun run = execution.run(Progress.NONE);
-    return headline(failed) + "\n\n" + Summary.of(run, INK) + reproduction(run, execution);
+    return headline(failed)
+        + "\n\n"
+        + Summary.of(run, INK)
+        + budget(failed)
+        + reproduction(run, execution);
   }
 
   /** Describes and records a hang. */
@@ -59,6 +64,15 @@ final class FailureText {
     return dev.faultline.cli.fuzz.FailureText.of(hang, "the timeout of the test").strip()
         + "\n\n"
         + rows;
+  }
+
+  private String budget(SeedRun failed) {
+    Rows rows = new Rows(INK);
+    failed
+        .violation()
+        .flatMap(violation -> BudgetExcess.of(failed.scenario(), protocols))
+        .ifPresent(excess -> rows.row("budget", excess.describe()));
+    return rows.toString();
   }
 
   private static String headline(SeedRun failed) {

@@ -31,6 +31,10 @@ public final class CampaignPlan {
     if (UnmodifiedSeedSelector.applies(base)) {
       plan.put(AS_WRITTEN, asWritten(base, first, count));
     }
+    double share = StatedFaultScenarioGenerator.share(base, protocols);
+    if (share > 0) {
+      plan.put("stated faults", describeStatedFaults(pinned, share));
+    }
     List<String> kept = sections(pinned, true);
     if (!kept.isEmpty()) {
       plan.put("kept", String.join(", ", kept));
@@ -69,6 +73,13 @@ public final class CampaignPlan {
                 + ", run")
         + " "
         + ownParts(base);
+  }
+
+  private static String describeStatedFaults(PinnedScenarioSections pinned, double share) {
+    return "one seed in "
+        + Math.round(1 / share)
+        + " has the scenario's faults at other times"
+        + (pinned.isVaried(Kept.SYSTEM) ? "" : ", in its own system");
   }
 
   private static List<String> sections(PinnedScenarioSections pinned, boolean kept) {

@@ -75,6 +75,27 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrches
         base, Stream.concat(listed.stream(), Stream.of(section)).toList(), isOrchestrated);
   }
 
+  /** Also keeps a section, unless {@code fuzz} states values for it. */
+  PinnedScenarioSections andUnlessVaried(Kept section) {
+    return isVaried(section) ? this : and(section);
+  }
+
+  /** Keeps all of a drawn scenario, so that only further faults and the checks are drawn. */
+  PinnedScenarioSections allOf(Scenario drawn) {
+    return new PinnedScenarioSections(
+        drawn.edited(draft -> draft.fuzz = base.fuzz()),
+        Stream.of(Kept.values()).filter(kept -> kept != Kept.CHECKS || includes(kept)).toList(),
+        isOrchestrated);
+  }
+
+  FuzzSection fuzz() {
+    return base.fuzz().orElse(FuzzSection.USUAL);
+  }
+
+  boolean isVaried(Kept section) {
+    return !StatedFuzzKeys.of(fuzz(), section).names().isEmpty();
+  }
+
   boolean includes(Kept section) {
     return listed.contains(section);
   }

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /**
  * Swarm testing: draws a different scenario of the same system for each seed, varying its size,
  * settings, network, disks, clocks, workload and fault kinds. The {@code fuzz} section limits what
- * is drawn; the rest comes from default ranges scaled to the protocol. Faults stay within what the
- * protocol tolerates, so every violation is a bug.
+ * is drawn; the rest comes from default ranges scaled to the protocol. Generated faults stay within
+ * what the protocol tolerates, so a violation is a bug unless it needs a stated fault beyond that.
  *
  * <p>It is stateless and thread-safe.
  */
@@ -65,22 +65,33 @@ public final class Swarm {
                     + kind.word()
                     + " is drawn: "
                     + kind.traits().whyNever(base.system().protocol()));
+    Optional<String> unused =
+        StatedFaultScenarioGenerator.unused(base, seed -> withStatedFaults(base, seed));
     RejectedSettingFinder settings =
         new RejectedSettingFinder(base, protocols, seed -> draw(base, seed));
-    return Stream.of(faults, settings.find(), invalidDraws(base).stream())
+    return Stream.of(faults, settings.find(), invalidDraws(base).stream(), unused.stream())
         .flatMap(each -> each)
         .toList();
   }
 
-  /** Returns the scenario of a seed: {@linkplain UnmodifiedSeedSelector as written}, or drawn. */
+  /**
+   * Returns the scenario of a seed: {@linkplain UnmodifiedSeedSelector as written}, with some of
+   * the stated faults, or drawn.
+   */
   public Scenario scenario(Scenario base, long seed) {
     Scenario scenario =
         UnmodifiedSeedSelector.includes(base, seed)
             ? UnmodifiedSeedSelector.of(base, seed, beyondBudget)
-            : draw(base, seed);
+            : withStatedFaults(base, seed).orElseGet(() -> draw(base, seed));
     return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
         ? withoutCauses(scenario, expected)
         : scenario;
+  }
+
+  /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */
+  private Optional<Scenario> withStatedFaults(Scenario base, long seed) {
+    return new StatedFaultScenarioGenerator(base, protocols, seed, pinned -> draw(pinned, seed))
+        .scenario();
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.fuzz.BudgetExcess;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
@@ -24,6 +25,13 @@ public final class FailureText {
     Rows rows = new Rows(INK);
     new Violations(rows, List.of(violation)).write();
     return rows.toString().substring(1);
+  }
+
+  /**
+   * Formats the row that tells a failure beyond the fault budget from a bug, after a blank line.
+   */
+  public static String of(BudgetExcess excess) {
+    return "\n" + new Rows(INK).row("budget", excess.describe());
   }
 
   /** Formats a hang with its stack trace. */

@@ -44,13 +44,22 @@ public final class OverrideWarnings {
                   + name
                   + ", which already has that value; if it is drawn, set it in the fuzz section"));
     }
-    if (other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
+    // Stated faults are not replaced, but join the generated ones.
+    if (!override.startsWith("faults")
+        && other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
       long own = UnmodifiedSeedSelector.next(1);
       boolean used = !swarm.scenario(other.orElseThrow(), own).equals(swarm.scenario(with, own));
+      boolean usedWithStatedFaults =
+          LongStream.rangeClosed(own + 1, own + SAMPLE)
+              .anyMatch(seed ->
+                  !swarm.scenario(other.orElseThrow(), seed).equals(swarm.scenario(with, seed)));
       return Optional.of(
           start
               + (used
-                  ? " changes only the seeds that run " + name + " as written"
+                  ? " changes only the seeds that run "
+                      + name
+                      + " as written"
+                      + (usedWithStatedFaults ? " or with its faults" : "")
                   : " changes nothing in " + name)
               + (override.startsWith("checks")
                   ? ": fuzz.keep: [checks] applies the scenario's checks to every seed"

@@ -61,7 +61,8 @@ class CampaignDrawsTest {
 
   @Test
   void theFirstSeedAndEveryFiftiethRunTheScenarioAsWritten() {
-    Scenario base = load(PAUSES);
+    // Other seeds round a time to two digits when they move a stated fault.
+    Scenario base = load(PAUSES, "faults[0].from=1234ms");
     assertThat(
             LongStream.rangeClosed(-50, 105)
                 .filter(seed -> SWARM.scenario(base, seed).faults().equals(base.faults())))

@@ -8,6 +8,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.RunSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -46,18 +47,41 @@ public final class Tolerance {
             .isEmpty();
   }
 
+  /**
+   * Returns how the scenario exceeds the budget in ways that can explain a violation; empty if it
+   * does not. Stopped servers cannot, because the recovery phase restarts them.
+   */
+  public static List<String> excess(Scenario scenario, Protocols protocols) {
+    PreparedRun run = scenario.prepare(protocols);
+    String protocol = scenario.system().protocol();
+    Budgets budgets = Budgets.of(run.deployment());
+    List<String> excess = new ArrayList<>();
+    if (!new Tolerance(run.settings(), budgets).isSafe()) {
+      excess.addAll(FaultOutlook.excuses(run.settings(), protocol, members -> budgets));
+      if (excess.isEmpty()) {
+        excess.add("more data can be corrupted or lost than " + protocol + " tolerates");
+      }
+    }
+    TraitorBudget.warning(run.settings(), protocol, run.deployment()).ifPresent(excess::add);
+    return excess;
+  }
+
   private boolean isWithinBudget() {
-    return scopes.stream().allMatch(this::isWithinBudget)
+    return isSafe()
+        && scopes.stream().allMatch(scope -> permanentlyDown(scope) <= scope.budget().stopped());
+  }
+
+  private boolean isSafe() {
+    return scopes.stream().allMatch(this::keepsData)
         && budget.clocks().allows(settings.clock().drift())
         && none(this::driftsTooMuch)
         && (settings.network().checksums() || nothingIsCorrupted())
         && TimingAssumptionCheck.brokenAssumptions(settings, budgets, windows).isEmpty();
   }
 
-  private boolean isWithinBudget(BudgetScope scope) {
+  private boolean keepsData(BudgetScope scope) {
     return wiped(scope) <= scope.budget().wiped()
-        && (scope.budget().diskDamage() || syncedDataIsDurable(scope))
-        && permanentlyDown(scope) <= scope.budget().stopped();
+        && (scope.budget().diskDamage() || syncedDataIsDurable(scope));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.WatchdogTaskRunner;
+import dev.faultline.campaign.fuzz.BudgetExcess;
 import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.cli.record.PageRuns;
 import dev.faultline.execution.CompletedRun;
@@ -52,8 +53,9 @@ final class CampaignHtmlReport {
         return;
       }
       if (Reserve.isNeededAfter(failure.result()) || isSame(failure.result(), run.result())) {
+        String mark = BudgetExcess.of(failure, protocols).isPresent() ? BudgetExcess.MARK : "";
         PageRun page = PageRuns.of(recorded, version, replay);
-        runs.add(PackedRun.of(page.labelled(name), shown));
+        runs.add(PackedRun.of(page.labelled(name + mark), shown));
       } else {
         diverged.add(name);
       }

@@ -3,6 +3,8 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ReplayCheck;
+import dev.faultline.campaign.fuzz.BudgetExcess;
+import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.campaign.fuzz.NondeterministicSeed;
 import dev.faultline.campaign.fuzz.RegressionFailure;
 import dev.faultline.campaign.publish.Finding;
@@ -114,12 +116,14 @@ record FindingWriter(
     Violation violation =
         minimal.map(Minimal::violation).orElseGet(() -> group.smallest().violation().orElseThrow());
     String name = group.fileName();
+    Optional<BudgetExcess> excess = BudgetExcess.of(new FuzzFailure(group, minimal), protocols);
+    String mark = excess.isPresent() ? BudgetExcess.MARK : "";
     return new Finding(
         Finding.Kind.FAILURE,
         violation.check(),
         name,
-        violation.message(),
-        FailureText.of(violation),
+        violation.message() + mark,
+        FailureText.of(violation) + excess.map(FailureText::of).orElse(""),
         group.seeds(),
         group.count(),
         minimal
@@ -131,7 +135,7 @@ record FindingWriter(
         minimal
             .filter(Minimal::isCutShort)
             .map(small -> command("shrink", file(name, CampaignFolder.MINIMAL))),
-        violation.headline());
+        violation.headline() + mark);
   }
 
   private String text(Finding finding, Optional<Minimal> minimal, Optional<Path> found) {

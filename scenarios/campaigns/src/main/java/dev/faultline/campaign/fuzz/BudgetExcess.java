@@ -1,0 +1,47 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.budget.Tolerance;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a failing run exceeds the protocol's fault budget. Generated faults never do, so the cause is
+ * something that the scenario states.
+ *
+ * @param reasons each way in which the budget is exceeded
+ * @param isNeeded whether shrinking has shown that the failure needs the excess
+ */
+public record BudgetExcess(List<String> reasons, boolean isNeeded) {
+  /** The suffix of such a failure's one-line messages. */
+  public static final String MARK = " (beyond the fault budget)";
+
+  public BudgetExcess {
+    reasons = List.copyOf(reasons);
+  }
+
+  /** Returns the excess of a run that was not shrunk; empty if it is within the budget. */
+  public static Optional<BudgetExcess> of(Scenario failing, Protocols protocols) {
+    return of(failing, false, protocols);
+  }
+
+  /** Returns the excess of a failure; empty if it was found, or also occurs, within the budget. */
+  public static Optional<BudgetExcess> of(FuzzFailure failure, Protocols protocols) {
+    return of(failure.group().smallest().scenario(), protocols)
+        .flatMap(found -> of(failure.scenario(), failure.minimal().isPresent(), protocols));
+  }
+
+  private static Optional<BudgetExcess> of(
+      Scenario failing, boolean isShrunk, Protocols protocols) {
+    List<String> reasons = Tolerance.excess(failing, protocols);
+    return reasons.isEmpty() ? Optional.empty() : Optional.of(new BudgetExcess(reasons, isShrunk));
+  }
+
+  /** Returns a sentence for the user, followed by the reasons. */
+  public String describe() {
+    return (isNeeded ? "this failure needs" : "this seed has")
+        + " conditions that the scenario states beyond the fault budget, so it does not show a bug in the protocol: "
+        + String.join("; ", reasons);
+  }
+}

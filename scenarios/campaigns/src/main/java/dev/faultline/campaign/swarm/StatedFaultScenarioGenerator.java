@@ -1,0 +1,256 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.CoreRecovery;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.ProgramScenarios;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.budget.Budgets;
+import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.simulation.Healing;
+import dev.faultline.values.Rate;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Generates the scenario of a seed that has faults which the base scenario states, beside generated
+ * ones. They describe the user's environment, so they may exceed the fault budget.
+ *
+ * <p>The system stays as written, unless {@code fuzz} varies it: a target names its servers, and a
+ * pause is long or short only in relation to its timeouts.
+ */
+final class StatedFaultScenarioGenerator {
+  private static final double SHARE_WITHIN_BUDGET = 0.25;
+
+  /** No generated fault resembles one beyond the budget, so more seeds get those. */
+  private static final double SHARE_BEYOND_BUDGET = 0.5;
+
+  private static final int SAMPLED_SEEDS = 400;
+
+  /** A lower rate leaves a run at least this many operations. */
+  private static final double MIN_OPERATIONS = 500;
+
+  private final PinnedScenarioSections pinned;
+  private final Scenario base;
+  private final Protocols protocols;
+  private final Function<PinnedScenarioSections, Scenario> generator;
+  private final Luck luck;
+
+  /** The {@code generator} draws this seed's scenario, keeping the given sections. */
+  StatedFaultScenarioGenerator(
+      Scenario base,
+      Protocols protocols,
+      long seed,
+      Function<PinnedScenarioSections, Scenario> generator) {
+    this.pinned = PinnedScenarioSections.of(base, protocols);
+    this.base = base;
+    this.protocols = protocols;
+    this.generator = generator;
+    this.luck = Luck.of("stated faults", seed);
+  }
+
+  /**
+   * Returns the stated faults that some seeds get: none if all keep them, or no kind is allowed.
+   */
+  static List<Fault> faults(Scenario base) {
+    Optional<List<String>> kinds = base.fuzz().flatMap(FuzzSection::faults);
+    return PinnedScenarioSections.of(base).includes(Kept.FAULTS)
+        ? List.of()
+        : base.faults().stream()
+            .filter(fault ->
+                kinds.isEmpty() || kinds.get().contains(FaultKind.of(fault.effect()).word()))
+            .toList();
+  }
+
+  /** Returns the share of the seeds that get stated faults. */
+  static double share(Scenario base, Protocols protocols) {
+    if (faults(base).isEmpty()) {
+      return 0;
+    }
+    return exceedsBudget(base, protocols) ? SHARE_BEYOND_BUDGET : SHARE_WITHIN_BUDGET;
+  }
+
+  private static boolean exceedsBudget(Scenario base, Protocols protocols) {
+    return !Tolerance.excess(base.edited(draft -> draft.faults = faults(base)), protocols)
+        .isEmpty();
+  }
+
+  /** Returns a note on the stated faults that none of the first seeds gets, if there are any. */
+  static Optional<String> unused(Scenario base, LongFunction<Optional<Scenario>> scenarios) {
+    Set<String> unused = new LinkedHashSet<>(faults(base).stream().map(Fault::id).toList());
+    for (long seed = 1; seed <= SAMPLED_SEEDS && !unused.isEmpty(); seed++) {
+      scenarios
+          .apply(seed)
+          .ifPresent(drawn -> drawn.faults().forEach(fault -> unused.remove(fault.id())));
+    }
+    return unused.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "only the seeds that run the scenario as written get "
+                + String.join(", ", unused)
+                + ": the others lack the nodes or the time for that, so widen the section fuzz");
+  }
+
+  /** Returns the seed's scenario; empty if the seed gets no stated fault, or none fits it. */
+  Optional<Scenario> scenario() {
+    if (!luck.at("present").chance(share(base, protocols))) {
+      return Optional.empty();
+    }
+    boolean isBeyondBudget = exceedsBudget(base, protocols);
+    StatedFaultScheduler scheduler =
+        new StatedFaultScheduler(faults(base), base.duration(), !isBeyondBudget, luck.at("faults"));
+    Supplier<Scenario> drawn = () -> inDrawnEnvironment(scheduler);
+    Supplier<Scenario> written = () -> inWrittenEnvironment(scheduler);
+    // Later attempts take more from the base scenario, which the faults are known to fit.
+    List<Supplier<Scenario>> attempts = new ArrayList<>();
+    boolean isWritten = luck.at("environment").chance(0.5);
+    // Beyond the budget, a scenario may rely on repairs that further faults would prevent.
+    boolean reliesOnRepairs = isBeyondBudget && CoreRecovery.isUncertain(faults(base));
+    if (!isWritten && !reliesOnRepairs) {
+      attempts.add(() -> withGeneratedFaults(drawn.get()));
+      attempts.add(() -> withGeneratedFaults(withWrittenClients(drawn.get())));
+    } else if (!isBeyondBudget) {
+      attempts.add(() -> withGeneratedFaults(written.get()));
+    }
+    attempts.add(() -> withoutGeneratedFaults(written.get()));
+    return attempts.stream().flatMap(attempt -> valid(attempt).stream()).findFirst();
+  }
+
+  private Scenario inDrawnEnvironment(StatedFaultScheduler scheduler) {
+    Scenario drawn = generator.apply(keepingSystem());
+    return withStatedFaults(drawn, drawn.workload(), scheduler);
+  }
+
+  /** Keeps the network, disks, clocks and workload, on which the harm of a fault can depend. */
+  private Scenario inWrittenEnvironment(StatedFaultScheduler scheduler) {
+    Scenario drawn =
+        generator.apply(
+            keepingSystem()
+                .andUnlessVaried(Kept.NETWORK)
+                .andUnlessVaried(Kept.DISK)
+                .andUnlessVaried(Kept.CLOCKS));
+    // A closed loop has no rate that could limit the number of operations.
+    Optional<WorkloadSettings> workload =
+        base.workload()
+            .filter(load -> drawsWorkload() && base.drawsOperations() && load.rate().isPresent())
+            .or(drawn::workload);
+    return withWrittenClients(withStatedFaults(drawn, workload, scheduler));
+  }
+
+  private PinnedScenarioSections keepingSystem() {
+    // Programs keep their servers and settings anyway, and vary how their threads are scheduled.
+    return ProgramScenarios.includes(base) ? pinned : pinned.andUnlessVaried(Kept.SYSTEM);
+  }
+
+  private boolean drawsWorkload() {
+    return !pinned.includes(Kept.WORKLOAD)
+        && !pinned.isVaried(Kept.WORKLOAD)
+        && !ProgramScenarios.includes(base);
+  }
+
+  /** Replaces the generated faults with stated ones, and lengthens the run to hold them. */
+  private Scenario withStatedFaults(
+      Scenario drawn, Optional<WorkloadSettings> workload, StatedFaultScheduler scheduler) {
+    boolean isFixed = pinned.duration() || pinned.fuzz().duration().isPresent();
+    Duration wanted = drawn.duration().plus(scheduler.span()).truncatedTo(ChronoUnit.MILLIS);
+    Duration needed = Collections.min(List.of(base.duration(), wanted));
+    Duration duration =
+        isFixed ? drawn.duration() : Collections.max(List.of(drawn.duration(), needed));
+    return drawn.edited(draft -> {
+      draft.duration = duration;
+      draft.faults = scheduler.within(duration);
+      draft.workload =
+          workload.map(load -> drawsWorkload() ? limited(load, duration, drawn) : load);
+    });
+  }
+
+  /** Lowers the rate, so that a run of this length has no more operations than the drawn one. */
+  private static WorkloadSettings limited(
+      WorkloadSettings load, Duration duration, Scenario drawn) {
+    Rate usual = drawn.workload().flatMap(WorkloadSettings::rate).orElseThrow();
+    double operations =
+        Math.max(MIN_OPERATIONS, (double) drawn.duration().toNanos() / usual.meanNanos());
+    double most = ValueRangeSampler.rounded(operations * 1e9 / (double) duration.toNanos());
+    return load.rate().orElseThrow().perSecond() <= most
+        ? load
+        : StatedFuzzKeys.with(load, "rate", Optional.of(new Rate(most)));
+  }
+
+  private Scenario withWrittenClients(Scenario drawn) {
+    return pinned.fuzz().clients().isPresent() || base.workload().isEmpty()
+        ? drawn
+        : drawn.edited(draft ->
+            draft.workload =
+                drawn.workload().map(load -> load.withClients(base.workload().get().clients())));
+  }
+
+  /** Generates further faults, except those that would add to the size of a stated one. */
+  private Scenario withGeneratedFaults(Scenario stated) {
+    Budgets budgets = Budgets.of(protocols.deploy(stated.system()));
+    boolean delays = stated.faults().stream().anyMatch(fault -> !budgets.bears(fault.effect()));
+    boolean damages = stated.faults().stream().anyMatch(StatedFaultScheduler::doesLastingDamage);
+    return completed(
+        stated,
+        fault ->
+            (!delays || budgets.bears(fault.effect()))
+                && (!damages || !StatedFaultScheduler.doesLastingDamage(fault)));
+  }
+
+  private Scenario withoutGeneratedFaults(Scenario stated) {
+    return completed(stated, fault -> false);
+  }
+
+  /** Draws further faults, the recovery and the checks, as for a scenario that keeps its faults. */
+  private Scenario completed(Scenario stated, Predicate<Fault> isWanted) {
+    Scenario all = generator.apply(pinned.allOf(stated));
+    List<Fault> faults =
+        all.faults().stream().filter(isWanted.or(stated.faults()::contains)).toList();
+    return all.edited(draft -> draft.faults = faults);
+  }
+
+  /**
+   * Rejects a scenario that lacks a node which the faults name, or that exceeds the fault budget
+   * only because of what was drawn around them.
+   */
+  private Optional<Scenario> valid(Supplier<Scenario> attempt) {
+    try {
+      return Optional.of(attempt.get())
+          .filter(scenario -> !statedIn(scenario).isEmpty())
+          .filter(new ScenarioValidator(protocols)::accepts)
+          .filter(this::isAsToleratedAsWritten);
+    } catch (IllegalArgumentException unfit) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean isAsToleratedAsWritten(Scenario scenario) {
+    Scenario written = base.edited(draft -> draft.faults = statedIn(scenario));
+    // Without a recovery phase, any number of servers may stay down.
+    if (scenario.recovery() != Healing.NONE && Tolerance.permits(written, protocols)) {
+      return Tolerance.permits(scenario, protocols);
+    }
+    return Tolerance.excess(scenario, protocols).isEmpty()
+        || !Tolerance.excess(written, protocols).isEmpty();
+  }
+
+  private List<Fault> statedIn(Scenario scenario) {
+    List<String> ids = scenario.faults().stream().map(Fault::id).toList();
+    return base.faults().stream().filter(fault -> ids.contains(fault.id())).toList();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.Shell.Answer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** A campaign tests the stated faults beyond the budget, and tells their failures from bugs. */
+@Tag("system")
+class FuzzBeyondBudgetTest extends Fuzzing {
+  private static final String MARK = " (beyond the fault budget)";
+
+  /** A holder that is paused for longer than its lease writes over the next holder. */
+  private static final String LONG_PAUSES =
+      """
+      duration: 40s
+      system: { protocol: redlock, nodes: 1, config: { lease: 2s } }
+      workload: { clients: 3, rate: 3/s, keys: { count: 1 }, work: 200ms, timeout: 10s }
+      faults: [{ every: 6s, for: 4s, pause: { target: { random: 1, of: clients } } }]
+      """;
+
+  private Answer campaignOver(String scenario, String... options) throws IOException {
+    Path file = Files.writeString(folder.resolve("locks.yaml"), scenario);
+    List<String> arguments =
+        new ArrayList<>(List.of("fuzz", file.toString(), "--no-canary", "--jobs", "1"));
+    arguments.addAll(List.of("--out", folder.resolve("out").toString()));
+    arguments.addAll(List.of(options));
+    return shell.run(arguments.toArray(String[]::new));
+  }
+
+  @Test
+  void aFailureThatNeedsAStatedFaultSaysSo() throws IOException {
+    Answer answer =
+        campaignOver(LONG_PAUSES, "--seeds", "2..50", "--stop-after", "1", "--shrink-runs", "200");
+
+    assertThat(answer.code()).isOne();
+    assertThat(answer.out().replaceAll("\\s+", " "))
+        .contains("budget this failure needs conditions that the scenario states beyond the fault")
+        .contains("redlock relies on pauses of at most 200 ms");
+    assertThat(Shell.read(only("locks", "redlock-").resolve("failure.txt"))).contains("  budget  ");
+  }
+
+  @Test
+  void aBugThatViolatesTheSameCheckGetsAGroupOfItsOwn() throws IOException {
+    JsonNode findings =
+        campaign(
+                campaignOver(
+                    LONG_PAUSES,
+                    "--set",
+                    "system.flaw=L05",
+                    "--seeds",
+                    "20",
+                    "--no-shrink",
+                    "--json"))
+            .get("findings");
+
+    assertThat(findings.values())
+        .filteredOn(finding -> finding.get("check").asString().equals("redlock/leases-kept"))
+        .map(finding -> finding.get("message").asString().endsWith(MARK))
+        .contains(true, false);
+  }
+}
