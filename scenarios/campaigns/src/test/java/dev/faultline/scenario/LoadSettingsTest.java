@@ -172,7 +172,7 @@ class LoadSettingsTest {
           system.nodes={ balancer: 2 } | did you mean 'balancers'?
           faults[0].crash.target=n1 | s1 to s4
           workload.open=1000000 | a closed loop must have at most 1000000 open operations
-          workload.rate=900/s & workload.arrivals={ bursts: { on: 1ns, off: 1s } } | in such short bursts
+          workload.rate=900/s & workload.arrivals={ bursts: { on: 1ns, off: 1s } } | the rate within a burst must be at most
           system.nodes={ servers: 1000, balancers: 0 } & workload.clients=2001 | at most 2000 clients
           system.nodes={ servers: 2000, balancers: 1001 } | at most 1000 balancers
           measure.from=3s | measure.from:
