@@ -36,7 +36,8 @@ class ShrunkFlawsTest {
       Path.of(System.getProperty("faultline.root", ".")).resolve("scenarios/library");
 
   /** Wherever a limit ends the search, its result must load and fail. */
-  private static final Effort EFFORT = new Effort(1_500, Duration.ofSeconds(2));
+  private static final Effort EFFORT =
+      new Effort(1_500, Duration.ofMillis(Long.getLong("faultline.flaws.millis", 2_000)));
 
   /** The generated scenarios that are tried before the flaw's library scenarios. */
   private static final int EARLY_SEEDS = 12;

@@ -19,6 +19,10 @@ record FixedPointPass(List<ShrinkPass> passes) implements ShrinkPass {
     do {
       before = smallest;
       for (ShrinkPass pass : passes) {
+        // A pass builds its candidates first, which for a long run can exhaust the memory.
+        if (runner.isExhausted()) {
+          return smallest;
+        }
         smallest = runner.apply(pass, smallest);
       }
     } while (!smallest.scenario().equals(before.scenario()) && !runner.isExhausted());
