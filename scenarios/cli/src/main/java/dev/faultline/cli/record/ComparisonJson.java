@@ -48,7 +48,10 @@ public final class ComparisonJson {
     json.writeStringProperty("verdict", ResultJson.word(result.verdict()));
     json.writeStringProperty("expected", ResultJson.words(side.run().scenario().expect()));
     UncheckedProblemsJson.write(json, side.run());
-    json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
+    if (side.doesDifferentWork()) {
+ JsonText.strings(json, "differentWork", side.differentWork());
+}
+ json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
     json.writeNumberProperty("operations", measures.availability().due());
     json.writeNumberProperty("succeeded", measures.availability().succeeded());
     json.writeNumberProperty("clientBusy", measures.clientLoad().neverStarted());

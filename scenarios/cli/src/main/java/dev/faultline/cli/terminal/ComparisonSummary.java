@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import java.util.stream.Stream;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.comparison.Side;
@@ -31,7 +32,8 @@ public final class ComparisonSummary {
             + " · "
             + Figures.duration(first.duration()));
     WarmUpText.of(first).ifPresent(words -> rows.row("warm-up", words));
-    rows.row("not the same", notes);
+    Stream<String> work = DifferentWorkText.of(sides).stream().flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
+    rows.row("not the same", Stream.concat(work, notes.stream()).toList());
     new FaultRows(rows, first, Side.commonNames(sides)).write();
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());

@@ -54,7 +54,8 @@ public final class ComparisonTable {
     table.add(HEADINGS, Collections.nCopies(levels.size(), PER_OPERATION), "");
     for (Side side : sides) {
       List<String> spent = levels.stream().map(level -> level(side.measures(), level)).toList();
-      table.add(cells(side), spent, verdict(side.run()));
+      String work = side.doesDifferentWork() ? ", different work" : "";
+ table.add(cells(side), spent, verdict(side.run()) + work);
     }
     if (sides.stream().anyMatch(side -> side.run().result().readings().isAboutLoad())) {
       table.addMeans();

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.twophase.system;
 
+import dev.faultline.protocols.business.Step;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Sign;
 import dev.faultline.disk.DiskSettings;
@@ -81,8 +82,8 @@ record TwoPhaseDeployment(
               Recovery usual = recovery(config, log, servers.size() - mayStop);
               return workflow.map(own -> withSteps(usual, own)).orElse(usual);
             });
-    log.ifPresent(replicated ->
-        spec.invariants(() -> replicated.system().rulesInside())
+    workflow.ifPresent(own -> spec.timeouts(stepTimeouts(own)));
+ log.ifPresent(replicated -> spec.invariants(() -> replicated.system().rulesInside())
             .timeouts(
                 replicated.system().timeouts().stream()
                     .filter(timeout -> timeout.waiting() == Timeout.Waiting.SERVERS)
@@ -198,5 +199,17 @@ record TwoPhaseDeployment(
         .withTurn(usual.turn().plus(attempt))
         .withCatchUp(attempt)
         .restingWithin(usual.rest().plus(attempt.multipliedBy(2)));
+  }
+
+
+  private static List<Timeout> stepTimeouts(Workflow workflow) {
+    List<Step> steps = workflow.plan().steps();
+    return steps.stream()
+        .map(step -> Waits.ofPeer(
+                step.within().isPresent() ? "steps[" + steps.indexOf(step) + "].within" : "stepTimeout",
+                workflow.plan().limit(step, workflow.stepTimeout()),
+                "orders time out before a step can be done"))
+        .distinct()
+        .toList();
   }
 }
