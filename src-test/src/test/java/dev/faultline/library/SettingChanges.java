@@ -101,10 +101,10 @@ final class SettingChanges {
           .toList();
     }
     return switch (plain.getSimpleName()) {
-      case "Boolean" ->
-          value instanceof Boolean truth
-              ? List.of(Boolean.toString(!truth))
-              : List.of("true", "false");
+      case "Boolean" -> {
+        boolean isOn = value == null ? path.endsWith(".idempotencyKey") : value.equals(true);
+        yield List.of(Boolean.toString(!isOn));
+      }
       case "Duration" -> {
         long micros =
             value instanceof Duration time && time.isPositive() ? time.toNanos() / 1000 : 100_000;

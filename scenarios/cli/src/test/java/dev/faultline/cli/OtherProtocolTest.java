@@ -84,8 +84,10 @@ class OtherProtocolTest {
             "compare", file, "--with", COMMIT + " system.config=null", "--out", out.toString());
 
     Path files = out.resolve("loan/comparison-seed-1");
-    assertThat(answer.out()).contains("PASS, different work", "config=null: different work (steps)");
-    assertThat(Files.readString(files.resolve("comparison.json"))).containsPattern("\"differentWork\" ?: ?\\[\\s*\"steps\"");
+    assertThat(answer.out())
+        .contains("PASS, different work", "config=null: different work (steps)");
+    assertThat(Files.readString(files.resolve("comparison.json")))
+        .containsPattern("\"differentWork\" ?: ?\\[\\s*\"steps\"");
     assertThat(Files.readString(files.resolve("report.html")))
         .contains("<title>Different work, not comparable");
     assertThat(Files.readString(files.resolve("comparison.svg"))).contains("No winner");

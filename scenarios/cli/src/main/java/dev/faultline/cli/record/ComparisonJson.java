@@ -49,9 +49,9 @@ public final class ComparisonJson {
     json.writeStringProperty("expected", ResultJson.words(side.run().scenario().expect()));
     UncheckedProblemsJson.write(json, side.run());
     if (side.doesDifferentWork()) {
- JsonText.strings(json, "differentWork", side.differentWork());
-}
- json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
+      JsonText.strings(json, "differentWork", side.differentWork());
+    }
+    json.writeStringProperty("fingerprint", Fingerprints.text(result.fingerprint()));
     json.writeNumberProperty("operations", measures.availability().due());
     json.writeNumberProperty("succeeded", measures.availability().succeeded());
     json.writeNumberProperty("clientBusy", measures.clientLoad().neverStarted());

@@ -1,6 +1,5 @@
 package dev.faultline.cli.terminal;
 
-import java.util.stream.Stream;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.comparison.Side;
@@ -9,6 +8,7 @@ import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Formats the terminal summary of {@code compare}. */
 public final class ComparisonSummary {
@@ -32,7 +32,9 @@ public final class ComparisonSummary {
             + " · "
             + Figures.duration(first.duration()));
     WarmUpText.of(first).ifPresent(words -> rows.row("warm-up", words));
-    Stream<String> work = DifferentWorkText.of(sides).stream().flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
+    Stream<String> work =
+        DifferentWorkText.of(sides).stream()
+            .flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
     rows.row("not the same", Stream.concat(work, notes.stream()).toList());
     new FaultRows(rows, first, Side.commonNames(sides)).write();
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());

@@ -55,7 +55,7 @@ public final class ComparisonTable {
     for (Side side : sides) {
       List<String> spent = levels.stream().map(level -> level(side.measures(), level)).toList();
       String work = side.doesDifferentWork() ? ", different work" : "";
- table.add(cells(side), spent, verdict(side.run()) + work);
+      table.add(cells(side), spent, verdict(side.run()) + work);
     }
     if (sides.stream().anyMatch(side -> side.run().result().readings().isAboutLoad())) {
       table.addMeans();

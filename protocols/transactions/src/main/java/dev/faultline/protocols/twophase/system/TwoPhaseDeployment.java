@@ -1,12 +1,12 @@
 package dev.faultline.protocols.twophase.system;
 
-import dev.faultline.protocols.business.Step;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Sign;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.figures.Meter;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
+import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimeoutMeter;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.client.Waits;
@@ -83,7 +83,8 @@ record TwoPhaseDeployment(
               return workflow.map(own -> withSteps(usual, own)).orElse(usual);
             });
     workflow.ifPresent(own -> spec.timeouts(stepTimeouts(own)));
- log.ifPresent(replicated -> spec.invariants(() -> replicated.system().rulesInside())
+    log.ifPresent(replicated ->
+        spec.invariants(() -> replicated.system().rulesInside())
             .timeouts(
                 replicated.system().timeouts().stream()
                     .filter(timeout -> timeout.waiting() == Timeout.Waiting.SERVERS)
@@ -201,12 +202,14 @@ record TwoPhaseDeployment(
         .restingWithin(usual.rest().plus(attempt.multipliedBy(2)));
   }
 
-
   private static List<Timeout> stepTimeouts(Workflow workflow) {
     List<Step> steps = workflow.plan().steps();
     return steps.stream()
-        .map(step -> Waits.ofPeer(
-                step.within().isPresent() ? "steps[" + steps.indexOf(step) + "].within" : "stepTimeout",
+        .map(step ->
+            Waits.ofPeer(
+                step.within().isPresent()
+                    ? "steps[" + steps.indexOf(step) + "].within"
+                    : "stepTimeout",
                 workflow.plan().limit(step, workflow.stepTimeout()),
                 "orders time out before a step can be done"))
         .distinct()
