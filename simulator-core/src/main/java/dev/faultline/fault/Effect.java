@@ -8,6 +8,7 @@ import dev.faultline.order.Release;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a fault does while it lasts, such as crashing nodes or cutting links. Each implementation
@@ -548,7 +550,11 @@ public sealed interface Effect {
     }
   }
 
-  /** Degrades links, as with latency or loss; each present value overrides the link's own. */
+  /**
+   * Degrades links, as with latency or loss; each present value overrides the link's own. A kind of
+   * fault that is newer than this sealed interface also appears as this record, with no value
+   * present and with its own {@link #kind}.
+   */
   record Noise(
       List<NodeId> from,
       List<NodeId> to,
@@ -559,23 +565,42 @@ public sealed interface Effect {
       Optional<BurstLoss> burst)
       implements Effect {
     public Noise {
-      from = List.copyOf(from);
+      from = Extensions.copyOf(from);
       to = List.copyOf(to);
     }
 
     @Override
     public String kind() {
-      return "network";
+      return EffectExtension.of(this).map(EffectExtension::kind).orElse("network");
     }
 
     @Override
     public String label(String names) {
-      return "network " + FaultLabels.arrow(from, to);
+      return EffectExtension.of(this)
+          .map(extension -> extension.label(names))
+          .orElseGet(() -> "network " + FaultLabels.arrow(from, to));
+    }
+
+    @Override
+    public boolean isLasting() {
+      return EffectExtension.of(this).map(EffectExtension::isLasting).orElse(true);
     }
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.noise(this);
+      return EffectExtension.of(this)
+          .map(extension -> extension.begin(world, nodes, whenOver))
+          .orElseGet(() -> world.noise(this));
+    }
+
+    @Override
+    public final boolean equals(@Nullable Object other) {
+      return other instanceof Noise that && Extensions.areEqual(this, that, Noise::from);
+    }
+
+    @Override
+    public final int hashCode() {
+      return Extensions.hash(this);
     }
   }
 

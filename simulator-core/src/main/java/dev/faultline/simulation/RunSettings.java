@@ -9,6 +9,7 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.Placement;
 import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All inputs of a run other than the system and its configuration. The components are frozen: start
@@ -76,7 +78,7 @@ public record RunSettings(
     spares = List.copyOf(spares);
     actions = List.copyOf(actions);
     rules = List.copyOf(rules);
-    operations = List.copyOf(operations);
+    operations = Extensions.copyOf(operations);
   }
 
   /** Creates settings with the current semantics version. */
@@ -292,6 +294,29 @@ public record RunSettings(
     return edited(draft -> draft.operations = other);
   }
 
+  /** Returns the settings that are newer than the components: the extensions of the scenario. */
+  @API(status = API.Status.INTERNAL)
+  public Extensions extensions() {
+    return Extensions.in(operations);
+  }
+
+  /** Returns a copy with these extensions. */
+  @API(status = API.Status.INTERNAL)
+  public RunSettings with(Extensions other) {
+    return edited(draft -> draft.extensions = other);
+  }
+
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof RunSettings that
+        && Extensions.areEqual(this, that, RunSettings::operations);
+  }
+
+  @Override
+  public final int hashCode() {
+    return Extensions.hash(this);
+  }
+
   private RunSettings edited(Consumer<Draft> edit) {
     Draft draft = new Draft();
     edit.accept(draft);
@@ -309,7 +334,7 @@ public record RunSettings(
         draft.actions,
         draft.rules,
         draft.workload,
-        draft.operations,
+        draft.extensions.storedIn(draft.operations),
         draft.replayed,
         draft.recovery,
         draft.bounds,
@@ -337,6 +362,7 @@ public record RunSettings(
     private Duration warmUp = warmUp();
     private Retention history = history();
     private Semantics semantics = semantics();
+    private Extensions extensions = extensions();
   }
 
   /**

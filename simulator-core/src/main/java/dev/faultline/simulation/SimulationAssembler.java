@@ -144,7 +144,11 @@ final class SimulationAssembler {
         new FaultInjector(
             cluster, engine, network, recorder, choices, settings.duration().toNanos());
     this.metrics = new RunMetrics(deployment, settings, options, faults);
-    this.observers = observersOf(options.observing(metrics.watch()));
+    this.observers =
+        Stream.concat(
+                observersOf(options.observing(metrics.watch())),
+                DefinedTrigger.observers(settings, faults))
+            .toArray(FactObserver[]::new);
     world.measure(metrics.period());
     Optional<Orchestration> orchestration = Orchestration.of(deployment);
     this.calls = orchestration.map(system -> metrics.measureCalls(system, world)).orElse(null);
@@ -428,11 +432,11 @@ final class SimulationAssembler {
     }
   }
 
-  private static FactObserver[] observersOf(Options options) {
+  private static Stream<FactObserver> observersOf(Options options) {
     Stream<FactObserver> checks =
         options.validations().stream()
             .filter(ObservingValidation.class::isInstance)
             .map(FactObserver.class::cast);
-    return Stream.concat(options.observers().stream(), checks).toArray(FactObserver[]::new);
+    return Stream.concat(options.observers().stream(), checks);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Meters;
 import dev.faultline.simulation.Upgradable;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ class OwnFiguresTest {
     Deployment<?> system =
         protocol.deploy(protocol.defaults(), List.of(NodeId.of("n1")), Optional.empty());
 
-    assertThat(Meters.of(Upgradable.of(system, system), 0, 1)).isPresent();
+    assertThat(Meters.of(Upgradable.of(system, system), Extensions.NONE, 0, 1)).isPresent();
   }
 
   @ParameterizedTest

@@ -26,15 +26,17 @@ final class CheckCodec implements Form<Check> {
   private final List<Service> services;
   private final OneOfForm<Validation> limits;
 
-  CheckCodec(Judged judged, List<Service> services) {
+  CheckCodec(Judged judged, List<Service> services, LanguageExtensions language, Forms forms) {
     this.judged = judged;
     this.services = services;
     this.limits =
-        ThresholdCheckRegistry.forms(
-            services.stream()
-                .flatMap(service -> service.kinds().stream())
-                .map(Service.Kind::name)
-                .toList());
+        language.addGatesTo(
+            ThresholdCheckRegistry.forms(
+                services.stream()
+                    .flatMap(service -> service.kinds().stream())
+                    .map(Service.Kind::name)
+                    .toList()),
+            forms);
   }
 
   @Override

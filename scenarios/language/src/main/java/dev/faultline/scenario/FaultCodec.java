@@ -63,13 +63,20 @@ final class FaultCodec implements Form<Fault> {
       boolean containers,
       List<String> lieNames) {}
 
-  FaultCodec(Capabilities capabilities, VirtualTimeCodec time, Vocabulary vocabulary, Forms forms) {
+  FaultCodec(
+      Capabilities capabilities,
+      VirtualTimeCodec time,
+      Vocabulary vocabulary,
+      LanguageExtensions language,
+      Forms forms) {
     this.capabilities = capabilities;
     this.time = time;
     TriggerCodecs triggers = new TriggerCodecs(vocabulary.factName(), forms);
     this.on = triggers.once();
     this.each = triggers.recurring();
-    this.effects = FaultKind.forms(vocabulary.messages(), capabilities.lieNames(), forms);
+    this.effects =
+        language.addFaultsTo(
+            FaultKind.forms(vocabulary.messages(), capabilities.lieNames(), forms), forms);
     this.known =
         Stream.of(List.of("id"), STARTS, RECURRING_KEYS, List.of("for"), effects.keys())
             .flatMap(List::stream)

@@ -24,7 +24,7 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
 
   private void validate(FigureThreshold gate, Value written) {
     SequencedMap<String, FigureUnit> units = new LinkedHashMap<>();
-    Meters.of(system, 0, scenario.duration().toNanos())
+    Meters.of(system, scenario.extensions(), 0, scenario.duration().toNanos())
         .ifPresent(
             meter -> meter.figures().forEach(figure -> units.put(figure.key(), figure.unit())));
     if (scenario.isStored() && !units.containsKey(gate.key())) {

@@ -31,8 +31,10 @@ final class MisplacedKeys {
 
   private final Map<String, RecordForm<?>> records = new TreeMap<>();
 
-  private MisplacedKeys(Optional<Record> config, Forms forms) {
-    add("", forms.record(Scenario.class), MAX_DEPTH);
+  private MisplacedKeys(Optional<Record> config, LanguageExtensions language, Forms forms) {
+    RecordForm<Scenario> top = forms.record(Scenario.class);
+    add("", top, MAX_DEPTH);
+    sections.put("", Stream.concat(top.names().stream(), language.sectionKeys().stream()).toList());
     sections.put("system.", SystemCodec.KNOWN);
     config.ifPresent(own -> add(CONFIG, forms.record(own.getClass()), 0));
     sections.put("workload.", forms.record(WorkloadSection.class).names());
@@ -60,7 +62,7 @@ final class MisplacedKeys {
     Optional<Record> config =
         ProtocolOverrideAdapter.protocol(root.tree(), protocols)
             .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()));
-    new MisplacedKeys(config, forms).check("", "", root.tree());
+    new MisplacedKeys(config, protocols.language(), forms).check("", "", root.tree());
   }
 
   /** Checks a mapping; {@code path} is its {@code section} with the user's names filled in. */

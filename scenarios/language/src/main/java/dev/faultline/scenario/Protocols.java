@@ -33,7 +33,13 @@ public final class Protocols {
   /** The error for a scenario without programs, if the class path is of no use to it. */
   private final Optional<String> classPathError;
 
-  private Protocols(SortedMap<String, Protocol<?>> byName, Optional<String> classPathError) {
+  private final LanguageExtensions language;
+
+  private Protocols(
+      SortedMap<String, Protocol<?>> byName,
+      Optional<String> classPathError,
+      LanguageExtensions language) {
+    this.language = language;
     this.classPathError = classPathError;
     this.byName = byName;
     this.services = services(byName.values());
@@ -79,7 +85,7 @@ public final class Protocols {
         throw duplicateName("protocols", name, other, protocol);
       }
     }
-    return new Protocols(byName, Optional.empty());
+    return new Protocols(byName, Optional.empty(), LanguageExtensions.BUILT_IN);
   }
 
   private static ScenarioException duplicateName(
@@ -258,8 +264,18 @@ public final class Protocols {
     return List.copyOf(byName.keySet());
   }
 
+  /** Returns a copy whose scenarios have these extensions in place of the built-in ones. */
+  @API(status = API.Status.INTERNAL)
+  public Protocols with(LanguageExtensions other) {
+    return new Protocols(byName, classPathError, other);
+  }
+
+  LanguageExtensions language() {
+    return language;
+  }
+
   Protocols onlyForPrograms(String message) {
-    return new Protocols(byName, Optional.of(message));
+    return new Protocols(byName, Optional.of(message), language);
   }
 
   /** Rejects a class path that has nothing for this protocol, whose name may be misspelled. */

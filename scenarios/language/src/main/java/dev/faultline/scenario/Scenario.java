@@ -11,6 +11,7 @@ import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.About;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A valid scenario with every default filled in. Equal scenarios produce identical runs.
@@ -67,7 +69,7 @@ public record Scenario(
         Optional<FuzzSection> fuzz,
     @About("The bug that the scenario reproduces.") Optional<Found> found) {
   public Scenario {
-    operations = List.copyOf(operations);
+    operations = Extensions.copyOf(operations);
     faults = List.copyOf(faults);
     checks = List.copyOf(checks);
     // Campaigns and shrinking remove nodes, which failure domains may still list.
@@ -173,6 +175,25 @@ public record Scenario(
    */
   static Semantics defaultSemantics(boolean stored) {
     return stored ? Semantics.V1 : Semantics.CURRENT;
+  }
+
+  /**
+   * Returns the sections that are newer than the components. They are stored in {@link
+   * #operations}, and reach the settings of a run with that list.
+   */
+  @API(status = API.Status.INTERNAL)
+  public Extensions extensions() {
+    return Extensions.in(operations);
+  }
+
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof Scenario that && Extensions.areEqual(this, that, Scenario::operations);
+  }
+
+  @Override
+  public final int hashCode() {
+    return Extensions.hash(this);
   }
 
   /** Returns whether Faultline wrote this scenario, as a recording or a stored failure. */

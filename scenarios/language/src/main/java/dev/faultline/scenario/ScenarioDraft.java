@@ -6,6 +6,7 @@ import dev.faultline.random.Chance;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings.Bounds;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -40,6 +41,9 @@ public final class ScenarioDraft {
   public Optional<FuzzSection> fuzz;
   public Optional<Found> found;
 
+  @API(status = API.Status.INTERNAL)
+  public Extensions extensions;
+
   ScenarioDraft(Scenario from) {
     name = from.name();
     about = from.about();
@@ -63,6 +67,7 @@ public final class ScenarioDraft {
     bounds = from.bounds();
     fuzz = from.fuzz();
     found = from.found();
+    extensions = from.extensions();
   }
 
   Scenario scenario() {
@@ -81,7 +86,7 @@ public final class ScenarioDraft {
         workload,
         measure,
         history,
-        operations,
+        extensions.storedIn(operations),
         faults,
         checks,
         expect,

@@ -20,6 +20,7 @@ import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -41,7 +42,8 @@ record ScenarioGrammar(
     Vocabulary vocabulary,
     FaultCodec.Capabilities capabilities,
     VirtualTimeCodec time,
-    Form<FuzzSection> fuzz) {
+    Form<FuzzSection> fuzz,
+    LanguageExtensions language) {
   static final Form<String> NAME =
       Forms.pattern(
           "a name of up to 100 letters, digits, '-', '_' and '.', a letter or a digit first",
@@ -110,7 +112,8 @@ record ScenarioGrammar(
             Orchestration.of(deployment).isPresent(),
             TraitorSupport.of(deployment).map(TraitorSupport::lieNames).orElse(List.of())),
         new VirtualTimeCodec(end),
-        FuzzCodec.of(config, drawn.stream().toList(), MAX_DRIFT, forms));
+        FuzzCodec.of(config, drawn.stream().toList(), MAX_DRIFT, forms),
+        protocols.language());
   }
 
   /** Returns the grammar that covers all protocols, for the JSON Schema. */
@@ -128,11 +131,13 @@ record ScenarioGrammar(
         Vocabulary.ANY,
         new FaultCodec.Capabilities("the protocol", true, true, true, List.of()),
         new VirtualTimeCodec(Optional.empty()),
-        FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, forms));
+        FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, forms),
+        protocols.language());
   }
 
   Form<List<Check>> checks() {
-    return Forms.list(new CheckCodec(judged, services), "a list of at least one check");
+    return Forms.list(
+        new CheckCodec(judged, services, language, forms), "a list of at least one check");
   }
 
   /**
@@ -140,10 +145,14 @@ record ScenarioGrammar(
    * {@code checks}; all other optional keys have theirs.
    *
    * @param violationNames the codec for the name of a check whose violation can be expected
+   * @param sections the scenario's extensions, which the caller reads and writes
    */
-  RecordForm<Scenario> scenario(Form<String> violationNames) {
+  RecordForm<Scenario> scenario(Form<String> violationNames, Extensions sections) {
+    FaultCodec fault =
+        new FaultCodec(capabilities, time, vocabulary.withTriggersOf(sections), language, forms);
     return forms
         .record(Scenario.class)
+        .alsoAccepting(language.sectionKeys())
         .with("name", NAME)
         .orElse("about", "")
         .with("recorded", forms.record(Recording.class).with("fingerprint", FINGERPRINT))
@@ -164,7 +173,7 @@ record ScenarioGrammar(
         .with("workload", workload)
         .with("operations", operations())
         .orElse("operations", List.of())
-        .with("faults", new FaultsCodec(new FaultCodec(capabilities, time, vocabulary, forms)))
+        .with("faults", new FaultsCodec(fault))
         .orElse("faults", List.of())
         .with("checks", checks())
         .with("expect", ExpectCodec.of(violationNames))

@@ -17,6 +17,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
@@ -53,7 +54,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
     }
     Forms forms = formsWithoutNodes();
     MisplacedKeys.refuse(root, protocols, forms);
-    Keys keys = forms.record(Scenario.class).keys(root);
+    Keys keys =
+        forms.record(Scenario.class).alsoAccepting(protocols.language().sectionKeys()).keys(root);
     Scenario read = sections(root, keys, forms, name);
     // A stored run states the settings with which it ran.
     return compatible(read.isStored() ? read : scaledToNetwork(read, keys, forms), root);
@@ -93,14 +95,17 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Check> checks =
         keys.read("checks", grammar.checks()).orElseGet(() -> grammar.judged().usual(recovery));
     Deployment<?> deployment = protocols.deploy(system);
+    Extensions sections = grammar.language().readSections(keys, grammar.forms());
     RecordForm<Scenario> scenario =
         grammar
-            .scenario(EnumForm.of(grammar.judged().violationNames(checks, deployment)))
+            .scenario(EnumForm.of(grammar.judged().violationNames(checks, deployment)), sections)
             .orElse("name", name)
             .orElse("semantics", semantics)
             .orElse("checks", checks);
     workload.ifPresent(usual -> scenario.orElse("workload", Optional.of(usual)));
-    Scenario read = ProgramScenarios.withTcp(scenario.read(root), root);
+    Scenario read =
+        ProgramScenarios.withTcp(
+            scenario.read(root).edited(draft -> draft.extensions = sections), root);
     CoreRecovery.refusal(read, protocols)
         .ifPresent(why -> {
           throw keys.get("recovery").orElse(root).error(why);

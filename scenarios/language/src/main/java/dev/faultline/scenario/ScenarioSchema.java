@@ -1,6 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.Schemas;
+import dev.faultline.values.Extensions;
 import java.util.List;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -13,9 +14,10 @@ public final class ScenarioSchema {
   /** Returns the schema as JSON, including the configuration of each of these protocols. */
   public static String generate(Protocols protocols) {
     Schemas schemas = new Schemas();
+    ScenarioGrammar grammar = ScenarioGrammar.any(protocols);
     ObjectNode scenario =
-        ScenarioGrammar.any(protocols)
-            .scenario(ScenarioGrammar.CHECK_NAME)
+        grammar
+            .scenario(ScenarioGrammar.CHECK_NAME, Extensions.NONE)
             .leftOut("name")
             .leftOut("checks")
             .schema(schemas);
@@ -26,6 +28,9 @@ public final class ScenarioSchema {
             .put("title", "A Faultline scenario");
     // Draft-07 ignores the siblings of $ref, so the reference is wrapped in allOf.
     schema.setAll(schemas.allOf(List.of(scenario)));
+    ObjectNode topLevel =
+        schemas.definitions().withObjectProperty("Scenario").withObjectProperty("properties");
+    grammar.language().addSectionsTo(topLevel, schemas, grammar.forms());
     ObjectNode definitions = schemas.definitions();
     // Keys that begin with x- hold YAML anchors, and the loader ignores them.
     definitions.withObjectProperty("Scenario").putObject("patternProperties").putObject("^x-");

@@ -101,6 +101,10 @@ public final class ScenarioWriter {
             grammar
                 .judged()
                 .violationNames(scenario.checks(), protocols.deploy(scenario.system())));
-    return (Tree.Mapping) grammar.scenario(violationNames).write(scenario);
+    Tree.Mapping components =
+        (Tree.Mapping) grammar.scenario(violationNames, scenario.extensions()).write(scenario);
+    List<Tree.Entry> sections =
+        grammar.language().writeSections(scenario.extensions(), grammar.forms());
+    return Tree.mapping(Stream.concat(components.entries().stream(), sections.stream()).toList());
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.SharedInvariant;
+import dev.faultline.fault.TriggerDefinitions;
 import dev.faultline.network.Envelope;
 import dev.faultline.scenario.form.EnumForm;
 import dev.faultline.scenario.form.Form;
@@ -16,6 +17,7 @@ import dev.faultline.simulation.Meters;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.trace.SilentFact;
+import dev.faultline.values.Extensions;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -81,6 +83,16 @@ public record Vocabulary(List<String> facts, List<String> messages) {
         LayeredDeployment.of(deployment)
             .map(Vocabulary::messages)
             .orElseGet(() -> messages(GuardedDeployment.typeOf(deployment))));
+  }
+
+  /** Returns a copy that also has the triggers which these sections define. */
+  Vocabulary withTriggersOf(Extensions sections) {
+    Stream<String> defined =
+        sections.all(TriggerDefinitions.class).stream()
+            .flatMap(section -> section.triggers().keySet().stream());
+    return facts.isEmpty()
+        ? this
+        : new Vocabulary(Stream.concat(facts.stream(), defined).distinct().toList(), messages);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.EffectExtension;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
@@ -31,7 +32,9 @@ final class NodeRenamer {
    * @return empty if a list of nodes would become empty, or a required node is removed
    */
   static Optional<Effect> renamed(Effect effect, Map<NodeId, NodeId> names) {
-    return new NodeRenamer(names).rewritten(effect).map(Effect.class::cast);
+    return new NodeRenamer(names)
+        .rewritten(EffectExtension.unwrap(effect))
+        .map(EffectExtension::wrap);
   }
 
   static Optional<Effect> without(Effect effect, NodeId gone) {

@@ -2,6 +2,7 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.EffectExtension;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -18,7 +19,8 @@ record TargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups
     return switch (effect) {
       case Effect.Partition partition -> with(partition);
       case Effect.Clog(List<NodeId> from, List<NodeId> to) -> with(from, to);
-      case Effect.Noise noise -> with(noise.from(), noise.to());
+      case Effect.Noise noise when EffectExtension.of(noise).isEmpty() ->
+          with(noise.from(), noise.to());
       case Effect.MessageFault fault -> with(fault.from(), fault.to());
       default -> effect.aim().map(this::with).orElse(true);
     };

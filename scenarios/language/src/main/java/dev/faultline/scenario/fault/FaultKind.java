@@ -5,6 +5,10 @@ import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.OneOfForm;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The kinds of fault; each is named like the key of its effect in a scenario. */
 public enum FaultKind {
@@ -35,23 +39,34 @@ public enum FaultKind {
   ERRORS(new ErrorsDescriptor()),
   TRAITOR(new TraitorDescriptor());
 
+  private static final Map<String, FaultKind> BY_WORD =
+      Stream.of(values()).collect(Collectors.toUnmodifiableMap(FaultKind::word, kind -> kind));
+
+  private final String word;
+
   @SuppressWarnings("ImmutableEnumChecker") // Descriptors are stateless records.
   private final Traits<Effect> traits;
 
   @SuppressWarnings("unchecked") // A descriptor is only called with effects of its own kind.
   FaultKind(Traits<?> traits) {
     this.traits = (Traits<Effect>) traits;
+    this.word =
+        Pattern.compile("_(.)")
+            .matcher(name().toLowerCase(Locale.ROOT))
+            .replaceAll(initial -> initial.group(1).toUpperCase(Locale.ROOT));
   }
 
+  /**
+   * Returns the kind of an effect. An {@link dev.faultline.fault.EffectExtension} without a
+   * constant here counts as the network fault that represents it.
+   */
   public static FaultKind of(Effect effect) {
-    return effect instanceof Effect.RollingRestart
-        ? ROLLING_RESTART
-        : valueOf(effect.kind().toUpperCase(Locale.ROOT));
+    return BY_WORD.getOrDefault(effect.kind(), NETWORK);
   }
 
   /** Returns the YAML key of this kind. */
   public String word() {
-    return this == ROLLING_RESTART ? "rollingRestart" : name().toLowerCase(Locale.ROOT);
+    return word;
   }
 
   public Traits<Effect> traits() {
@@ -78,7 +93,7 @@ public enum FaultKind {
           effects.or(
               each.word(),
               each.traits.about(),
-              effect -> of(effect) == each,
+              effect -> effect.kind().equals(each.word),
               each.traits.form(common));
     }
     return effects;

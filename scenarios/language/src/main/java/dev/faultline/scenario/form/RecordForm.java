@@ -38,6 +38,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
   private final Map<String, Form<?>> customForms = new TreeMap<>();
   private final Map<String, Object> defaults = new TreeMap<>();
   private final Set<String> leftOut = new TreeSet<>();
+  private final List<String> otherKeys = new ArrayList<>();
 
   RecordForm(Class<R> type, Forms forms) {
     this.type = type;
@@ -77,6 +78,12 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return this;
   }
 
+  /** Accepts keys that are no components; the caller reads and writes them. */
+  public RecordForm<R> alsoAccepting(List<String> keys) {
+    otherKeys.addAll(keys);
+    return this;
+  }
+
   /** Sets the codec of a key, in place of the default codec for its type. */
   public RecordForm<R> with(String key, Form<?> form) {
     customForms.put(key, form);
@@ -91,7 +98,9 @@ public final class RecordForm<R extends Record> implements Form<R> {
   /** Checks a mapping for unknown keys, and gives renamed keys their current names. */
   public Keys keys(Value value) {
     Value resolved = propertyKeys().map(keys -> keys.resolve(value)).orElse(value);
-    return Keys.of(renamed.normalize(resolved), names(), this, this::hint);
+    List<String> known = new ArrayList<>(names());
+    known.addAll(otherKeys);
+    return Keys.of(renamed.normalize(resolved), known, this, this::hint);
   }
 
   public boolean isPropertySection() {
