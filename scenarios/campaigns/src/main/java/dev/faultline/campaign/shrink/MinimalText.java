@@ -19,6 +19,9 @@ public final class MinimalText {
    */
   private static final int MAX_LOG_STEPS = 30;
 
+  /** Comments count towards the size limit of a file, and a long run has many steps. */
+  private static final int MAX_STEP_CHARACTERS = 100_000;
+
   /** Line breaks, and what YAML forbids. A violation's message may quote any value. */
   private static final Pattern NOT_IN_COMMENT =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{FFFE}\\x{FFFF}]");
@@ -84,7 +87,12 @@ public final class MinimalText {
       comment("Messages and timers that led to no fact are not listed.", 0);
     }
     int who = steps.stream().mapToInt(step -> step.who().length()).max().orElse(0);
+    int limit = text.length() + MAX_STEP_CHARACTERS;
     for (int i = 0; i < steps.size(); i++) {
+      if (text.length() > limit) {
+        comment("The steps from " + (i + 1) + " on are not listed.", 0);
+        break;
+      }
       Step step = steps.get(i);
       if (isAbridged && step.isRoutine()) {
         continue;

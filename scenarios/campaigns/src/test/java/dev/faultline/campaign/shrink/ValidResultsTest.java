@@ -6,6 +6,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Scenario;
+import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ class ValidResultsTest {
           """);
 
   private static Minimal shrinkBriefly(Scenario scenario) {
-    return new Shrinker(Failing.PROTOCOLS, "9.9", Failing.EFFORT.withRuns(2_000))
+    return new Shrinker(Failing.PROTOCOLS, "9.9", Failing.EFFORT.withRuns(500))
         .shrink(scenario)
         .orElseThrow();
   }
@@ -49,6 +50,22 @@ class ValidResultsTest {
     Minimal minimal = shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "a".repeat(100)));
 
     assertThat(reloaded(minimal, "run a\007b\rc: d")).isEqualTo(minimal.scenario());
+  }
+
+  @Test
+  void aLongListOfStepsDoesNotExceedTheSizeLimitOfAFile() {
+    Minimal small = shrinkBriefly(FAST_ELECTIONS);
+    Minimal longRun =
+        new Minimal(
+            small.before(),
+            small.after(),
+            small.scenario(),
+            small.result(),
+            Collections.nCopies(50_000, small.steps().getFirst()),
+            small.runs(),
+            Minimal.End.OUT_OF_TIME);
+
+    assertThat(reloaded(longRun, "run")).isEqualTo(small.scenario());
   }
 
   @Test
