@@ -109,6 +109,23 @@ class BankTest extends HistoryFileFixture {
   }
 
   @Test
+  void readsOfNoAccountAreNoBasisForGuessingTheTotal() {
+    Path file = file(events("0 did transfer {:from 0, :to 1, :amount 2}; 0 did read nil"));
+
+    assertThat(BANK.read(file).check().reason()).hasValue("no read returned the balances");
+    assertThat(STATED.read(file).check().anomalyTypes()).containsExactly("wrong-total");
+  }
+
+  @Test
+  void refusesAccountsThatOmitOneOfATransfer() {
+    RecordedHistory history = BANK.withAccounts(List.of("[0 1]")).read(file(events(START)));
+
+    assertThatThrownBy(history::check)
+        .isInstanceOf(HistoryInputException.class)
+        .hasMessageContaining(":3: --accounts must list every account");
+  }
+
+  @Test
   void refusesWhatIsNoBank() {
     assertRefused("bank", events("0 did transfer {:from 0, :to 1}"), 1, "the field 'amount'");
     assertRefused("bank", events("0 did read {0 1.5}"), 2, "a 64-bit integer as a balance");

@@ -4,6 +4,7 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryChecker;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.InvalidHistoryException;
 import dev.faultline.histories.model.BankOperation.Balances;
 import dev.faultline.histories.model.BankOperation.Transfer;
 import dev.faultline.history.Operation;
@@ -70,8 +71,10 @@ public record BankChecker(
 
   @Override
   public HistoryReport check(List<Operation> history, ConsistencyModel model) {
+    accounts.ifPresent(stated -> history.forEach(each -> requireStatedAccounts(each, stated)));
     List<Reading> reads = reads(history);
-    if (reads.isEmpty()) {
+    boolean foundNoAccount = reads.stream().allMatch(read -> read.balances.byAccount().isEmpty());
+    if (reads.isEmpty() || (foundNoAccount && total.isEmpty())) {
       return HistoryReport.undecided(model, 0, "no read returned the balances");
     }
     Expected<Set<String>> known = expectedAccounts(history, reads);
@@ -97,6 +100,22 @@ public record BankChecker(
     return errors.containsKey(Anomaly.NEGATIVE_VALUE)
         ? report.withWarning("If transfers may overdraw an account, use --negative-balances.")
         : report;
+  }
+
+  /** The test chose the accounts of a transfer, so an unknown one is no fault of the database. */
+  private static void requireStatedAccounts(Operation operation, Set<String> stated) {
+    if (operation.operation() instanceof Transfer transfer) {
+      for (String account : List.of(transfer.from(), transfer.to())) {
+        if (!stated.contains(account)) {
+          throw new InvalidHistoryException(
+              operation,
+              "--accounts must list every account, separated by commas; this transfer names "
+                  + account
+                  + ", but the option has only the "
+                  + name(stated));
+        }
+      }
+    }
   }
 
   private static List<Reading> reads(List<Operation> history) {
