@@ -49,7 +49,11 @@ final class Analysis {
     findCycles(graph);
     if (exhaustive && !anomalies.violate(level)) {
       if (AnomalyType.G_NONADJACENT.isForbiddenBy(level)) {
-        searchVersionOrders(level).ifPresent(limit -> undecided = limit);
+        searchVersionOrders(level).ifPresent(limit -> {
+          undecided = limit;
+          // A violation of a weaker level needs no search, and violates this level too.
+          checkWeakLevel(graph, lists);
+        });
       } else {
         checkWeakLevel(graph, lists);
       }

@@ -94,6 +94,9 @@ final class AtomicVisibility {
         if (read.version.writer != reader) {
           reads.computeIfAbsent(read.version.key, key -> new ArrayList<>(1)).add(read);
           firstObservations.putIfAbsent(read.version.writer, read);
+        } else {
+          Version before = beforeOwnAppends(reader, read.version.key, step);
+          firstObservations.putIfAbsent(before.writer, new Read(before, position));
         }
       }
     }
@@ -108,6 +111,15 @@ final class AtomicVisibility {
         }
       }
     });
+  }
+
+  /** A list that ends in the reader's own appends also shows the version that they follow. */
+  private Version beforeOwnAppends(int reader, KeyHistory key, MicroOp.Read read) {
+    return read.values().reversed().stream()
+        .map(value -> history.version(key, value))
+        .filter(version -> version.writer != reader)
+        .findFirst()
+        .orElse(key.initial);
   }
 
   private void constrain(int reader, Read observation, Version written, Read read) {

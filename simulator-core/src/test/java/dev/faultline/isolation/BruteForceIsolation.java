@@ -99,8 +99,12 @@ final class BruteForceIsolation {
     List<MicroOp> steps = steps(transaction);
     List<MicroOp.Read> reads = new ArrayList<>();
     for (MicroOp step : steps) {
-      if (step instanceof MicroOp.Read read && !wrote(transaction, read)) {
-        reads.add(read);
+      if (step instanceof MicroOp.Read read && (lists || !wrote(transaction, read))) {
+        List<?> ofOthers =
+            read.values().stream()
+                .filter(value -> !steps.contains(new MicroOp.Write(read.key(), value)))
+                .toList();
+        reads.add(new MicroOp.Read(read.key(), ofOthers));
       }
     }
     for (int i = 0; i < reads.size(); i++) {

@@ -158,6 +158,8 @@ class IsolationCheckerTest {
           register | CONSISTENT_VIEW       | x=1 y=1; x=2 y=2; x?1 y?2         | fractured-read
           register | CONSISTENT_VIEW       | x=1; x?1 x=2; x?2 y=1; x?1 y?1    | G-single-item
           list     | MONOTONIC_ATOMIC_VIEW | x=1 y=1; x?1 y?                   | observed-transaction-vanishes
+          list     | MONOTONIC_ATOMIC_VIEW | x=1 y=1; x=2 x?1,2 y?             | observed-transaction-vanishes
+          list     | READ_ATOMIC           | x=1 y=1; y? x=2 x=3 x?1,2,3       | fractured-read
           list     | CURSOR_STABILITY      | x? x=2; x=1; x?1,2                | lost-update
           """)
   void onlyElleCompatibilityPassesAViolationThatElleMisses(
@@ -190,6 +192,16 @@ class IsolationCheckerTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASS);
     assertThat(report.warnings()).isEmpty();
+  }
+
+  @Test
+  void aFracturedReadIsFoundEvenIfTheSearchReachesItsLimit() {
+    List<Operation> history = parse("x=1 y=1", "x=2 y=2", "x?1 y?2");
+
+    assertThat(List.of(REGISTERS, REGISTERS.exhaustive()))
+        .allSatisfy(checker ->
+            assertThat(checker.withMaxSteps(1).check(history, SERIALIZABLE).anomalyTypes())
+                .containsExactly("fractured-read"));
   }
 
   @Test
