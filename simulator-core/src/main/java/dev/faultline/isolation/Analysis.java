@@ -49,11 +49,12 @@ final class Analysis {
     findCycles(graph);
     if (exhaustive && !anomalies.violate(level)) {
       if (AnomalyType.G_NONADJACENT.isForbiddenBy(level)) {
-        searchVersionOrders(level).ifPresent(limit -> {
-          undecided = limit;
-          // A violation of a weaker level needs no search, and violates this level too.
-          checkWeakLevel(graph, lists);
-        });
+        searchVersionOrders(level)
+            .ifPresent(limit -> {
+              undecided = limit;
+              // A violation of a weaker level needs no search, and violates this level too.
+              checkWeakLevel(graph, lists);
+            });
       } else {
         checkWeakLevel(graph, lists);
       }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A history whose transactions are numbered in the order of invocation, and indexed by key. */
 final class IndexedHistory {
@@ -131,6 +132,11 @@ final class IndexedHistory {
     return Objects.equals(value, initialValues.of(key.name))
         ? key.initial
         : version(key, value == null ? Absent.NIL : value);
+  }
+
+  /** Returns the value that a read of a register's version returns, or null if it is absent. */
+  @Nullable Object valueOf(Version version) {
+    return version.isInitial() ? initialValues.of(version.key.name) : version.value;
   }
 
   /** Returns all versions, by id. */

@@ -176,10 +176,8 @@ final class RegisterVersionOrder {
   private void reportCycle(List<Pair> cycle, VersionOrderAssumption assumption) {
     Pair first = cycle.getFirst();
     String order =
-        cycle.stream()
-            .map(pair -> " < " + StepText.value(pair.later.value))
-            .collect(Collectors.joining());
-    String start = (first.later.isInitial() ? "nil < " : "") + StepText.value(first.earlier.value);
+        cycle.stream().map(pair -> " < " + text(pair.later)).collect(Collectors.joining());
+    String start = (first.later.isInitial() ? text(first.later) + " < " : "") + text(first.earlier);
     anomalies.add(
         AnomalyType.CYCLIC_VERSIONS,
         () ->
@@ -191,6 +189,10 @@ final class RegisterVersionOrder {
                 + start
                 + order,
         cycle.stream().flatMapToInt(pair -> IntStream.of(pair.first, pair.second)).toArray());
+  }
+
+  private String text(Version version) {
+    return StepText.value(history.valueOf(version));
   }
 
   /** Returns the version of an external read, or else the initial one. */

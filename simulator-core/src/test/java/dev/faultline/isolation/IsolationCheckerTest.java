@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -192,6 +194,17 @@ class IsolationCheckerTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASS);
     assertThat(report.warnings()).isEmpty();
+  }
+
+  @Test
+  void aCycleOfVersionsShowsTheInitialValue() {
+    IsolationChecker checker =
+        IsolationChecker.rwRegister(Set.of(VersionOrderAssumption.LINEARIZABLE_KEYS))
+            .withInitialValues(Map.of(), Optional.of("0"));
+
+    HistoryReport report = checker.check(parse("0 0 1 ok: x=1", "1 2 3 ok: x?0"), SERIALIZABLE);
+
+    assertThat(report.findings().getFirst().summary()).contains("the order 0 < 1 < 0");
   }
 
   @Test
