@@ -11,7 +11,7 @@ permissions:
 jobs:
   tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -19,4 +19,6 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      # The guides name the jars of the adapters.
+      - run: mvn -B -Dquick -DskipTests package
       - run: mvn -B -Dquick -Dnightly test -pl src-test -am

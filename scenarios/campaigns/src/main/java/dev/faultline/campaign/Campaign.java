@@ -121,6 +121,10 @@ public final class Campaign {
   }
 
   private void runGeneration(long[] seeds) {
+    if (watcher.interrupts()) {
+      // Otherwise seeds that run faster than they are generated would all end before anyone waits.
+      crew.dismiss();
+    }
     Deque<Pending> pending = new ArrayDeque<>();
     for (long seed : seeds) {
       Trial trial = strategy.next(seed);
