@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -225,30 +226,24 @@ public final class FuzzCampaign {
     Swarm usual = new Swarm(protocols);
     usual.neverDrawn(scenario).forEach(listener::note);
     Swarm swarm = plan.beyondBudget() ? usual.beyondBudget() : usual;
-    boolean within = !plan.beyondBudget() && isWithinBudget(swarm);
+    // One seed is enough: all share the kept sections, and generated faults are within the budget.
+    Scenario first = swarm.draw(scenario, plan.settings().seeds().first());
+    if (!plan.beyondBudget()) {
+      warnIfBeyondBudget(first);
+    }
     warnOfKeptSections(swarm);
     LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
     ScenarioValidator validator = new ScenarioValidator(protocols);
+    Predicate<Scenario> tolerated = Tolerance.ofVariants(first, protocols);
     return new SeedBypassStrategy(
         plan.strategy()
-            .over(
-                scenarios,
-                changed ->
-                    validator.accepts(changed)
-                        && (!within || Tolerance.permits(changed, protocols))),
+            .over(scenarios, changed -> validator.accepts(changed) && tolerated.test(changed)),
         seed -> UnmodifiedSeedSelector.includes(scenario, seed),
         scenarios);
   }
 
-  /**
-   * Returns whether the sections that the scenario keeps fixed are within the protocol's fault
-   * budget, and warns if not. Checking one seed is enough: all seeds share those sections, and
-   * randomly drawn faults are always within the budget.
-   */
-  private boolean isWithinBudget(Swarm swarm) {
-    boolean within =
-        Tolerance.permits(swarm.draw(scenario, plan.settings().seeds().first()), protocols);
-    if (!within) {
+  private void warnIfBeyondBudget(Scenario drawn) {
+    if (!Tolerance.permits(drawn, protocols)) {
       listener.warning(
           "the sections that "
               + scenario.name()
@@ -256,7 +251,6 @@ public final class FuzzCampaign {
               + scenario.system().protocol()
               + " tolerates; a violation may not be a bug");
     }
-    return within;
   }
 
   /** Reports the warnings of {@code run} for the sections of the scenario that seeds keep. */

@@ -224,17 +224,14 @@ public final class Shrinker {
   }
 
   /**
-   * Permits the candidates within the fault budget, or all if the failing scenario exceeds it. An
+   * Permits the candidates that keep to the fault budget as far as the failing scenario does. An
    * {@link OrchestratedSystem} or a program must stay as it is instead.
    */
   private Predicate<Scenario> permitted(Scenario failing) {
     if (OrchestratedSystem.isIn(failing, protocols) || ProgramScenarios.includes(failing)) {
       return scenario -> scenario.system().equals(failing.system());
     }
-    Predicate<Scenario> sensible = withoutNewMisfits(failing);
-    return Tolerance.permits(failing, protocols)
-        ? sensible.and(scenario -> Tolerance.permits(scenario, protocols))
-        : sensible;
+    return withoutNewMisfits(failing).and(Tolerance.ofVariants(failing, protocols));
   }
 
   /**

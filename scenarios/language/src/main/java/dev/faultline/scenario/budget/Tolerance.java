@@ -56,14 +56,36 @@ public final class Tolerance {
     String protocol = scenario.system().protocol();
     Budgets budgets = Budgets.of(run.deployment());
     List<String> excess = new ArrayList<>();
-    if (!new Tolerance(run.settings(), budgets).isSafe()) {
+    Tolerance tolerance = new Tolerance(run.settings(), budgets);
+    if (!tolerance.isSafe()) {
       excess.addAll(FaultOutlook.excuses(run.settings(), protocol, members -> budgets));
       if (excess.isEmpty()) {
-        excess.add("more data can be corrupted or lost than " + protocol + " tolerates");
+        excess.add(tolerance.describeDataLoss(protocol));
       }
     }
     TraitorBudget.warning(run.settings(), protocol, run.deployment()).ifPresent(excess::add);
     return excess;
+  }
+
+  /**
+   * Returns a test for the variants of a scenario, which must not turn a bug into an expected
+   * failure. A scenario that only stops too many servers must keep the rest of the budget.
+   */
+  public static Predicate<Scenario> ofVariants(Scenario original, Protocols protocols) {
+    if (permits(original, protocols)) {
+      return variant -> permits(variant, protocols);
+    }
+    boolean hasExcess = !excess(original, protocols).isEmpty();
+    return variant -> hasExcess || excess(variant, protocols).isEmpty();
+  }
+
+  /** Describes the excess of which {@link FaultOutlook} does not warn. */
+  private String describeDataLoss(String protocol) {
+    return scopes.stream().anyMatch(scope -> wiped(scope) > scope.budget().wiped())
+        ? "the faults wipe or remove more servers in all than "
+            + protocol
+            + " tolerates at once, which matters only if a server is not replaced in time"
+        : "data can be corrupted without detection, which " + protocol + " does not tolerate";
   }
 
   private boolean isWithinBudget() {

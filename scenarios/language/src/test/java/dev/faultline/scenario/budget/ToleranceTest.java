@@ -68,14 +68,46 @@ class ToleranceTest {
     assertThat(permits(faults(wipe, "{ at: 2s, remove: { target: [n2, n3] } }"))).isFalse();
   }
 
+  @Test
+  void theVariantsOfAScenarioThatOnlyStopsTooManyServersKeepTheRestOfTheBudget()
+      throws IOException {
+    Scenario calm = load(faults());
+    Scenario stops = load(faults("{ at: 1s, crash: { target: [n1, n2, n3] } }"));
+    Scenario wipes = load(faults("{ at: 1s, for: 1s, wipe: { target: [n1, n2, n3] } }"));
+
+    assertThat(Tolerance.ofVariants(calm, PROTOCOLS)).accepts(calm).rejects(stops, wipes);
+    assertThat(Tolerance.ofVariants(stops, PROTOCOLS)).accepts(calm, stops).rejects(wipes);
+    assertThat(Tolerance.ofVariants(wipes, PROTOCOLS)).accepts(calm, stops, wipes);
+  }
+
+  @Test
+  void theExcessNamesItsCause() throws IOException {
+    Scenario replaced =
+        load(
+            faults(
+                "{ at: 1s, for: 1s, wipe: { target: n1 } }",
+                "{ at: 3s, for: 1s, replace: { target: n1, by: n1 } }",
+                "{ at: 6s, for: 1s, wipe: { target: [n2, n3] } }"));
+
+    assertThat(Tolerance.excess(replaced, PROTOCOLS))
+        .singleElement()
+        .asString()
+        .endsWith("only if a server is not replaced in time");
+    assertThat(Tolerance.excess(load("disk: { checksums: false }"), PROTOCOLS))
+        .containsExactly("data can be corrupted without detection, which raft does not tolerate");
+  }
+
   private static String faults(String... faults) {
     return "faults: [" + String.join(", ", faults) + "]";
   }
 
   private boolean permits(String world) throws IOException {
+    return Tolerance.permits(load(world), PROTOCOLS);
+  }
+
+  private Scenario load(String world) throws IOException {
     String text = "system: { protocol: raft, nodes: 5 }\n" + world + "\n";
     Path file = Files.writeString(folder.resolve("world.yaml"), text);
-    Scenario scenario = new ScenarioLoader(PROTOCOLS).load(file, List.of());
-    return Tolerance.permits(scenario, PROTOCOLS);
+    return new ScenarioLoader(PROTOCOLS).load(file, List.of());
   }
 }
