@@ -37,14 +37,22 @@ class FuzzBeyondBudgetTest extends Fuzzing {
 
   @Test
   void aFailureThatNeedsAStatedFaultSaysSo() throws IOException {
-    Answer answer =
-        campaignOver(LONG_PAUSES, "--seeds", "2..50", "--stop-after", "1", "--shrink-runs", "200");
+    Answer answer = campaignOver(LONG_PAUSES, "--seeds", "2..50", "--stop-after", "1");
 
     assertThat(answer.code()).isOne();
     assertThat(answer.out().replaceAll("\\s+", " "))
         .contains("budget this failure needs conditions that the scenario states beyond the fault")
-        .contains("redlock relies on pauses of at most 200 ms");
+        .contains("redlock relies on pauses of at most ");
     assertThat(Shell.read(only("locks", "redlock-").resolve("failure.txt"))).contains("  budget  ");
+  }
+
+  @Test
+  void unfinishedShrinkingDoesNotShowThatTheFaultIsNeeded() throws IOException {
+    Answer answer =
+        campaignOver(LONG_PAUSES, "--seeds", "2..50", "--stop-after", "1", "--shrink-runs", "4");
+
+    assertThat(answer.out().replaceAll("\\s+", " "))
+        .contains("budget this run has conditions that the scenario states beyond the fault");
   }
 
   @Test

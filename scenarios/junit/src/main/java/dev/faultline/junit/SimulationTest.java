@@ -50,7 +50,7 @@ public @interface SimulationTest {
 
   /**
    * Whether a scenario is drawn for each seed even if the file has no {@code fuzz} section. Drawn
-   * faults stay within what the protocol tolerates.
+   * faults stay within what the protocol tolerates; some seeds also get the file's own faults.
    */
   boolean swarm() default false;
 

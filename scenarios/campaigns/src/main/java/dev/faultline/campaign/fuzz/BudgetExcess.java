@@ -11,7 +11,7 @@ import java.util.Optional;
  * something that the scenario states.
  *
  * @param reasons each way in which the budget is exceeded
- * @param isNeeded whether shrinking has shown that the failure needs the excess
+ * @param isNeeded whether shrinking has finished without removing the excess
  */
 public record BudgetExcess(List<String> reasons, boolean isNeeded) {
   /** The suffix of such a failure's one-line messages. */
@@ -28,20 +28,21 @@ public record BudgetExcess(List<String> reasons, boolean isNeeded) {
 
   /** Returns the excess of a failure; empty if it was found, or also occurs, within the budget. */
   public static Optional<BudgetExcess> of(FuzzFailure failure, Protocols protocols) {
+    boolean isMinimal = failure.minimal().filter(minimal -> !minimal.isCutShort()).isPresent();
     return of(failure.group().smallest().scenario(), protocols)
-        .flatMap(found -> of(failure.scenario(), failure.minimal().isPresent(), protocols));
+        .flatMap(found -> of(failure.scenario(), isMinimal, protocols));
   }
 
   private static Optional<BudgetExcess> of(
-      Scenario failing, boolean isShrunk, Protocols protocols) {
+      Scenario failing, boolean isNeeded, Protocols protocols) {
     List<String> reasons = Tolerance.excess(failing, protocols);
-    return reasons.isEmpty() ? Optional.empty() : Optional.of(new BudgetExcess(reasons, isShrunk));
+    return reasons.isEmpty() ? Optional.empty() : Optional.of(new BudgetExcess(reasons, isNeeded));
   }
 
   /** Returns a sentence for the user, followed by the reasons. */
   public String describe() {
-    return (isNeeded ? "this failure needs" : "this seed has")
-        + " conditions that the scenario states beyond the fault budget, so it does not show a bug in the protocol: "
+    return (isNeeded ? "this failure needs" : "this run has")
+        + " conditions that the scenario states beyond the fault budget, so it may not be a bug in the protocol: "
         + String.join("; ", reasons);
   }
 }
