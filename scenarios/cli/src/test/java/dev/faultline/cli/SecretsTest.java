@@ -3,6 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.scenario.OverrideMask;
+import dev.faultline.scenario.Protocols;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -127,6 +129,25 @@ class SecretsTest {
     shell.write("small.yaml", SCENARIO.formatted(written.replace("#", SECRET)));
 
     assertNowhere(run("validate|FILE"));
+  }
+
+  @Test
+  void aNameThatOnlyResemblesASecretChangesNothing() {
+    String written =
+        """
+        # Shown as it is written.
+        system:
+          protocol: services
+          config:
+            services:
+              accounts: { endpoints: { resetPassword: { cpu: 1ms } } }
+        workload: { clients: 1, rate: 5/s }
+        """;
+    shell.write("small.yaml", written);
+
+    assertThat(run("show|FILE").out()).isEqualTo(written);
+    assertThat(new OverrideMask(Protocols::installed).masked("fuzz.mix={ resetPassword: 100% }"))
+        .isEqualTo("fuzz.mix={ resetPassword: 100% }");
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class OverrideMask {
   /** The paths below which users choose the names of keys, apart from a protocol's settings. */
   private static final Pattern USERS_NAMES =
-      Pattern.compile("(network|workload|checks|faults|operations|system\\.nodes)\\b.*");
+      Pattern.compile("(network|workload|checks|faults|operations|system\\.nodes|fuzz\\.mix)\\b.*");
 
   /** An unknown key is an error with any value, so a wrong guess does no harm. */
   private static final Pattern SECURITY = Pattern.compile("(?i)ssl|sasl|token|auth");

@@ -1,5 +1,6 @@
 package dev.faultline.scenario.tree;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Recognizes passwords and keys by the names of their settings, to keep them out of messages. */
@@ -13,6 +14,7 @@ public final class Secrets {
 
   private static final Pattern SECRET_NAME = Pattern.compile(NAME);
   private static final Pattern KEY = Pattern.compile(NAME + "['\"]?\\s*:");
+  private static final Pattern ANY_KEY = Pattern.compile("(?<![\\w.-])([\\w.-]++)['\"]?\\s*+:");
 
   /** The value may contain spaces, so it ends only where a message goes on or a quote ends. */
   private static final Pattern ASSIGNMENT =
@@ -28,6 +30,16 @@ public final class Secrets {
   /** Returns whether YAML text seems to have the key of a secret. */
   public static boolean areIn(String yaml) {
     return KEY.matcher(yaml).find();
+  }
+
+  /** Returns the keys in YAML text, its comments included, that seem to be those of secrets. */
+  public static List<String> keysIn(String yaml) {
+    return ANY_KEY
+        .matcher(yaml)
+        .results()
+        .map(key -> key.group(1))
+        .filter(Secrets::isSecret)
+        .toList();
   }
 
   /** Hides the value of each {@code name=value} in a message whose name is that of a secret. */

@@ -8,6 +8,7 @@ import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.tree.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,15 +45,22 @@ public final class ShowCommand implements Callable<Integer> {
     boolean changed =
         options.seed().isPresent() || options.swarm() || !options.overrides().isEmpty();
     ScenarioSource source = new ScenarioSource(environment, options);
-    String written = effective || changed ? "" : Files.readString(source.file());
-    boolean hasSecrets = Secrets.areIn(written);
-    if (hasSecrets) {
-      environment.remark("note: the file seems to have a password, so this is as with --effective");
-    }
-    environment.print(
-        effective || changed || hasSecrets
-            ? new ScenarioWriter(source.protocols()).print(source.scenario(), Optional.empty())
-            : written);
+    environment.print(effective || changed ? withDefaults(source) : withoutSecrets(source));
     return ExitCode.AS_EXPECTED;
+  }
+
+  private static String withDefaults(ScenarioSource source) {
+    return new ScenarioWriter(source.protocols()).print(source.scenario(), Optional.empty());
+  }
+
+  /** A key that the run uses, such as a service named secrets, would be printed either way. */
+  private String withoutSecrets(ScenarioSource source) throws IOException {
+    String written = Files.readString(source.file());
+    List<String> secrets = Secrets.keysIn(written);
+    if (secrets.isEmpty() || Secrets.keysIn(withDefaults(source)).containsAll(secrets)) {
+      return written;
+    }
+    environment.remark("note: the file seems to have a password, so this is as with --effective");
+    return withDefaults(source);
   }
 }
