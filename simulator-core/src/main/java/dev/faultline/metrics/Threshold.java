@@ -93,6 +93,11 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
    * @throws IllegalArgumentException also when the limit has another unit
    */
   public static Threshold parse(String text, Unit unit) {
+    Matcher parts = SYNTAX.matcher(text.strip());
+    // Otherwise a malformed number, such as 1,5, would be reported as a malformed duration.
+    if (unit == Unit.NUMBER && parts.matches() && !NUMBER.matcher(parts.group(2)).matches()) {
+      throw new IllegalArgumentException("expected " + unit.example + ", got '" + text + "'");
+    }
     return parse(text).require(unit);
   }
 

@@ -64,6 +64,13 @@ class ThresholdTest {
         .hasMessage(message);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"< 1,5", "< .nan", "< -3"})
+  void aMalformedNumberIsNotTakenForADuration(String text) {
+    assertThatThrownBy(() -> Threshold.parse(text, Unit.NUMBER))
+        .hasMessage("expected a number such as '< 9', got '" + text + "'");
+  }
+
   @Test
   void wantsTheRightUnit() {
     assertThatThrownBy(() -> Threshold.parse("< 9", Unit.DURATION))
