@@ -56,6 +56,8 @@ class DocumentationTest {
       assertThat(ran)
           .map(each -> Desk.words(each.command()).get(1) + " " + each.exit())
           .containsExactly("run 0", "fuzz 1", "compare 0", "run 0", "check 1", "list 0");
+      // Without this, a new layout of the summary would leave all printed commands untested.
+      assertThat(ran.get(1).printed()).map(PrintedCommands.Printed::label).contains("replay");
     }
   }
 

@@ -41,8 +41,8 @@ final class PageFollower {
   private final PrintedCommands printed;
   private final List<Ran> ran = new ArrayList<>();
 
-  /** A command of the page and its exit code. */
-  record Ran(String command, int exit) {}
+  /** A command of the page and its exit code, with the commands that it printed. */
+  record Ran(String command, int exit, List<PrintedCommands.Printed> printed) {}
 
   private PageFollower(Page page, Desk desk, Scope scope) {
     this.page = page;
@@ -140,7 +140,7 @@ final class PageFollower {
 
   private Desk.Done run(String command) throws IOException, InterruptedException {
     Desk.Done done = desk.type(command);
-    ran.add(new Ran(command, done.exit()));
+    ran.add(new Ran(command, done.exit(), PrintedCommands.in(done.output())));
     if (scope == Scope.ALL) {
       printed.runAllOf(command, done);
     }
