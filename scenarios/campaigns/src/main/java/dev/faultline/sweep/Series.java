@@ -28,12 +28,17 @@ public record Series(String name, List<PointResult> points) {
         .map(Series::value);
   }
 
-  /** Returns whether no point passes after one that fails. Unfinished points are ignored. */
+  /** Returns whether no point passes after one that fails. Open and undecided ones are ignored. */
   public boolean isMonotone() {
-    return points.stream()
-        .filter(point -> !point.isOpen())
-        .dropWhile(PointResult::holds)
-        .noneMatch(PointResult::holds);
+    return passesOnlyAtFirst(points.stream().filter(point -> !point.isOpen() && !isUndecided(point)));
+  }
+
+  private static boolean passesOnlyAtFirst(Stream<PointResult> points) {
+    return points.dropWhile(PointResult::holds).noneMatch(PointResult::holds);
+  }
+
+  private static boolean isUndecided(PointResult point) {
+    return point.standing() == Standing.UNDECIDED;
   }
 
   /** Describes the x-axis values at which all checks pass, such as {@code up to 700/s}. */
@@ -45,7 +50,22 @@ public record Series(String name, List<PointResult> points) {
   String holding(Axis along, Stream<PointResult> covered) {
     boolean isUntested =
         highestHolding().isPresent() && covered.anyMatch(PointResult::holdsUntested);
-    return holdingValues(along) + (isUntested ? PointResult.UNTESTED : "");
+    String values = along.isLoad() ? holdingLoads(along) : holdingValues(along);
+    return values + (isUntested ? PointResult.UNTESTED : "");
+  }
+
+  /** A low load is often undecided because its sample is too small, which is not a failure. */
+  private String holdingLoads(Axis along) {
+    int end = highestHolding().map(along.values()::indexOf).orElse(points.size());
+    List<PointResult> undecided = points.stream().limit(end).filter(Series::isUndecided).toList();
+    if (undecided.isEmpty() || points.stream().anyMatch(PointResult::isOpen)) {
+      return holdingValues(along);
+    }
+    List<PointResult> others = new ArrayList<>(points);
+    others.removeAll(undecided);
+    return new Series(name, others).holdingValues(along)
+        + "; undecided at "
+        + undecided.stream().map(Series::value).collect(Collectors.joining(", "));
   }
 
   /** Names the sizes that were skipped just below {@link #holdsFrom}: {@code 2 and 16 replicas}. */
@@ -72,7 +92,7 @@ public record Series(String name, List<PointResult> points) {
     if (points.stream().allMatch(PointResult::holds)) {
       return along.isLoad() ? upTo + " (highest tried)" : "at every value tried";
     }
-    if (isMonotone()) {
+    if (passesOnlyAtFirst(points.stream())) {
       // "Up to" would present a number of replicas as a limit that must not be exceeded.
       return along.isReplicas() ? holdsOnlyBelow() : upTo;
     }

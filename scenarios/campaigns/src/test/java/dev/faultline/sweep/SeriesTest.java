@@ -31,6 +31,11 @@ class SeriesTest {
           workload.clients | ++ ++ ++ ++ | up to 4 (highest tried)
           workload.clients | -- -- -- -+ | at no load tried
           workload.clients | ++ ++ -+ ++ | up to 2, at 4 (not monotone)
+          workload.clients | ?? +? ++ -- | up to 3; undecided at 1, 2
+          workload.clients | ?? ++ ++ ++ | up to 4 (highest tried); undecided at 1
+          workload.clients | ?? -- ++ -- | at 3 (not monotone); undecided at 1
+          workload.clients | ?? ?? -- -- | at no load tried; undecided at 1, 2
+          system.nodes     | ?? ++ ++ ++ | with at least 2 nodes
           workload.clients | ++ + - --   | so far at 1
           workload.clients | + + + +     | not known yet
           system.nodes     | -- ++ ++ -- | from 2 to 3
@@ -46,14 +51,26 @@ class SeriesTest {
           """)
   void tellsWhereChecksHoldOnAllSeeds(String path, String standings, String words) {
     Axis axis = new Variation(path + "=1..4:4").axis();
+
+    assertThat(series(axis, standings).holding(axis)).isEqualTo(words);
+  }
+
+  @Test
+  void anUndecidedPointDoesNotMakeALineNonMonotone() {
+    Axis axis = new Variation("workload.clients=1..4:4").axis();
+
+    assertThat(series(axis, "?? ++ ++ --").isMonotone()).isTrue();
+    assertThat(series(axis, "?- ++ ++ --").isMonotone()).isFalse();
+  }
+
+  private static Series series(Axis axis, String standings) {
     List<PointResult> points = new ArrayList<>();
     for (String seeds : standings.split(" ", -1)) {
       Point point =
           new Point(List.of(axis.values().get(points.size())), points.size(), List.of(), ANY, "");
       points.add(new PointResult(point, seeds.chars().mapToObj(SeriesTest::run).toList(), 2));
     }
-
-    assertThat(new Series("", points).holding(axis)).isEqualTo(words);
+    return new Series("", points);
   }
 
   @Test
