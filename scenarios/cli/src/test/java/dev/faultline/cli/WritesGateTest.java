@@ -40,6 +40,20 @@ class WritesGateTest extends GateScenarios {
   }
 
   @Test
+  void aComparisonShowsLostWritesOnlyIfThereAreAny() {
+    Shell shell = Shell.in(folder);
+    String file = shell.write("pair.yaml", PAIR).toString();
+    String other = "network.latency=2ms";
+    String wipe =
+        "faults=[{ at: 1s, for: 4s, crash: { target: n2 } }, { at: 3s, for: 1s, wipe: { target: n1 } }]";
+
+    assertThat(shell.run("compare", file, "--with", other, "--no-files").out())
+        .containsPattern("syncs\n");
+    assertThat(shell.run("compare", file, "--set", wipe, "--with", other, "--no-files").out())
+        .containsPattern("syncs +writes\n");
+  }
+
+  @Test
   void hintsThatAreStrandedAtADeadServerMayBeLost() {
     String stranded =
         """

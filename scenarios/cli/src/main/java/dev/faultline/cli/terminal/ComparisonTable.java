@@ -60,7 +60,7 @@ public final class ComparisonTable {
     if (sides.stream().anyMatch(side -> side.run().result().readings().isAboutLoad())) {
       table.addMeans();
     }
-    if (sides.stream().anyMatch(side -> writesLost(side).isPresent())) {
+    if (sides.stream().anyMatch(side -> writesLost(side).orElse(0L) > 0)) {
       table.addWritesLost();
     }
     return table.text();
