@@ -7,18 +7,26 @@ import org.jspecify.annotations.Nullable;
 public final class LazyMeasurements {
   private final long end;
   private final Optional<Figure> lostWrites;
+  private final Optional<String> writeNoun;
   private @Nullable Meter meter;
   private Measurements measurements = Measurements.NONE;
 
   public LazyMeasurements(Meter meter, long end) {
     this.meter = meter;
     this.end = end;
-    this.lostWrites = LostWritesMeter.in(meter).map(LostWritesMeter::lostWrites);
+    Optional<LostWritesMeter> losses = LostWritesMeter.in(meter);
+    this.lostWrites = losses.map(LostWritesMeter::lostWrites);
+    this.writeNoun = losses.map(LostWritesMeter::writeNoun);
   }
 
   /** Returns the figure that counts lost acknowledged writes, if the system has one. */
   public Optional<Figure> lostWrites() {
     return lostWrites;
+  }
+
+  /** Returns what {@link #lostWrites} counts, such as "block". */
+  public Optional<String> writeNoun() {
+    return writeNoun;
   }
 
   /** Returns the measurements. Like the rest of a run, the first call is not thread-safe. */

@@ -8,6 +8,9 @@ import java.util.Optional;
  * that figure, and summaries attribute the losses to faults.
  */
 public interface LostWritesMeter extends Meter {
+  /** What a system loses, unless its meter says otherwise. */
+  String ACKNOWLEDGED_WRITE = "acknowledged write";
+
   /** Returns the part of a system's meter that counts lost writes, if any. */
   static Optional<LostWritesMeter> in(Meter meter) {
     List<Meter> parts = meter instanceof CombinedMeter all ? all.meters() : List.of(meter);
@@ -19,6 +22,11 @@ public interface LostWritesMeter extends Meter {
 
   /** Returns the one of its {@link #figures} that counts them. */
   Figure lostWrites();
+
+  /** Returns what that figure counts, in the singular, such as "block". */
+  default String writeNoun() {
+    return ACKNOWLEDGED_WRITE;
+  }
 
   /**
    * Returns when each write that the figure counts was lost; empty if the figure is unmeasured.

@@ -138,19 +138,19 @@ class FaultGatesByProtocolTest {
     assertThat(gate(result, "timeToDetect").verdict()).isEqualTo(Verdict.VIOLATION);
   }
 
-  @ParameterizedTest(name = "{0} {2}")
+  @ParameterizedTest(name = "{0} {3}")
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          quorum-store/calm          | lostWrites  | faults=[{ at: 2s, clock: { target: n2, jump: -9s } }] ; system.config.timestamps=coordinator
-          quorum-store/calm          | lostWrites  | faults=[{ at: 4900ms, for: 50ms, crash: { target: all } }] ; workload.keys.count=1000
-          quorum-store/calm          | lostWrites  | faults=[{ at: 2s, clock: { target: n2, jump: -9s } }] ; system.config.timestamps=coordinator ; system.config.cache={ ttl: 1s } ; system.nodes={ servers: 3, caches: 1 }
-          mqtt/clean-session         | lost        | seed=2
-          block-store/calm           | lostBlocks  | faults=[{ at: 30s, wipe: { target: datanodes } }] ; duration=40s ; recovery=false
-          stream/transaction-timeout | lostResults | seed=1
+          quorum-store/calm          | lostWrites  | acknowledged writes | faults=[{ at: 2s, clock: { target: n2, jump: -9s } }] ; system.config.timestamps=coordinator
+          quorum-store/calm          | lostWrites  | acknowledged writes | faults=[{ at: 4900ms, for: 50ms, crash: { target: all } }] ; workload.keys.count=1000
+          quorum-store/calm          | lostWrites  | acknowledged writes | faults=[{ at: 2s, clock: { target: n2, jump: -9s } }] ; system.config.timestamps=coordinator ; system.config.cache={ ttl: 1s } ; system.nodes={ servers: 3, caches: 1 }
+          mqtt/clean-session         | lost        | messages            | seed=2
+          block-store/calm           | lostBlocks  | blocks              | faults=[{ at: 30s, wipe: { target: datanodes } }] ; duration=40s ; recovery=false
+          stream/transaction-timeout | lostResults | results             | seed=1
           """)
-  void everyViewShowsTheSameLostWrites(String name, String figure, String settings) {
+  void everyViewShowsTheSameLostWrites(String name, String figure, String noun, String settings) {
     CompletedRun run =
         run(
             load(
@@ -164,7 +164,7 @@ class FaultGatesByProtocolTest {
     assertThat(lost).isPositive();
     assertThat(gate(result, "writesLost").verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(gate(result, "writesLost").why().orElseThrow()).contains(count);
-    assertThat(Summary.of(run, Ink.PLAIN)).containsPattern("data loss +" + count + " acknowledged");
+    assertThat(Summary.of(run, Ink.PLAIN)).containsPattern("data loss +" + count + " " + noun + " lost");
     assertThat(
             result.impacts().stream().mapToLong(impact -> impact.writesLost().orElseThrow()).max())
         .hasValue(lost);

@@ -8,6 +8,8 @@ import dev.faultline.check.Violation;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
@@ -141,7 +143,8 @@ public final class Summary {
         .ifPresent(answers -> rows.row("answers", answers));
     Symptoms symptoms = result.readings().symptoms();
     total("duplicates", symptoms.executedTwice(), "request", " executed twice");
-    total("data loss", symptoms.writesLost(), "acknowledged write", " lost");
+    Optional<String> write = result.readings().figures().flatMap(LazyMeasurements::writeNoun);
+    total("data loss", symptoms.writesLost(), write.orElse(LostWritesMeter.ACKNOWLEDGED_WRITE), " lost");
     Clients.saturation(run)
         .ifPresentOrElse(
             words -> rows.row("saturated", words),

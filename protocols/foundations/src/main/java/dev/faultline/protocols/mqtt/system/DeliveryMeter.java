@@ -72,6 +72,11 @@ final class DeliveryMeter implements LostWritesMeter {
   }
 
   @Override
+  public String writeNoun() {
+    return "message";
+  }
+
+  @Override
   public Optional<List<Long>> lossTimes() {
     return Optional.of(
         history.all().stream()

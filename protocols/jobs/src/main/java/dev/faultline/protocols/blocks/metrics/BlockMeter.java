@@ -67,6 +67,11 @@ public final class BlockMeter implements LostWritesMeter {
   }
 
   @Override
+  public String writeNoun() {
+    return "block";
+  }
+
+  @Override
   public Optional<List<Long>> lossTimes() {
     return Optional.of(repairs.lossTimes());
   }

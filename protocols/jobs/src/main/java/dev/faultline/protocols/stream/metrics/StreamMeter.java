@@ -66,6 +66,11 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
   }
 
   @Override
+  public String writeNoun() {
+    return "result";
+  }
+
+  @Override
   public Optional<List<Long>> lossTimes() {
     return topics.loss().isPresent() ? Optional.empty() : Optional.of(output.lossTimes(topics));
   }
