@@ -74,7 +74,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     Judgement judgement =
         PassVerdictDowngrader.ifOnlyRefusals(reading.judgement(name(), expected(), ending), ending);
     return PassVerdictDowngrader.downgradeIf(
-        judgement, () -> sample().shortfall(served.get().due(), "operations"));
+        judgement, () -> sample().shortfall(served.get().due(), "operations", ending));
   }
 
   /**

@@ -118,8 +118,8 @@ public record CallGraphThreshold(
     SampleSize sample = SampleSize.tolerating(tolerated());
     return measure.unit == Unit.DURATION
         ? gap.or(() -> SampleSize.tooFewSuccesses(calls.succeeded(), calls.calls(), "calls"))
-            .or(() -> sample.shortfall(calls.succeeded(), "successful calls"))
-        : gap.or(() -> sample.shortfall(calls.calls(), "calls"));
+            .or(() -> sample.shortfall(calls.succeeded(), "successful calls", ending))
+        : gap.or(() -> sample.shortfall(calls.calls(), "calls", ending));
   }
 
   /** Returns whether the limit tolerates this many more calls that miss it. */

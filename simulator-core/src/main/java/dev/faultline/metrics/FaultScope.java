@@ -73,7 +73,7 @@ record FaultScope(
             sample.shortfall(
                 operations(),
                 "operations during the faults",
-                "workload.rate or the faults' length"));
+                "workload.rate"));
   }
 
   /** Counts the operations that the gate evaluates, each once although intervals overlap. */

@@ -71,15 +71,15 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
         ThresholdResults.judgement(check, missed.isEmpty(), 1, words, expected, ending),
         () ->
             value instanceof FigureValue.Exact exact
-                ? exact.sample().flatMap(this::shortfall)
+                ? exact.sample().flatMap(sample -> shortfall(sample, ending))
                 : Optional.empty());
   }
 
-  private Optional<String> shortfall(FigureValue.Sample sample) {
+  private Optional<String> shortfall(FigureValue.Sample sample, Ending ending) {
     return limits.stream()
         .map(limit -> SampleSize.tolerating(tolerated(limit, sample)))
         .max(Comparator.comparingLong(SampleSize::required))
-        .flatMap(size -> size.shortfall(sample.size(), "samples"));
+        .flatMap(size -> size.shortfall(sample.size(), "samples", ending));
   }
 
   private static double tolerated(FigureLimit limit, FigureValue.Sample sample) {

@@ -89,7 +89,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
         .map(judgement -> PassVerdictDowngrader.ifOnlyRefusals(judgement, ending))
         .map(judgement ->
             PassVerdictDowngrader.downgradeIf(
-                judgement, () -> sample().shortfall(judgement.evaluations(), "operations")))
+                judgement, () -> sample().shortfall(judgement.evaluations(), "operations", ending)))
         .orElseGet(() ->
             ThresholdResults.undecided(
                 "no operation succeeded" + ThresholdResults.afterWarmUp(ending)));

@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.check.Ending;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -8,6 +9,7 @@ import java.util.Optional;
 /**
  * The sample that a limit on a share or a quantile needs to pass. A limit that tolerates one bad
  * operation in n needs n operations, because a smaller sample cannot tell it from a limit of zero.
+ * This is the resolution of the measurement, not a confidence level.
  *
  * @param required the number of operations, at least 1
  */
@@ -39,11 +41,16 @@ record SampleSize(long required) {
   }
 
   /** Returns why a run's sample is too small; {@code unit} is a plural such as "calls". */
-  Optional<String> shortfall(long size, String unit) {
-    return shortfall(size, unit, "workload.rate or duration");
+  Optional<String> shortfall(long size, String unit, Ending ending) {
+    return shortfall(
+        size,
+        unit,
+        ending.faults().isEmpty()
+            ? "workload.rate or duration"
+            : "workload.rate (a longer run would dilute the faults)");
   }
 
-  /** Like {@link #shortfall(long, String)}, naming the settings that enlarge the sample. */
+  /** Like {@link #shortfall(long, String, Ending)}, naming the settings that enlarge the sample. */
   Optional<String> shortfall(long size, String unit, String settings) {
     return (double) size >= SUFFICIENT * (double) required
         ? Optional.empty()

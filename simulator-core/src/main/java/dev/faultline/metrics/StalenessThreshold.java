@@ -77,7 +77,7 @@ public record StalenessThreshold(
             measured,
             threshold.toString(),
             ending),
-        () -> SampleSize.tolerating(tolerated()).shortfall(staleness.reads(), "reads"));
+        () -> SampleSize.tolerating(tolerated()).shortfall(staleness.reads(), "reads", ending));
   }
 
   private double tolerated() {

@@ -75,6 +75,15 @@ class GateEvidenceTest {
   }
 
   @Test
+  void aLongerRunIsSuggestedOnlyIfItDilutesNoFault() {
+    String gate = "checks: [{ availability: { atLeast: 99.99% } }]\n";
+
+    assertGate(Run.of(HEALTHY + gate), Verdict.UNDECIDED, "raise workload.rate (a longer run");
+    assertGate(
+        Run.of(HEALTHY + gate, "faults=[]"), Verdict.UNDECIDED, "raise workload.rate or duration");
+  }
+
+  @Test
   void aShareOfASystemsOwnNeedsASampleToo() {
     String mqtt =
         """
