@@ -54,7 +54,9 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
 
   @Override
   public Optional<String> assumption(Ending ending) {
-    return ((WorstCaseGate) gate).assumption(ending);
+    return ((WorstCaseGate) gate)
+        .assumption(ending)
+        .map(text -> window.isPresent() ? text : text + " where a fault's impact period covers them");
   }
 
   @Override

@@ -124,6 +124,17 @@ class GateEvidenceTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
+      value = {
+        "availability: { atLeast: 80%, of: get }       | counted as lost if of kind get",
+        "availability: { atLeast: 1%, during: faults } | counted as lost where a fault's impact"
+      })
+  void theNoteOfAPartialGateSaysWhichUnstartedOperationsItCounted(String gate, String note) {
+    assertThat(summary(run(BLOCKED_CLIENT, gate))).contains(note);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
       textBlock =
           """
           edge: { from: web, to: store, availability: '>= 99%' }  | UNDECIDED | calls were not made
