@@ -40,7 +40,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
 
   @Override
   public Optional<String> assumption(Ending ending) {
-    return ThresholdResults.unstarted(ending, "as lost" + of.map(kind -> " if of kind " + kind).orElse(""));
+    return ThresholdResults.unstarted(
+        ending, "as lost" + of.map(kind -> " if of kind " + kind).orElse(""));
   }
 
   @Override

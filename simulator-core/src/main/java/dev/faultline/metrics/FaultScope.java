@@ -69,11 +69,7 @@ record FaultScope(
     return faultInWarmUp()
         .or(this::interrupted)
         .or(this::dilution)
-        .or(() ->
-            sample.shortfall(
-                operations(),
-                "operations during the faults",
-                "workload.rate"));
+        .or(() -> sample.shortfall(operations(), "operations during the faults", "workload.rate"));
   }
 
   /** Counts the operations that the gate evaluates, each once although intervals overlap. */

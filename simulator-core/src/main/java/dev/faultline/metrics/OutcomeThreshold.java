@@ -187,7 +187,8 @@ public record OutcomeThreshold(List<Bound> bounds) implements WorstCaseGate {
     for (Bound bound : bounds) {
       reading =
           reading.undecidedIf(
-              SampleSize.tolerating(bound.tolerated()).shortfall(counts.total(), "operations", ending));
+              SampleSize.tolerating(bound.tolerated())
+                  .shortfall(counts.total(), "operations", ending));
     }
     Judgement judgement = reading.judgement(name(), expected, ending);
     return sees(OperationClass.REFUSED)

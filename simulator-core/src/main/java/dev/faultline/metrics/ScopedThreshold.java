@@ -56,7 +56,8 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
   public Optional<String> assumption(Ending ending) {
     return ((WorstCaseGate) gate)
         .assumption(ending)
-        .map(text -> window.isPresent() ? text : text + " where a fault's impact period covers them");
+        .map(text ->
+            window.isPresent() ? text : text + " where a fault's impact period covers them");
   }
 
   @Override

@@ -164,7 +164,8 @@ class FaultGatesByProtocolTest {
     assertThat(lost).isPositive();
     assertThat(gate(result, "writesLost").verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(gate(result, "writesLost").why().orElseThrow()).contains(count);
-    assertThat(Summary.of(run, Ink.PLAIN)).containsPattern("data loss +" + count + " " + noun + " lost");
+    assertThat(Summary.of(run, Ink.PLAIN))
+        .containsPattern("data loss +" + count + " " + noun + " lost");
     assertThat(
             result.impacts().stream().mapToLong(impact -> impact.writesLost().orElseThrow()).max())
         .hasValue(lost);

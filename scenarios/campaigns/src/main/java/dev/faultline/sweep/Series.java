@@ -30,7 +30,8 @@ public record Series(String name, List<PointResult> points) {
 
   /** Returns whether no point passes after one that fails. Open and undecided ones are ignored. */
   public boolean isMonotone() {
-    return passesOnlyAtFirst(points.stream().filter(point -> !point.isOpen() && !isUndecided(point)));
+    return passesOnlyAtFirst(
+        points.stream().filter(point -> !point.isOpen() && !isUndecided(point)));
   }
 
   private static boolean passesOnlyAtFirst(Stream<PointResult> points) {

@@ -144,7 +144,11 @@ public final class Summary {
     Symptoms symptoms = result.readings().symptoms();
     total("duplicates", symptoms.executedTwice(), "request", " executed twice");
     Optional<String> write = result.readings().figures().flatMap(LazyMeasurements::writeNoun);
-    total("data loss", symptoms.writesLost(), write.orElse(LostWritesMeter.ACKNOWLEDGED_WRITE), " lost");
+    total(
+        "data loss",
+        symptoms.writesLost(),
+        write.orElse(LostWritesMeter.ACKNOWLEDGED_WRITE),
+        " lost");
     Clients.saturation(run)
         .ifPresentOrElse(
             words -> rows.row("saturated", words),
