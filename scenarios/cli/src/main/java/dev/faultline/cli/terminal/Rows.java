@@ -3,10 +3,13 @@ package dev.faultline.cli.terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Builds two-column terminal output, with labels on the left and values on the right. */
 public final class Rows {
+  private static final Pattern DIGIT_GROUP = Pattern.compile("\\d \\d{3}(?!\\d)");
+
   static final int WIDTH = 96;
   static final int NAME = 14;
   private static final String INDENT = "  ";
@@ -108,17 +111,24 @@ public final class Rows {
     return text + " ".repeat(Math.max(1, width - text.length()));
   }
 
-  /** Wraps a text at spaces. */
+  /** Wraps a text at spaces, except those that group the digits of a number. */
   public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     String rest = text.replace('\n', ' ');
     while (rest.length() > width) {
       int space = rest.lastIndexOf(' ', width);
+      while (space > 0 && groupsDigits(rest, space)) {
+        space = rest.lastIndexOf(' ', space - 1);
+      }
       int at = space > 0 ? space : width;
       lines.add(rest.substring(0, at));
       rest = rest.substring(at).stripLeading();
     }
     lines.add(rest);
     return lines;
+  }
+
+  private static boolean groupsDigits(String text, int space) {
+    return DIGIT_GROUP.matcher(text).region(space - 1, text.length()).lookingAt();
   }
 }

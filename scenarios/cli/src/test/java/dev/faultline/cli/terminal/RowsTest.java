@@ -51,4 +51,9 @@ class RowsTest {
     assertThat(ink.good("")).isEmpty();
     assertThat(UNICODE.good("yes")).isEqualTo("yes");
   }
+
+  @Test
+  void aNumberIsNotSplitBetweenItsDigitGroups() {
+    assertThat(Rows.wrap("keeps 1 530 000 euro", 12)).containsExactly("keeps", "1 530 000", "euro");
+  }
 }
