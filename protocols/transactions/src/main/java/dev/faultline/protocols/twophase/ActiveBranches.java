@@ -10,13 +10,18 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.About;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.StepEnded;
+import dev.faultline.random.Draws;
+import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -36,10 +41,14 @@ final class ActiveBranches {
   /** Never iterated. */
   private final Map<Txid, Active> active = new HashMap<>();
 
+  /** Makes {@link #refusesByShare} differ between seeds; drawn at its first use. */
+  private OptionalLong salt = OptionalLong.empty();
+
   private record Work(Active branch, String step) {}
 
   private static final class Active {
     private final Txid id;
+    private final Txid age;
     private final NodeId coordinator;
     private final List<Item> items;
     private final List<String> requested = new ArrayList<>();
@@ -50,8 +59,9 @@ final class ActiveBranches {
     private final List<Item> executed = new ArrayList<>();
     private boolean locked;
 
-    Active(Txid id, NodeId coordinator, List<Item> items) {
+    Active(Txid id, Txid age, NodeId coordinator, List<Item> items) {
       this.id = id;
+      this.age = age;
       this.coordinator = coordinator;
       this.items = items;
     }
@@ -80,7 +90,7 @@ final class ActiveBranches {
     Txid id = request.id();
     Active branch = active.get(id);
     if (branch == null) {
-      branch = new Active(id, coordinator, request.items());
+      branch = new Active(id, request.age(), coordinator, request.items());
       branch.requested.add(request.step());
       active.put(id, branch);
       expiries.set(id, workflow.transactionTimeout());
@@ -125,12 +135,7 @@ final class ActiveBranches {
         .filter(item -> Workflow.stepOf(item).equals(done.step()))
         .forEach(executed::add);
     boolean refused =
-        workflow
-                .plan()
-                .step(done.step())
-                .refuses()
-                .filter(share -> context.random().nextDouble() < share.value())
-                .isPresent()
+        refusesByShare(branch.age, done.step())
             || Branch.of(
                     branch.id, branch.id, Item.Take.withKeys(executed), List.of(), holdings::value)
                 .isEmpty();
@@ -140,6 +145,22 @@ final class ActiveBranches {
     StepEnded response = new StepEnded(branch.id, done.step(), refused);
     branch.responses.put(done.step(), response);
     context.send(branch.coordinator, response);
+  }
+
+  /**
+   * Decides alike for all attempts of an order, which have the same age. A draw for each attempt
+   * would refuse more orders than the step's share once lock conflicts cause retries.
+   */
+  private boolean refusesByShare(Txid age, String step) {
+    Optional<Share> share = workflow.plan().step(step).refuses();
+    if (share.isEmpty()) {
+      return false;
+    }
+    if (salt.isEmpty()) {
+      salt = OptionalLong.of(context.random().nextLong());
+    }
+    long order = Hash.combine(Hash.combine(salt.getAsLong(), age.life()), age.number());
+    return Draws.unit(Hash.mix(Hash.combine(order, Hash.of(step)))) < share.get().value();
   }
 
   /**
