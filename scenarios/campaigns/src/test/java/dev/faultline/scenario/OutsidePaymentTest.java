@@ -7,21 +7,19 @@ import dev.faultline.check.Violation;
 import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.business.Books.Shift;
-import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Unmatched;
-import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,13 +49,30 @@ class OutsidePaymentTest {
             - { do: open, undo: drop, at: shop }
             - { do: pay, undo: refund, at: bank, take: 7 euro, of: customer, duration: 0s..600ms, within: 400ms }
             - { do: ship, at: depot, refuses: 10%% }
-      workload: { service: orders, clients: 4, rate: 20/s, open: unlimited, timeout: 20s, keys: { count: 30 } }
+      workload: { service: orders, clients: 4, open: unlimited, timeout: 20s }
+      operations: [%s]
       """;
 
-  /** A run, with what the bank's balances say that each customer paid. */
-  private record Run(RunResult result, Map<String, Long> paid, Set<Txid> completed) {
+  /** 100 orders of 30 customers, one every 50 ms. */
+  private static final String ORDERS =
+      IntStream.range(0, 100)
+          .mapToObj(i ->
+              String.format(
+                  Locale.ROOT,
+                  "{ at: %dms, client: c%d, order: { customer: u%d, item: x } }",
+                  50 * i,
+                  i % 4 + 1,
+                  i % 30))
+          .collect(Collectors.joining(", "));
+
+  /** All recovery probes are orders of this customer, for whom the workload orders nothing. */
+  private static final String PROBING_CUSTOMER = "k1";
+
+  /** A run, with what the bank's balances say that each customer of the workload paid. */
+  private record Run(RunResult result, Map<String, Long> paid) {
     long overpaid() {
-      return paid.values().stream().mapToLong(Long::longValue).sum() - PRICE * completed.size();
+      long completed = result.traffic().answers().getOrDefault("completed", 0L);
+      return paid.values().stream().mapToLong(Long::longValue).sum() - PRICE * completed;
     }
 
     long figure(String key) {
@@ -71,14 +86,16 @@ class OutsidePaymentTest {
 
   private static Scenario load(String protocol, String... overrides) {
     return new ScenarioLoader(PROTOCOLS)
-        .parse(String.format(Locale.ROOT, SHOP, protocol), "shop", List.of(overrides));
+        .parse(String.format(Locale.ROOT, SHOP, protocol, ORDERS), "shop", List.of(overrides));
   }
 
   private static Run run(String protocol, String... overrides) {
     Map<String, Long> paid = new HashMap<>();
-    Set<Txid> completed = new HashSet<>();
     Consumer<Optional<Shift>> book =
-        shift -> shift.ifPresent(it -> paid.put(it.shelf(), OPENING - it.left()));
+        shift ->
+            shift
+                .filter(it -> !it.shelf().endsWith(PROBING_CUSTOMER))
+                .ifPresent(it -> paid.put(it.shelf(), OPENING - it.left()));
     PreparedRun run = load(protocol, overrides).prepare(PROTOCOLS);
     Options options =
         Options.DEFAULT
@@ -87,12 +104,10 @@ class OutsidePaymentTest {
               switch (fact) {
                 case OfService entry -> book.accept(entry.shift());
                 case Unmatched entry -> book.accept(entry.shift());
-                case Ended ended when ended.completed() -> completed.add(ended.id());
                 default -> {}
               }
             });
-    return new Run(
-        new Simulation(run.deployment(), run.settings(), options).run(), paid, completed);
+    return new Run(new Simulation(run.deployment(), run.settings(), options).run(), paid);
   }
 
   @ParameterizedTest
@@ -135,6 +150,48 @@ class OutsidePaymentTest {
         .map(Problem::summary)
         .containsExactly(
             customers + " customers paid " + run.overpaid() + " euro in all and have no order");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"saga", "saga-by-events"})
+  void ordersThatBeginInTheRecoveryPhaseCountButProbesDoNot(String protocol) {
+    String alwaysLate = CHARGE + "duration=500ms";
+    Run delayed =
+        run(
+            protocol,
+            NOT_CANCELLABLE,
+            alwaysLate,
+            "operations=[{ at: 4500ms, client: c1, order: { customer: u1, item: x } }]",
+            "faults=[{ at: 4s, crash: { target: all } }]");
+    Run idle =
+        run(
+            protocol,
+            NOT_CANCELLABLE,
+            alwaysLate,
+            "operations=[{ at: 0s, client: c1, resume: { customer: u1 } }]");
+
+    assertThat(delayed.figure("customersCharged")).isOne();
+    assertThat(delayed.figure("amountCharged")).isEqualTo(PRICE);
+    assertThat(idle.figure("halfDone")).isZero();
+    assertThat(idle.result().measurements().notes())
+        .anyMatch(note -> note.contains("probe orders"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"saga", "saga-by-events"})
+  void aResumedOrderIsNoLongerHalfDone(String protocol) {
+    Run run =
+        run(
+            protocol,
+            CHARGE + "duration=10ms",
+            CHARGE + "undoFails=100%",
+            "system.config.steps[2].refuses=100%",
+            "duration=30s",
+            "operations=[{ at: 0s, client: c1, order: { customer: u1, item: x } }, { at: 0s, client: c2, order: { customer: u2, item: x } }, { at: 20s, client: c1, resume: { customer: u1 } }]",
+            "faults=[{ at: 25s, for: 1s, crash: { target: all } }]");
+
+    assertThat(run.figure("halfDone")).isOne();
+    assertThat(run.figure("amountCharged")).isEqualTo(PRICE).isEqualTo(run.overpaid());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Two-phase commit runs a scenario's own steps, and holds their locks meanwhile. */
@@ -66,7 +67,7 @@ class TwoPhaseWorkflowTest {
     RunResult result = run();
 
     assertThat(slowestMillis(result)).isBetween(790L, 830L);
-    assertThat(figure(result, "lockWaits")).isPositive();
+    assertThat(figure(result, "lockWaits")).isOne();
     assertThat(figure(result, "longestLockTime") / MILLIS).isBetween(400L, 420L);
     assertThat(figure(result, "retries")).isZero();
   }
@@ -88,6 +89,30 @@ class TwoPhaseWorkflowTest {
                 .traffic()
                 .answers())
         .containsOnly(entry("completed", 1L), entry("refused by reserve", 1L));
+  }
+
+  @Test
+  void retriesAfterLockConflictsDoNotRaiseTheShareOfRefusals() {
+    RunResult result =
+        run(
+            "operations=null",
+            "duration=20s",
+            "system.config.locks=wait-die",
+            "system.config.initialBalance=100000",
+            "system.config.steps=[{ do: check, at: bank, refuses: 10% }, { do: reserve, at: depot, take: 1 unit, duration: 100ms }]",
+            "workload={ service: orders, clients: 2, rate: 15/s, open: unlimited, timeout: 10s, keys: { count: 2 } }");
+
+    Map<String, Long> answers = result.traffic().answers();
+    assertThat(figure(result, "retries")).isGreaterThan(2 * answers.get("completed"));
+    assertThat(answers.get("refused by check")).isBetween(15L, 45L);
+  }
+
+  @Test
+  void theCostOfLockingLeavesOutRecoveryProbesAndTheWarmUp() {
+    String waitDie = "system.config.locks=wait-die";
+
+    assertThat(figure(run(waitDie, "operations[1].order.item=y"), "retries")).isZero();
+    assertThat(figure(run(waitDie, "measure.from=2s"), "retries")).isZero();
   }
 
   @Test

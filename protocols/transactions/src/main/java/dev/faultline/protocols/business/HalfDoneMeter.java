@@ -14,7 +14,7 @@ import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
-import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
+import dev.faultline.protocols.transactions.commitment.RecoveryProbes;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 /**
  * Measures, from the ledger entries of all services, what steps have taken and not returned for
  * orders that failed. An order that is still running at the end of the run is not counted, and
- * makes the figures lower bounds.
+ * makes the figures lower bounds. The probes of the recovery phase are no customers' orders, and
+ * are not counted either.
  */
 public final class HalfDoneMeter implements Meter {
   public static final Figure HALF_DONE =
@@ -48,7 +49,7 @@ public final class HalfDoneMeter implements Meter {
       new Figure("refundDelay", "longest wait for a refund", FigureUnit.NANOSECONDS);
 
   private final Plan plan;
-  private final long durationNanos;
+  private final RecoveryProbes probes;
 
   /** The amount that customers paid for failed orders; empty unless all pay in one resource. */
   private final Optional<Figure> amount;
@@ -65,9 +66,6 @@ public final class HalfDoneMeter implements Meter {
   /** The orders that are set aside; never iterated. */
   private final Set<Txid> setAside = new HashSet<>();
 
-  /** The orders that began in the recovery phase, such as its probes; never iterated. */
-  private final Set<Txid> inRecovery = new HashSet<>();
-
   private long longestRefundDelay;
 
   /** An execution of a step that took a resource from the balance {@code shelf}. */
@@ -81,7 +79,7 @@ public final class HalfDoneMeter implements Meter {
    * @param durationNanos when the recovery phase begins
    */
   public HalfDoneMeter(Plan plan, long durationNanos) {
-    this.durationNanos = durationNanos;
+    this.probes = new RecoveryProbes(durationNanos);
     this.plan = plan;
     List<String> currencies =
         plan.steps().stream()
@@ -113,6 +111,7 @@ public final class HalfDoneMeter implements Meter {
 
   @Override
   public void on(Fact fact, NodeId node, long time) {
+    probes.on(fact, time);
     switch (fact) {
       case CarriedOut done when isNew(done.line(), node) ->
           take(done.id(), done.step(), done.shift(), time, false);
@@ -122,7 +121,6 @@ public final class HalfDoneMeter implements Meter {
           refund(undone.id(), undone.step(), time, false);
       case Reconciled found when isNew(found.line(), node) && found.undone() ->
           refund(found.id(), found.step(), time, true);
-      case Attempted attempt when time >= durationNanos -> inRecovery.add(attempt.id());
       case SetAside(Txid id, String step) -> setAside.add(id);
       case Resumed(Txid id) -> setAside.remove(id);
       case Ended(Txid id, boolean completed)
@@ -148,7 +146,7 @@ public final class HalfDoneMeter implements Meter {
 
   private void refund(Txid id, String step, long time, boolean unmatched) {
     remove(id, step, unmatched)
-        .filter(effect -> charges(effect.step()))
+        .filter(effect -> charges(effect.step()) && !probes.contains(id))
         .ifPresent(
             effect -> longestRefundDelay = Math.max(longestRefundDelay, time - effect.time()));
   }
@@ -167,13 +165,10 @@ public final class HalfDoneMeter implements Meter {
 
   @Override
   public Measurements measure(long end) {
-    List<Txid> failed =
-        effects.keySet().stream()
-            .filter(id -> !outcomes.getOrDefault(id, !setAside.contains(id)))
-            .toList();
-    List<Txid> completed =
-        effects.keySet().stream().filter(id -> outcomes.getOrDefault(id, false)).toList();
-    boolean anyRunning = failed.size() + completed.size() < effects.size();
+    List<Txid> orders = effects.keySet().stream().filter(id -> !probes.contains(id)).toList();
+    List<Txid> failed = orders.stream().filter(this::hasFailed).toList();
+    List<Txid> completed = orders.stream().filter(this::isCompleted).toList();
+    boolean anyRunning = failed.size() + completed.size() < orders.size();
     List<Effect> kept = effectsOf(failed);
     List<Effect> charged = kept.stream().filter(effect -> charges(effect.step())).toList();
     List<Effect> duplicates = effectsOf(completed);
@@ -212,7 +207,33 @@ public final class HalfDoneMeter implements Meter {
           DUPLICATES.problem("completed orders took " + amounts(duplicates) + " too much"));
       notes.add("duplicate steps of completed orders: " + bySteps(duplicates));
     }
+    if (problems.isEmpty()) {
+      noteOnProbes().ifPresent(notes::add);
+    }
     return new Measurements(values, List.of(), notes, inapplicable(values)).withProblems(problems);
+  }
+
+  private boolean hasFailed(Txid id) {
+    return !outcomes.getOrDefault(id, !setAside.contains(id));
+  }
+
+  private boolean isCompleted(Txid id) {
+    return outcomes.getOrDefault(id, false);
+  }
+
+  /** Invariants also judge probes, so a violation needs this explanation if all figures are 0. */
+  private Optional<String> noteOnProbes() {
+    List<Effect> kept =
+        effectsOf(
+            effects.keySet().stream()
+                .filter(id -> probes.contains(id) && (hasFailed(id) || isCompleted(id)))
+                .toList());
+    return kept.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "probe orders of the recovery phase, which the figures do not count, were left with "
+                + amounts(kept)
+                + " not compensated");
   }
 
   /** Summaries leave out the details of a run in which there is nothing to detail. */
@@ -252,9 +273,7 @@ public final class HalfDoneMeter implements Meter {
     if (aside < failed.size()) {
       causes.add(number(failed.size() - aside) + " reported as compensated");
     }
-    long probes = failed.stream().filter(inRecovery::contains).count();
-    return String.join(", ", causes)
-        + (probes == 0 ? "" : "; " + number(probes) + " began in the recovery phase");
+    return String.join(", ", causes);
   }
 
   /** Returns a phrase such as {@code charge keeps 240 money of 8 customers} for each step. */

@@ -7,6 +7,7 @@ import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
+import dev.faultline.protocols.transactions.commitment.RequestStarted;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -41,7 +42,10 @@ public final class OrdersRpc {
             context,
             List.of(server),
             timeout,
-            (id, operation) -> request.create(id.session().life(), id.number(), operation),
+            (id, operation) -> {
+              context.report(new RequestStarted(id.session(), id.number()));
+              return request.create(id.session().life(), id.number(), operation);
+            },
             reply,
             message -> id(context.self(), (OrderReply) message),
             message -> ((OrderReply) message).result());

@@ -72,6 +72,7 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> done) {
     number++;
+    context.report(new RequestStarted(new Session(context.self(), life), number));
     Request request = new Request(life, number, Optional.empty(), translation.items(operation));
     open = new Open<>(operation, request, done);
     asking.ask(wire.request(request));

@@ -118,7 +118,8 @@ record TwoPhaseDeployment(
     return workflow
         .map(own ->
             List.of(
-                new WorkflowMeter(), new StepTimeoutMeter(own.plan(), /* runsLateSteps= */ false)))
+                new WorkflowMeter(warmUpNanos, durationNanos),
+                new StepTimeoutMeter(own.plan(), /* runsLateSteps= */ false)))
         .orElse(List.of());
   }
 

@@ -7,6 +7,7 @@ import dev.faultline.figures.Meter;
 import dev.faultline.protocols.business.HalfDoneMeter;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
+import dev.faultline.protocols.transactions.commitment.RecoveryProbes;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.LockFact;
@@ -20,7 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Measures what locking costs a workflow, and whether an order took effect only in part. */
+/**
+ * Measures what locking costs a workflow after the warm-up, and whether an order took effect only
+ * in part. It ignores the probes of the recovery phase, which all contend for one key.
+ */
 final class WorkflowMeter implements Meter {
   private static final Figure RETRIES =
       new Figure("retries", "aborted attempts that were retried", FigureUnit.COUNT);
@@ -30,6 +34,9 @@ final class WorkflowMeter implements Meter {
       new Figure("meanLockTime", "mean lock time of committed orders", FigureUnit.NANOSECONDS);
   private static final Figure LONGEST_LOCK_TIME =
       new Figure("longestLockTime", "longest lock time", FigureUnit.NANOSECONDS);
+
+  private final long warmUpNanos;
+  private final RecoveryProbes probes;
 
   /** When each branch got its locks; never iterated. */
   private final Map<Branch, Long> lockedSince = new HashMap<>();
@@ -50,6 +57,11 @@ final class WorkflowMeter implements Meter {
 
   private record Branch(Txid id, NodeId participant) {}
 
+  WorkflowMeter(long warmUpNanos, long durationNanos) {
+    this.warmUpNanos = warmUpNanos;
+    this.probes = new RecoveryProbes(durationNanos);
+  }
+
   @Override
   public List<Figure> figures() {
     return List.of(HalfDoneMeter.HALF_DONE, RETRIES, LOCK_WAITS, MEAN_LOCK_TIME, LONGEST_LOCK_TIME);
@@ -57,17 +69,19 @@ final class WorkflowMeter implements Meter {
 
   @Override
   public void on(Fact fact, NodeId node, long time) {
+    probes.on(fact, time);
     switch (fact) {
       case Attempted attempt -> {
-        if (Objects.equals(
-            lastRequests.put(attempt.session(), attempt.number()), attempt.number())) {
+        if (Objects.equals(lastRequests.put(attempt.session(), attempt.number()), attempt.number())
+            && isMeasured(attempt.id(), time)) {
           retries++;
         }
       }
-      case LockFact.Waits waits -> lockWaits++;
-      case LockFact.Acquired(Txid id) -> lockedSince.put(new Branch(id, node), time);
+      case LockFact.Waits(Txid id) when isMeasured(id, time) -> lockWaits++;
+      case LockFact.Acquired(Txid id) when isMeasured(id, time) ->
+          lockedSince.put(new Branch(id, node), time);
       case LockFact.Released(Txid id) -> unlock(new Branch(id, node), time, /* committed= */ false);
-      case Finished finished -> {
+      case Finished finished when !probes.contains(finished.id()) -> {
         unlock(new Branch(finished.id(), node), time, finished.commit());
         if (outcomes.computeIfAbsent(finished.id(), id -> finished.commit()) != finished.commit()) {
           halfDone.add(finished.id());
@@ -75,6 +89,10 @@ final class WorkflowMeter implements Meter {
       }
       default -> {}
     }
+  }
+
+  private boolean isMeasured(Txid id, long time) {
+    return time >= warmUpNanos && !probes.contains(id);
   }
 
   private void unlock(Branch branch, long time, boolean committed) {
@@ -89,7 +107,6 @@ final class WorkflowMeter implements Meter {
 
   @Override
   public Measurements measure(long end) {
-
     return new Measurements(
         List.of(
             HalfDoneMeter.HALF_DONE.exactly(halfDone.size()),
