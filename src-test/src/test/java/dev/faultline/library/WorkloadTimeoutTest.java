@@ -75,7 +75,7 @@ class WorkloadTimeoutTest {
 
     if (longer.isPresent() && timedOut(run) > 0) {
       assertThat(run.timeoutWarning().orElseThrow())
-          .contains("workload.timeout", "by default", "(" + Durations.words(longer.get()) + ")");
+          .contains("workload.timeout", "(the default)", "(" + Durations.words(longer.get()) + ")");
     } else {
       assertThat(run.timeoutWarning()).isEmpty();
     }
@@ -84,7 +84,7 @@ class WorkloadTimeoutTest {
   @Test
   void theWarningNamesTheSystemsSettings() {
     assertThat(run(load(SLOW_READS)).timeoutWarning().orElseThrow())
-        .contains("workload.timeout is 1 s by default", "read_request_timeout (5 s)");
+        .contains("workload.timeout is 1 s (the default)", "read_request_timeout (5 s)");
     assertThat(
             run(load(defaults("kafka"), "faults=[{ at: 5s, pause: { target: brokers } }]"))
                 .timeoutWarning()
@@ -119,6 +119,6 @@ class WorkloadTimeoutTest {
 
     assertThat(current.result().availability().succeeded()).isPositive();
     assertThat(timedOut(current)).isZero();
-    assertThat(earlier.timeoutWarning().orElseThrow()).contains("1 s by default");
+    assertThat(earlier.timeoutWarning().orElseThrow()).contains("1 s (the default)");
   }
 }

@@ -63,7 +63,7 @@ final class WorkloadTimeoutWarning {
             + (noneSucceeded ? " and none succeeded" : "")
             + ": workload.timeout is "
             + Durations.words(timeout)
-            + (isDefault ? " by default" : "");
+            + (isDefault ? " (the default)" : "");
     return Optional.of(
         longer.isEmpty()
             ? observation + ". Raise it if operations may take longer"
