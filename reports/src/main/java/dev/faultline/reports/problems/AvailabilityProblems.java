@@ -1,6 +1,10 @@
 package dev.faultline.reports.problems;
 
+import static dev.faultline.figures.ProblemThresholds.BRIEF_NANOS;
+import static dev.faultline.figures.ProblemThresholds.NOTABLE_SHARE;
+
 import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.figures.SuggestedLimit;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.FaultImpact;
@@ -16,12 +20,6 @@ import java.util.stream.Stream;
 
 /** Finds losses of operations that go beyond a brief failover. */
 record AvailabilityProblems(RunResult result, GateCoverage gates) {
-  /** The share of the operations, or of the time, from which a loss is reported. */
-  static final double NOTABLE_SHARE = 0.1;
-
-  /** A failover of up to this length is not reported, even if it is much of a short run. */
-  static final long BRIEF_NANOS = 5_000_000_000L;
-
   private static final double MOST = 0.5;
 
   /** Fewer losses say nothing about a rate, unless they are most operations. */
@@ -87,16 +85,20 @@ record AvailabilityProblems(RunResult result, GateCoverage gates) {
 
   /** Finds an outage that the availability hides, because clients waited or sent little. */
   private Optional<UncheckedProblem> longOutage(List<FaultImpact> impacts) {
-    double share = isClosedLoop() ? NOTABLE_SHARE : MOST;
-    double notable = Math.max(BRIEF_NANOS, share * (double) measuredNanos());
     return impacts.stream()
-        .filter(impact -> impact.outageNanos() > notable && impact.recover().nanos() > notable)
+        .filter(impact -> isLong(Math.min(impact.outageNanos(), impact.recover().nanos())))
         .max(Comparator.comparingLong(FaultImpact::outageNanos))
         .map(impact ->
             slowRecovery(
                 impact,
                 "service was down for " + Durations.words(Duration.ofNanos(impact.outageNanos())),
                 "the outage followed " + fault(impact)));
+  }
+
+  private boolean isLong(long nanos) {
+    return isClosedLoop()
+        ? ProblemThresholds.isNotable(nanos, measuredNanos())
+        : ProblemThresholds.isMost(nanos, measuredNanos());
   }
 
   private static String fault(FaultImpact impact) {

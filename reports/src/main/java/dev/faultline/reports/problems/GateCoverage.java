@@ -2,6 +2,7 @@ package dev.faultline.reports.problems;
 
 import dev.faultline.check.Validation;
 import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.CallGraphThreshold;
@@ -11,23 +12,18 @@ import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.partitioned.LogMeasure;
 import java.util.List;
-import java.util.Set;
 
-/** Says what the gates of a scenario cover. Any limit counts, because the user has chosen it. */
-record GateCoverage(List<Validation> gates) {
+/**
+ * Says what the gates of a scenario cover. Any limit counts, because the user has chosen it.
+ *
+ * @param outcomes how the measured operations of the run ended
+ */
+record GateCoverage(List<Validation> gates, ClassCounts outcomes) {
   static final String AVAILABILITY = "availability";
   static final String WRITES_LOST = "writesLost";
   static final String EXECUTED_TWICE = "executedTwice";
 
   private static final String INGRESS = "ingress";
-
-  /** The outcomes whose limit bounds the losses of a run. */
-  private static final Set<String> LOSS_OUTCOMES =
-      Set.of(
-          OperationClass.SUCCEEDED.key(),
-          OperationClass.FAILED.key(),
-          OperationClass.TIMED_OUT.key(),
-          BusinessOutcome.COMPLETED.key());
 
   /** Returns whether a gate has this name, or bounds the losses if that is {@code availability}. */
   boolean has(String check) {
@@ -45,12 +41,22 @@ record GateCoverage(List<Validation> gates) {
                 && log.subject().map(subject::equals).orElse(true));
   }
 
-  private static boolean boundsLosses(Validation gate) {
+  /** A limit on failures says nothing about a run whose operations timed out, and vice versa. */
+  private boolean boundsLosses(String outcome) {
+    long failed = outcomes.of(OperationClass.FAILED);
+    long timedOut = outcomes.of(OperationClass.TIMED_OUT);
+    return outcome.equals(OperationClass.SUCCEEDED.key())
+        || outcome.equals(BusinessOutcome.COMPLETED.key())
+        || (outcome.equals(OperationClass.FAILED.key()) && failed >= timedOut)
+        || (outcome.equals(OperationClass.TIMED_OUT.key()) && timedOut >= failed);
+  }
+
+  private boolean boundsLosses(Validation gate) {
     return switch (ScopedThreshold.unscoped(gate)) {
       case AvailabilityThreshold availability -> availability.of().isEmpty();
       case ImpactThreshold.RequestsLost lost -> true;
-      case OutcomeThreshold outcomes ->
-          outcomes.bounds().stream().anyMatch(bound -> LOSS_OUTCOMES.contains(bound.key()));
+      case OutcomeThreshold limits ->
+          limits.bounds().stream().anyMatch(bound -> boundsLosses(bound.key()));
       case CallGraphThreshold edge ->
           edge.measure() == CallGraphThreshold.Measure.AVAILABILITY
               && edge.caller().filter(INGRESS::equals).isPresent();

@@ -1,9 +1,9 @@
 package dev.faultline.reports.problems;
 
-import static dev.faultline.reports.problems.AvailabilityProblems.BRIEF_NANOS;
-import static dev.faultline.reports.problems.AvailabilityProblems.NOTABLE_SHARE;
+import static dev.faultline.figures.ProblemThresholds.NOTABLE_SHARE;
 
 import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.figures.SuggestedLimit;
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
@@ -20,8 +20,10 @@ import java.util.stream.Stream;
 
 /** Finds damaged records, and consumer groups that do not keep up, in a partitioned log. */
 record LogProblems(LogAnalysis log, GateCoverage gates) {
-  /** A smaller backlog can be a few polls. */
-  private static final int MIN_LAG = 100;
+  /** A smaller backlog can be a few polls, unless it is half of all records. */
+  private static final int NOTABLE_LAG = 100;
+
+  private static final int MIN_LAG = 10;
 
   Stream<UncheckedProblem> all() {
     return Stream.of(
@@ -65,14 +67,14 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
   private Optional<UncheckedProblem> progress(GroupFigures group) {
     return gates.has(LogMeasure.STALL, group.name()) || gates.has(LogMeasure.LAG, group.name())
         ? Optional.empty()
-        : stalled(group).or(() -> fallsBehind(group));
+        : stalled(group).or(() -> fallsBehind(group)).or(() -> longStall(group));
   }
 
   private Optional<UncheckedProblem> stalled(GroupFigures group) {
-    double notable = Math.max(BRIEF_NANOS, NOTABLE_SHARE * (double) measuredNanos());
     return group
         .longestStall()
-        .filter(stall -> log.cutOffBy(stall).isPresent() && loadEnd() - stall.from() > notable)
+        .filter(stall -> log.cutOffBy(stall).isPresent())
+        .filter(stall -> ProblemThresholds.isNotable(loadEnd() - stall.from(), measuredNanos()))
         .map(stall ->
             ofGroup(
                 group,
@@ -86,6 +88,21 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
                     + " of the load"));
   }
 
+  /** Reports a stall that ended, but took most of the load. */
+  private Optional<UncheckedProblem> longStall(GroupFigures group) {
+    return group
+        .longestStall()
+        .filter(stall -> log.cutOffBy(stall).isEmpty() && stall.from() < loadEnd())
+        .filter(stall -> ProblemThresholds.isMost(stall.length(), measuredNanos()))
+        .map(stall ->
+            ofGroup(
+                group,
+                LogMeasure.STALL,
+                stall.length(),
+                "stalled for " + Durations.words(Duration.ofNanos(stall.length())),
+                "it did not advance in " + stall.partition()));
+  }
+
   /** Reports a notable lag that grew in each of the last two quarters of the load. */
   private Optional<UncheckedProblem> fallsBehind(GroupFigures group) {
     long quarter = measuredNanos() / 4;
@@ -93,7 +110,11 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
     long before = lagAt(group.lag(), loadEnd() - quarter);
     long earlier = lagAt(group.lag(), loadEnd() - 2 * quarter);
     boolean grows = earlier > 0 && before > 1.1 * (double) earlier && last > 1.1 * (double) before;
-    if (!grows || last < Math.max(MIN_LAG, NOTABLE_SHARE / 2 * (double) group.processed())) {
+    boolean isNotable =
+        last >= NOTABLE_LAG
+            ? last >= NOTABLE_SHARE / 2 * (double) group.processed()
+            : last >= MIN_LAG && 2 * last >= group.processed();
+    if (!grows || !isNotable) {
       return Optional.empty();
     }
     return Optional.of(

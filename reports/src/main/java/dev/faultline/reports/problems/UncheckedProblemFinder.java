@@ -23,7 +23,7 @@ public final class UncheckedProblemFinder {
 
   private UncheckedProblemFinder(RunResult result, List<Validation> gates, NodeNames names) {
     this.result = result;
-    this.gates = new GateCoverage(gates);
+    this.gates = new GateCoverage(gates, result.traffic().measured().counts());
     this.names = names;
   }
 

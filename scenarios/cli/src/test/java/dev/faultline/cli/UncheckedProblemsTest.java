@@ -95,6 +95,16 @@ class UncheckedProblemsTest {
         arguments("group billing stopped making progress", POLL_LOOP),
         arguments("group billing kept falling behind", SLOW_CONSUMER.formatted("80ms")),
         arguments(
+            "group billing kept falling behind",
+            SLOW_CONSUMER
+                .formatted("5s")
+                .replace("20/s", "1/s")
+                .replace("records: 10", "records: 1")),
+        arguments(
+            "group billing stalled for",
+            SLOW_CONSUMER.formatted("1ms")
+                + "faults: [{ at: 5s, for: 25s, pause: { target: r1 } }]\n"),
+        arguments(
             "acknowledged writes were lost",
             """
             duration: 6s
@@ -153,6 +163,8 @@ class UncheckedProblemsTest {
         NO_MAJORITY.replace("at: 4s", "at: 4s, for: 2500ms"),
         NO_MAJORITY.replace("at: 4s", "at: 19s"),
         ROLLOUT.formatted("startupTime: 1s", "rollout: { target: web }"),
+        ROLLOUT.formatted(ONE_PER_HOST, "rollout: { target: web }").replace("at: 5s", "at: 88s"),
+        SLOW_CONSUMER.formatted("1ms") + "faults: [{ at: 5s, for: 10s, pause: { target: r1 } }]",
         SLOW_CONSUMER.formatted("30ms"));
   }
 
@@ -175,6 +187,14 @@ class UncheckedProblemsTest {
             run(NO_MAJORITY + "checks: [raft, { availability: { atLeast: 1%, of: get } }]").out())
         .startsWith("PASS  but availability was")
         .contains("; no gate covers this\n", "add to checks:\n");
+  }
+
+  @Test
+  void aLimitOnFailuresDoesNotCoverTimeouts() {
+    assertThat(run(NO_MAJORITY + "checks: [raft, { outcomes: { failed: '< 1000' } }]").out())
+        .startsWith("PASS  but availability was");
+    assertThat(run(NO_MAJORITY + "checks: [raft, { outcomes: { timedOut: '< 1000' } }]").out())
+        .startsWith("PASS  case  seed 1");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Meter;
 import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.protocols.services.control.CommandFact.CommandEnded;
 import dev.faultline.protocols.services.control.CommandFact.CommandStarted;
 import dev.faultline.protocols.services.control.CommandFact.Kind;
@@ -74,7 +75,10 @@ public final class CommandMeter implements Meter {
       } else {
         String summary = incomplete.get().started().description() + " did not complete";
         values.add(figure.atLeast(longest.get().nanos(end), summary));
-        problems.add(figure.problem(summary).withLimitBelow((double) incomplete.get().nanos(end)));
+        long waited = incomplete.get().nanos(end);
+        if (waited > ProblemThresholds.BRIEF_NANOS) {
+          problems.add(figure.problem(summary).withLimitBelow((double) waited));
+        }
       }
     }
     return new Measurements(values, List.of(), List.of(), unused, problems);
