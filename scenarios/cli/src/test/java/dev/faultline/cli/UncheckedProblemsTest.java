@@ -72,6 +72,26 @@ class UncheckedProblemsTest {
       operations: [{ at: 0s, client: c1, submit: {} }]
       """;
 
+  private static final String STREAM =
+      """
+      duration: 20s
+      system:
+        protocol: stream
+        nodes: { taskmanagers: 1 }
+        config: { flink: { execution.checkpointing.interval: %s }, %s }
+      workload: { clients: 1, rate: 5/s }
+      """;
+  private static final String EXACTLY_ONCE =
+      "sink.delivery-guarantee: exactly-once, downstreamIsolation: read_committed";
+  private static final String ABSENT_SUBSCRIBER =
+      """
+      duration: 20s
+      system: { protocol: mqtt }
+      network: { tcp: true }
+      workload: { clients: 1, rate: 5/s }
+      faults: [{ at: %s, crash: { target: subscribers } }]
+      """;
+
   @TempDir Path folder;
 
   static Stream<Arguments> problems() {
@@ -126,6 +146,34 @@ class UncheckedProblemsTest {
             """),
         arguments("no job finished", LONG_JOB),
         arguments(
+            "1 job failed",
+            LONG_JOB.replace(
+                    "config: {",
+                    "config: { hadoop: { mapreduce.am.max-attempts: 1, yarn.am.liveness-monitor.expiry-interval-ms: 10000 },")
+                + "faults: [{ at: 10s, crash: { target: a1 } }]\n"),
+        arguments(
+            "the job was down when the load ended",
+            STREAM.formatted("2s", EXACTLY_ONCE)
+                + "faults: [{ at: 12s, crash: { target: t1 } }]\n"),
+        arguments("results were delayed by", STREAM.formatted("1m", "processingTime: 1s")),
+        arguments("deliveries were delayed by", ABSENT_SUBSCRIBER.formatted("3s")),
+        arguments(
+            "blocks were lost",
+            """
+            duration: 15m
+            system: { protocol: block-store, nodes: 4, config: { preloadedBlocks: 50 } }
+            workload: { clients: 1, rate: 1/m }
+            faults: [{ at: 10s, wipe: { target: [n1, n2, n3] } }]
+            """),
+        arguments(
+            "acknowledged writes were lost",
+            """
+            duration: 10s
+            system: { protocol: quorum-store, nodes: 3, config: { writeConsistency: ONE } }
+            workload: { clients: 2, rate: 50/s, keys: { count: 1000 } }
+            faults: [{ at: 8s, for: 1s, crash: { target: [n1, n2, n3] } }]
+            """),
+        arguments(
             "messages were lost",
             """
             duration: 10s
@@ -139,7 +187,7 @@ class UncheckedProblemsTest {
   @MethodSource("problems")
   void theFirstLineShowsAProblemAndTheSuggestedGatesAreViolated(String problem, String scenario) {
     Answer ungated = run(scenario);
-    boolean isUndecided = scenario.equals(LONG_JOB);
+    boolean isUndecided = scenario.contains("mapreduce");
 
     assertThat(ungated.code()).as(ungated.toString()).isEqualTo(isUndecided ? 2 : 0);
     assertThat(ungated.out().lines().findFirst().orElseThrow())
@@ -165,6 +213,8 @@ class UncheckedProblemsTest {
         ROLLOUT.formatted("startupTime: 1s", "rollout: { target: web }"),
         ROLLOUT.formatted(ONE_PER_HOST, "rollout: { target: web }").replace("at: 5s", "at: 88s"),
         SLOW_CONSUMER.formatted("1ms") + "faults: [{ at: 5s, for: 10s, pause: { target: r1 } }]",
+        STREAM.formatted("15s", EXACTLY_ONCE),
+        ABSENT_SUBSCRIBER.formatted("15s"),
         SLOW_CONSUMER.formatted("30ms"));
   }
 

@@ -5,6 +5,8 @@ import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
@@ -20,10 +22,13 @@ import dev.faultline.protocols.mqtt.invariants.DeliveryHistory;
 import dev.faultline.protocols.mqtt.invariants.DeliveryHistory.Delivery;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What became of the messages that were published during the load, counted for each subscriber. */
 final class DeliveryMeter implements LostWritesMeter {
@@ -145,12 +150,22 @@ final class DeliveryMeter implements LostWritesMeter {
                 QUEUE.exactly(longestQueue)),
             List.of(),
             notes())
-        .withProblems(
-            LOST
-                .problemIfAny(lost, "message", "lost")
-                .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()))
-                .stream()
-                .toList());
+        .withProblems(problems(lost, end));
+  }
+
+  private List<Problem> problems(long lost, long end) {
+    Optional<Problem> loss =
+        LOST.problemIfAny(lost, "message", "lost")
+            .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()));
+    Optional<Problem> wait =
+        Optional.of(delay.nanos())
+            .filter(nanos -> ProblemThresholds.isMost(nanos, Math.min(end, to) - from))
+            .map(nanos ->
+                DELAY
+                    .problem(
+                        "deliveries were delayed by " + Durations.words(Duration.ofNanos(nanos)))
+                    .withLimitBelow(nanos.doubleValue()));
+    return Stream.concat(loss.stream(), wait.stream()).toList();
   }
 
   private List<String> notes() {

@@ -25,6 +25,11 @@ final class LongestWait {
     unfinished = Math.max(unfinished, Math.min(to, loadEnd) - from);
   }
 
+  /** Returns the longest wait so far; negative if there was none. */
+  long nanos() {
+    return Math.max(finished, unfinished);
+  }
+
   /** The value is a lower bound if the longest wait is an unfinished one. */
   FigureValue as(Figure figure, String reasonIfNone) {
     if (unfinished > finished) {

@@ -4,6 +4,7 @@ import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.stream.config.CheckpointingMode;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.DeliveryGuarantee;
+import java.time.Duration;
 
 /** What the settings of a job guarantee. A broken promise is a violation; the rest is measured. */
 public record Promises(StreamConfig config) {
@@ -29,6 +30,16 @@ public record Promises(StreamConfig config) {
 
   public boolean hasCheckpoints() {
     return config.flink().checkpointInterval().isPresent();
+  }
+
+  /** Returns how long the settings hold back a result of a healthy job after its window ends. */
+  public Duration expectedDelay() {
+    boolean awaitsCommit =
+        config.connector().isTransactional() && config.connector().readsCommitted();
+    return config
+        .outOfOrderness()
+        .plus(
+            config.flink().checkpointInterval().filter(any -> awaitsCommit).orElse(Duration.ZERO));
   }
 
   /** Returns the promise for the output, as a sentence for the summary. */

@@ -8,6 +8,7 @@ import dev.faultline.figures.FigureValue.Exact;
 import dev.faultline.figures.FigureValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
@@ -17,7 +18,9 @@ import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
 import dev.faultline.protocols.stream.history.JobStatus;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -144,12 +147,29 @@ final class CheckpointMeter {
             : new Exact(ALIGNMENT, (double) alignment));
   }
 
-  /** Returns the problem of a job that gave up, if it was down for any of the load. */
-  Optional<Problem> permanentFailure(long end) {
-    return job.permanentFailure()
-        .flatMap(cause -> downtime(end).knownAmount())
+  /**
+   * Returns the problem of a job that gave up, did not return, or was down for most of the load.
+   */
+  Optional<Problem> outage(long end) {
+    return downtime(end)
+        .knownAmount()
         .filter(nanos -> nanos > 0)
-        .map(nanos -> DOWNTIME.problem("the job failed permanently").withLimitBelow(nanos));
+        .flatMap(nanos ->
+            describeOutage(nanos.longValue(), end)
+                .map(summary -> DOWNTIME.problem(summary).withLimitBelow(nanos)));
+  }
+
+  private Optional<String> describeOutage(long downtime, long end) {
+    if (job.permanentFailure().isPresent()) {
+      return Optional.of("the job failed permanently");
+    }
+    long measured = period.overlap(0, end);
+    if (!running && ProblemThresholds.isNotable(period.overlap(stateSince, end), measured)) {
+      return Optional.of("the job was down when the load ended");
+    }
+    return ProblemThresholds.isMost(downtime, measured)
+        ? Optional.of("the job was down for " + Durations.words(Duration.ofNanos(downtime)))
+        : Optional.empty();
   }
 
   /** The time before the job first runs is not downtime. */

@@ -6,12 +6,17 @@ import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.FigureValue.AtLeast;
 import dev.faultline.figures.FigureValue.Unmeasured;
 import dev.faultline.figures.Panel;
+import dev.faultline.figures.Problem;
+import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.history.Latencies;
 import dev.faultline.protocols.stream.connector.WindowResult;
 import dev.faultline.protocols.stream.history.KeyedWindow;
+import dev.faultline.values.Durations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -80,6 +85,19 @@ final class LatencyMeter {
     missing.forEach(each -> withOverdue.add(each.atLeast()));
     return List.of(
         value(P50, 50, withOverdue), value(P99, 99, withOverdue), value(MAX, 100, withOverdue));
+  }
+
+  /** Returns the problem of results that were late by most of the load. */
+  Optional<Problem> delay(List<Missing> missing, Duration expected, long end) {
+    long longest = missing.stream().mapToLong(Missing::atLeast).reduce(latencies.max(), Math::max);
+    if (!ProblemThresholds.isMost(longest - expected.toNanos(), period.overlap(0, end))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        MAX.problem("results were delayed by " + Durations.words(Duration.ofNanos(longest)))
+            .withLimitBelow((double) longest)
+            .withEquivalentChecks(
+                "figure." + P50.key(), "figure." + P99.key(), "figure.maxLag", "figure.finalLag"));
   }
 
   private FigureValue value(Figure figure, int percent, Latencies withOverdue) {

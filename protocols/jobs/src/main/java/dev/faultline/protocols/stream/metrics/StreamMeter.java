@@ -110,7 +110,7 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
     List<FigureValue> values = new ArrayList<>();
     List<Panel> panels = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    checkpoints.permanentFailure(end).ifPresent(problems::add);
+    checkpoints.outage(end).ifPresent(problems::add);
     if (topics.loss().isPresent()) {
       figures().stream()
           .filter(figure -> !CheckpointMeter.FIGURES.contains(figure))
@@ -121,6 +121,10 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
       values.addAll(latency.values(missing));
       values.addAll(sources.values(end));
       values.addAll(output.values(topics, sources.hasRecovered(), sources.hasReadAll(topics)));
+      // An outage or a lost result delays results too, and is reported as the cause.
+      if (problems.isEmpty() && output.lostWindows(topics).isEmpty()) {
+        latency.delay(missing, promises.expectedDelay(), end).ifPresent(problems::add);
+      }
       problems.addAll(output.problems(topics));
       panels.addAll(List.of(latency.panel(missing), sources.panel(end)));
     }
