@@ -21,6 +21,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioSchema;
+import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
@@ -208,6 +209,16 @@ class ExtensionsTest {
       assertThat(replayed.checks()).isEqualTo(original.checks());
       assertThat(replayed.measurements()).isEqualTo(original.measurements());
     }
+  }
+
+  @Test
+  void theValidationOfGeneratedAndShrunkScenariosAcceptsExtensions() {
+    assertThat(new ScenarioValidator(PROTOCOLS).problem(load())).isEmpty();
+  }
+
+  @Test
+  void aCampaignUsesAStatedFaultOfANewKindAndItsTrigger() {
+    assertThat(new Swarm(PROTOCOLS).neverDrawn(load())).isEmpty();
   }
 
   @Test

@@ -54,8 +54,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     }
     Forms forms = formsWithoutNodes();
     MisplacedKeys.refuse(root, protocols, forms);
-    Keys keys =
-        forms.record(Scenario.class).alsoAccepting(protocols.language().sectionKeys()).keys(root);
+    Keys keys = topLevelKeys(root, forms);
     Scenario read = sections(root, keys, forms, name);
     // A stored run states the settings with which it ran.
     return compatible(read.isStored() ? read : scaledToNetwork(read, keys, forms), root);
@@ -67,7 +66,14 @@ record ScenarioReader(Protocols protocols, Path folder) {
    */
   Scenario decodeComplete(Value root, String name) {
     Forms forms = formsWithoutNodes();
-    return compatible(sections(root, forms.record(Scenario.class).keys(root), forms, name), root);
+    return compatible(sections(root, topLevelKeys(root, forms), forms, name), root);
+  }
+
+  private Keys topLevelKeys(Value root, Forms forms) {
+    return forms
+        .record(Scenario.class)
+        .alsoAccepting(protocols.language().sectionKeys())
+        .keys(root);
   }
 
   /** The system and workload sections refer to no nodes, so the roster can be empty. */
