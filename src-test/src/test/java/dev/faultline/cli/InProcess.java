@@ -8,7 +8,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.ParseResult;
 
@@ -60,8 +62,15 @@ public final class InProcess {
             Path.of("").toAbsolutePath(),
             "./faultline",
             Version.current().toString(),
-            System.getenv(),
+            variables(),
             new Uninterrupted()));
+  }
+
+  /** On GitHub Actions, the campaign of a test would be added to the summary of the job. */
+  private static Map<String, String> variables() {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables.keySet().removeIf(name -> name.startsWith("GITHUB_"));
+    return variables;
   }
 
   private record Uninterrupted() implements InterruptHandler {
