@@ -3,9 +3,14 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ScenarioValidatorTest {
@@ -53,6 +58,67 @@ class ScenarioValidatorTest {
         });
 
     assertThat(validator.accepts(renumbered)).isFalse();
+  }
+
+  @Test
+  void variantsAreValidatedOnlyIfTheirBaseIsValid() {
+    Scenario invalid = VALID.edited(draft -> draft.name = "not a name");
+
+    assertThat(validator.forVariantsOf(VALID)).accepts(VALID.withSeed(2)).rejects(invalid);
+    assertThat(validator.forVariantsOf(invalid)).accepts(invalid.withSeed(2));
+  }
+
+  private record OwnGate() implements Validation {
+    @Override
+    public String name() {
+      return "own";
+    }
+
+    @Override
+    public Judgement judge(Ending ending) {
+      return new Judgement(Verdict.PASS, 1, Optional.empty(), Optional.empty());
+    }
+  }
+
+  @Test
+  void aScenarioThatNoFileCanExpressIsStillVariedAndGetsItsStatedFaults() {
+    List<Check> checks = List.of(new Check.Limit(new OwnGate()));
+    Scenario base =
+        parse(
+                """
+                duration: 3s
+                system: { protocol: raft }
+                workload: {}
+                faults: [{ at: 1s, for: 1s, pause: { target: n1 } }]
+                fuzz: { keep: [checks] }
+                """)
+            .edited(draft -> draft.checks = checks);
+    Swarm swarm = new Swarm(PROTOCOLS);
+
+    assertThat(validator.problem(base)).contains("a file cannot express this scenario");
+    assertThat(swarm.draw(base, 2).checks()).isEqualTo(checks);
+    assertThat(swarm.draw(base, 2).network()).isNotEqualTo(base.network());
+    assertThat(swarm.neverDrawn(base)).isEmpty();
+  }
+
+  /** Some drawn networks are too slow for the timeout of the health check. */
+  @Test
+  void aSeedThatIsDrawnAgainStillHasTheStatedNumberOfServers() {
+    Scenario base =
+        parse(
+            """
+            system:
+              protocol: balancer
+              nodes: 2
+              config: { health: { check: { interval: 100ms, timeout: 10ms } } }
+            workload: {}
+            fuzz: { nodes: 4 }
+            """);
+    Swarm swarm = new Swarm(PROTOCOLS);
+    int stated = base.system().resized(4, 0).nodes().size();
+
+    assertThat(LongStream.rangeClosed(1, 30).mapToObj(seed -> swarm.draw(base, seed)))
+        .allSatisfy(drawn -> assertThat(drawn.system().nodes()).hasSize(stated));
   }
 
   @Test

@@ -8,7 +8,9 @@ import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Validates a scenario that was built in code, such as a generated or a shrunk one. It has no rules
@@ -17,6 +19,8 @@ import java.util.Optional;
  * <p>It is stateless and thread-safe.
  */
 public final class ScenarioValidator {
+  private static final String INEXPRESSIBLE = "a file cannot express this scenario";
+
   private final Protocols protocols;
 
   public ScenarioValidator(Protocols protocols) {
@@ -38,6 +42,14 @@ public final class ScenarioValidator {
     }
   }
 
+  /**
+   * Returns the validation of scenarios that are derived from a base. It accepts all if the base is
+   * not accepted, as when a setting of its protocol does not read back as an equal value.
+   */
+  public Predicate<Scenario> forVariantsOf(Scenario base) {
+    return accepts(base) ? this::accepts : variant -> true;
+  }
+
   /** Returns why the scenario is not {@linkplain #accepts(Scenario) accepted}, in one line. */
   public Optional<String> problem(Scenario scenario) {
     Scenario checked =
@@ -48,13 +60,14 @@ public final class ScenarioValidator {
       Scenario read =
           new ScenarioReader(protocols, Path.of(""))
               .decodeComplete(new Value(written, ""), checked.name());
-      return read.equals(checked)
-          ? Optional.empty()
-          : Optional.of("a file cannot express this scenario");
+      return read.equals(checked) ? Optional.empty() : Optional.of(INEXPRESSIBLE);
     } catch (InputException invalid) {
       return Optional.of(invalid.problem());
     } catch (ScenarioException | IllegalArgumentException invalid) {
       return Optional.of(String.valueOf(invalid.getMessage()));
+    } catch (IllegalStateException | NoSuchElementException noCodec) {
+      // Code can add values that have no key or name, such as a gate of its own.
+      return Optional.of(INEXPRESSIBLE);
     }
   }
 

@@ -233,11 +233,10 @@ public final class FuzzCampaign {
     }
     warnOfKeptSections(swarm);
     LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
-    ScenarioValidator validator = new ScenarioValidator(protocols);
+    Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
     Predicate<Scenario> tolerated = Tolerance.ofVariants(first, protocols);
     return new SeedBypassStrategy(
-        plan.strategy()
-            .over(scenarios, changed -> validator.accepts(changed) && tolerated.test(changed)),
+        plan.strategy().over(scenarios, changed -> valid.test(changed) && tolerated.test(changed)),
         seed -> UnmodifiedSeedSelector.includes(scenario, seed),
         scenarios);
   }

@@ -147,7 +147,7 @@ public final class Scorer {
   }
 
   private Strategy strategy(Search search, Scenario scenario) {
-    return search.over(seed -> swarm.apply(scenario, seed), validator::accepts);
+    return search.over(seed -> swarm.apply(scenario, seed), validator.forVariantsOf(scenario));
   }
 
   /** Shrinks the failures that the first strategy found, in campaign order. */

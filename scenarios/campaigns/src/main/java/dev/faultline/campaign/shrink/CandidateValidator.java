@@ -16,9 +16,10 @@ final class CandidateValidator {
   private final Protocols protocols;
   private final ScenarioValidator validator;
 
-  /** A scenario that is built in code may be invalid on purpose, and so may its candidates. */
+  /** No file may be able to express a scenario that is built in code, or its candidates. */
   private final boolean disabled;
 
+  private final boolean startsWithInvalidSystem;
   private final boolean startsWithConflict;
 
   /** Nested passes return the same scenario, which is validated once. */
@@ -28,12 +29,13 @@ final class CandidateValidator {
     this.protocols = protocols;
     this.validator = new ScenarioValidator(protocols);
     this.disabled = !validator.accepts(stored(failing));
+    this.startsWithInvalidSystem = !validator.accepts(failing.system());
     this.startsWithConflict = failing.isMisfit(protocols);
   }
 
   /** Validates only the system, because a protocol may hang with settings that it rejects. */
   boolean mayRun(Scenario candidate) {
-    return disabled || validator.accepts(candidate.system());
+    return startsWithInvalidSystem || validator.accepts(candidate.system());
   }
 
   /**

@@ -232,11 +232,25 @@ final class StatedFaultScenarioGenerator {
     try {
       return Optional.of(attempt.get())
           .filter(scenario -> !statedIn(scenario).isEmpty())
-          .filter(new ScenarioValidator(protocols)::accepts)
+          .filter(this::isValid)
           .filter(this::isAsToleratedAsWritten);
     } catch (IllegalArgumentException unfit) {
       return Optional.empty();
     }
+  }
+
+  /** If no file can express the base, its faults are known to fit only its own nodes. */
+  private boolean isValid(Scenario scenario) {
+    ScenarioValidator validator = new ScenarioValidator(protocols);
+    return validator.accepts(scenario) || (hasNodesOfBase(scenario) && !validator.accepts(base));
+  }
+
+  private boolean hasNodesOfBase(Scenario scenario) {
+    return scenario.system().equals(base.system())
+        && scenario
+            .workload()
+            .map(WorkloadSettings::clients)
+            .equals(base.workload().map(WorkloadSettings::clients));
   }
 
   private boolean isAsToleratedAsWritten(Scenario scenario) {

@@ -134,13 +134,17 @@ public final class Swarm {
         .orElseGet(() -> draw(PinnedScenarioSections.of(base, protocols), seed));
   }
 
-  /** Draws a scenario that the loader accepts, if need be with the base's system and network. */
+  /**
+   * Draws a scenario that the loader accepts. If need be it keeps the base's system and network,
+   * unless {@code fuzz} states values for them.
+   */
   private Optional<Scenario> validDraw(Scenario base, long seed) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     return Optional.of(draw(pinned, seed))
         .filter(validator::accepts)
         .or(() ->
-            Optional.of(draw(pinned.and(Kept.SYSTEM).and(Kept.NETWORK), seed))
+            Optional.of(
+                    draw(pinned.andUnlessVaried(Kept.SYSTEM).andUnlessVaried(Kept.NETWORK), seed))
                 .filter(validator::accepts));
   }
 

@@ -6,6 +6,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioValidator;
 import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,14 @@ class ValidResultsTest {
     Minimal minimal = shrinkBriefly(FAST_ELECTIONS);
 
     assertThat(reloaded(minimal, "run")).isEqualTo(minimal.scenario());
+  }
+
+  @Test
+  void theProtocolStillChecksTheSettingsOfAScenarioThatNoFileCanExpress() {
+    Minimal minimal = shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "not a name"));
+
+    assertThat(new ScenarioValidator(Failing.PROTOCOLS).accepts(minimal.scenario().system()))
+        .isTrue();
   }
 
   @Test
