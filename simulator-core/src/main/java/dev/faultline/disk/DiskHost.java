@@ -15,6 +15,9 @@ public interface DiskHost {
   /** Notes that something waits for a sync that takes time. */
   default void diskAwaited() {}
 
+  /** Notes that the awaited sync began during a slowdown that has ended since. */
+  default void diskAwaitedAfterSlowdown() {}
+
   /** Notes that a full disk has made a sync or a write fail. */
   default void outOfSpace() {}
 

@@ -75,6 +75,10 @@ public final class SimulatedDisk implements Disk, Receiver {
   private long refusedWrites;
   private boolean hasDamagedVolume;
   private @Nullable BackgroundSync lastBackgroundSync;
+
+  /** The slowdown factor with which the latest sync began; it keeps it until it ends. */
+  private double syncSlowness;
+
   private long syncsBegun;
   private long syncs;
   private final Slowdown slowdown = new Slowdown();
@@ -138,14 +142,29 @@ public final class SimulatedDisk implements Disk, Receiver {
   private void waitFor(Waiter waiter) {
     if (waiter.durable() instanceof BackgroundSync background) {
       lastBackgroundSync = background;
+      background.onAwaited(this::countWait);
     }
     waiting.add(waiter);
     requested = unsyncedWrites.size();
     if (!busy) {
       startSync();
-    } else if (!(waiter.durable() instanceof BackgroundSync) && syncEndTime > engine.now()) {
-      host.diskAwaited();
+    } else if (!(waiter.durable() instanceof BackgroundSync)) {
+      countWait();
     }
+  }
+
+  /** Tells the host that something depends on the sync in progress, unless that takes no time. */
+  private void countWait() {
+    if (busy && syncEndTime > engine.now()) {
+      host.diskAwaited();
+      if (syncSlowness > slowness()) {
+        host.diskAwaitedAfterSlowdown();
+      }
+    }
+  }
+
+  private double slowness() {
+    return slowdown.factor() * host.slowness();
   }
 
   private void startSync() {
@@ -155,16 +174,17 @@ public final class SimulatedDisk implements Disk, Receiver {
     List<Waiter> next = waiting;
     waiting = currentWaiters;
     currentWaiters = next;
-    long nanos = drawSyncTime();
-    if (nanos > 0 && isAwaited()) {
-      host.diskAwaited();
+    syncSlowness = slowness();
+    scheduleEnd(engine.now() + drawSyncTime());
+    if (isAwaited()) {
+      countWait();
     }
-    scheduleEnd(engine.now() + nanos);
   }
 
   private boolean isAwaited() {
     for (int i = 0; i < currentWaiters.size(); i++) {
-      if (!(currentWaiters.get(i).durable() instanceof BackgroundSync)) {
+      if (!(currentWaiters.get(i).durable() instanceof BackgroundSync background)
+          || background.isAwaited()) {
         return true;
       }
     }
@@ -173,7 +193,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private long drawSyncTime() {
     long bits = draw(Decision.SYNC, 0);
-    return Slowdown.stretched(syncTime.sample(bits), slowdown.factor() * host.slowness());
+    return Slowdown.stretched(syncTime.sample(bits), slowness());
   }
 
   private void scheduleEnd(long time) {
@@ -311,9 +331,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Simulates a power loss, and returns how many unsynced writes were lost or torn. */
   public int crash() {
-    if (busy) {
-      host.diskAwaited(); // What survives depends on the speed of background syncs too.
-    }
+    countWait(); // What survives depends on the speed of background syncs too.
     int lost = endIncarnation();
     for (Volume volume : volumes.values()) {
       lost += volume.crash(generator(Decision.CRASHED_WRITE));

@@ -1,5 +1,7 @@
 package dev.faultline.fault;
 
+import java.util.function.UnaryOperator;
+import java.util.Optional;
 import dev.faultline.engine.Engine;
 import dev.faultline.network.Network;
 import dev.faultline.network.Noise;
@@ -90,6 +92,15 @@ final class Effects {
 
     /** Returns a handle that reports this reason if the condition holds and it has no other. */
     default Undo idleIf(BooleanSupplier condition, Supplier<String> why) {
+      return mapIdle(other -> other.isEmpty() && condition.getAsBoolean() ? why.get() : other);
+    }
+
+    /** Returns a handle that, if it has had no effect, prefers this reason to its own. */
+    default Undo explainedBy(Supplier<Optional<String>> why) {
+      return mapIdle(other -> other.isEmpty() ? other : why.get().orElse(other));
+    }
+
+    private Undo mapIdle(UnaryOperator<String> reason) {
       Undo inner = this;
       return new Undo() {
         @Override
@@ -104,8 +115,7 @@ final class Effects {
 
         @Override
         public String idle() {
-          String other = inner.idle();
-          return other.isEmpty() && condition.getAsBoolean() ? why.get() : other;
+          return reason.apply(inner.idle());
         }
 
         @Override

@@ -21,13 +21,24 @@ record SlowdownEffects(Effects effects, Cluster cluster) {
       delayed.add(NodeActivity.QUEUED_HANDLER);
     }
     ActivityCounter counter = new ActivityCounter(delayed);
+    ActivityCounter lateWaits = lateWaits(nodes);
+    boolean isDown = cluster.machines(nodes).stream().noneMatch(Machine::isUp);
     return effects
         .each(
             nodes,
             counter,
             machine -> machine.slow(factor, byNanos),
             (machine, cause) -> machine.endSlow(factor, byNanos))
-        .idleIf(counter::isZero, () -> whyNothingSlowed(nodes, factor, byNanos));
+        .idleIf(
+            () -> counter.isZero() && (factor == 1 || lateWaits.isZero()),
+            () -> isDown ? "the target was down" : whyNothingSlowed(nodes, factor, byNanos));
+  }
+
+  /** Returns a counter that is never stopped, because a slow sync can outlast its fault. */
+  private ActivityCounter lateWaits(List<NodeId> nodes) {
+    ActivityCounter counter = new ActivityCounter(NodeActivity.DISK_WAIT_AFTER_SLOWDOWN);
+    cluster.machines(nodes).forEach(counter::add);
+    return counter;
   }
 
   private String whyNothingSlowed(List<NodeId> nodes, double factor, long byNanos) {
@@ -46,6 +57,7 @@ record SlowdownEffects(Effects effects, Cluster cluster) {
 
   Undo slowDisk(List<NodeId> nodes, double factor) {
     ActivityCounter waits = new ActivityCounter(NodeActivity.DISK_WAIT);
+    ActivityCounter lateWaits = lateWaits(nodes);
     Supplier<Undo> slowed =
         () ->
             effects.each(
@@ -60,16 +72,16 @@ record SlowdownEffects(Effects effects, Cluster cluster) {
             "no sync began",
             slowed)
         .idleIf(() -> factor == 1, () -> "it needs a factor above 1x")
-        .idleIf(waits::isZero, () -> whyNothingWaited(nodes));
+        .idleIf(
+            () -> waits.isZero() && lateWaits.isZero(),
+            () -> "nothing waited for a sync that takes time; see disk.sync")
+        .explainedBy(() -> factor == 1 ? Optional.empty() : backgroundSyncAdvice(nodes));
   }
 
-  private String whyNothingWaited(List<NodeId> nodes) {
-    Optional<String> setting =
-        cluster.machines(nodes).stream()
-            .flatMap(machine -> machine.disk().backgroundSyncSetting().stream())
-            .findFirst();
-    return setting
-        .map(name -> "no request waits for a sync; set " + name)
-        .orElse("nothing waited for a sync that takes time; see disk.sync");
+  private Optional<String> backgroundSyncAdvice(List<NodeId> nodes) {
+    return cluster.machines(nodes).stream()
+        .flatMap(machine -> machine.disk().backgroundSyncSetting().stream())
+        .findFirst()
+        .map(setting -> "no request waits for a sync; set " + setting);
   }
 }

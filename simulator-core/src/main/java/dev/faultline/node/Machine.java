@@ -658,6 +658,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   }
 
   @Override
+  public void diskAwaitedAfterSlowdown() {
+    count(NodeActivity.DISK_WAIT_AFTER_SLOWDOWN);
+  }
+
+  @Override
   public void transferScheduled() {
     count(NodeActivity.TRANSFER);
   }

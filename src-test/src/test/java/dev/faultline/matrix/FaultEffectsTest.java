@@ -45,6 +45,14 @@ class FaultEffectsTest {
       workload: { clients: 1, rate: 10/s, timeout: 5s }
       """;
 
+  private static final String RAFT =
+      """
+      duration: 3s
+      recovery: false
+      system: { protocol: raft }
+      workload: { clients: 1, rate: 10/s }
+      """;
+
   private static RunResult run(String yaml, String... overrides) {
     PreparedRun run =
         new ScenarioLoader(PROTOCOLS).parse(yaml, "test", List.of(overrides)).prepare(PROTOCOLS);
@@ -86,7 +94,10 @@ class FaultEffectsTest {
   void aSlowDiskDelaysAKafkaBrokerOnlyIfItFlushes() {
     String disk = "faults=[{ at: 2s, disk: { target: b2, sync: 100x } }]";
     RunResult cached = run(KAFKA, disk, "system.config.writeback=1s");
-    assertThat(cached.idleFaults().getFirst().why()).contains("flush.messages");
+    assertThat(cached.idleFaults().getFirst().why()).contains("log.flush.interval.messages: 1");
+    RunResult betweenSyncs =
+        run(KAFKA, disk, "faults[0].for=1s", "system.config.writeback=5s");
+    assertThat(betweenSyncs.idleFaults()).isEqualTo(cached.idleFaults());
     RunResult flushed =
         run(
             KAFKA,
@@ -94,6 +105,48 @@ class FaultEffectsTest {
             "system.config.broker={ log.flush.interval.messages: 1, default.replication.factor: 3 }");
     assertThat(flushed.idleFaults()).isEmpty();
     assertThat(meanLatency(flushed)).isGreaterThan(meanLatency(cached).plusMillis(40));
+  }
+
+  @Test
+  void aSlowSyncThatOutlastsItsFaultActsIfACrashInterruptsIt() {
+    String disk = "{ at: 2s, for: 2s, disk: { target: b2, sync: 20000x } }";
+    String writeback = "system.config.writeback=1s";
+    assertThat(run(KAFKA, "faults=[" + disk + "]", writeback).idleFaults()).hasSize(1);
+    String crash = "{ at: 6s, crash: { target: b2 } }";
+    assertThat(run(KAFKA, "faults=[" + disk + ", " + crash + "]", writeback).idleFaults())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "slow: { target: all, factor: 100x } | system.serviceTime",
+        "disk: { target: all, sync: 100x } | commitlog_sync: batch"
+      })
+  void slowingOnlyAPeriodicCommitLogIsReported(String fault, String advice) {
+    String store =
+        """
+        duration: 13s
+        recovery: false
+        system: { protocol: quorum-store, config: { compactEvery: 100 } }
+        workload: { clients: 1, rate: 10/s, mix: { put: 100%% } }
+        faults: [{ at: 1s, %s }]
+        """
+            .formatted(fault);
+    RunResult periodic = run(store);
+    assertThat(meanLatency(periodic)).isEqualTo(meanLatency(run(store, "faults=[]")));
+    assertThat(periodic.idleFaults()).singleElement().asString().contains(advice);
+    assertThat(run(store, "system.config.commitlog_sync=batch").idleFaults()).isEmpty();
+  }
+
+  @Test
+  void aSlowdownOfACrashedServerIsReportedWithoutAdvice() {
+    String faults =
+        "faults=[{ at: 1s, crash: { target: n1 } }, { at: 2s, slow: { target: n1, factor: 9x } }]";
+    assertThat(run(RAFT, faults).idleFaults())
+        .extracting(IdleFault::why)
+        .containsExactly("the target was down");
   }
 
   @Test

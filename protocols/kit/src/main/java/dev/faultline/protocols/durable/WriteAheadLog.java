@@ -1,5 +1,7 @@
 package dev.faultline.protocols.durable;
 
+import org.jspecify.annotations.Nullable;
+import dev.faultline.disk.BackgroundSync;
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.Journal;
 import dev.faultline.disk.Stored;
@@ -36,6 +38,11 @@ public final class WriteAheadLog<C> implements StableLog<C> {
 
   /** The actions that run when the newest sync completes. */
   private List<Runnable> waiting = new ArrayList<>();
+
+  /** The newest sync that began in the background; null if none has. */
+  private @Nullable BackgroundSync background;
+
+  private boolean isNewestInBackground;
 
   /**
    * A change as it is stored on disk.
@@ -79,7 +86,8 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   public void startAfresh(C change) {
     long start = journal.size();
     append(change);
-    sync(() -> journal.dropBefore(start));
+    Runnable drop = () -> journal.dropBefore(start);
+    sync(background == null ? drop : new BackgroundSync(background.setting(), drop));
   }
 
   /** Returns the number of records, which includes a torn tail until {@link #recover}. */
@@ -104,6 +112,9 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   public void sync(Runnable action) {
     if (syncingUpTo == journal.size() && !isDurable()) {
       waiting.add(action);
+      if (background != null && isNewestInBackground && !(action instanceof BackgroundSync)) {
+        background.markAwaited();
+      }
     } else {
       startSync(action);
     }
@@ -115,10 +126,17 @@ public final class WriteAheadLog<C> implements StableLog<C> {
     actions.add(action);
     syncingUpTo = end;
     waiting = actions;
-    disk.sync(() -> {
-      durable = end;
-      actions.forEach(Runnable::run);
-    });
+    Runnable done =
+        () -> {
+          durable = end;
+          actions.forEach(Runnable::run);
+        };
+    isNewestInBackground = action instanceof BackgroundSync;
+    if (action instanceof BackgroundSync first) {
+      background = new BackgroundSync(first.setting(), done);
+      done = background;
+    }
+    disk.sync(done);
   }
 
   /**

@@ -57,8 +57,6 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   private static final long NEVER_STARTED = -2;
   private static final Duration RECONNECT_BACKOFF = Duration.ofMillis(50);
 
-  private static final BackgroundSync WRITEBACK = new BackgroundSync("flush.messages");
-
   private final Context<KafkaMessage> context;
   private final Setup setup;
   private final NetworkClient network;
@@ -108,7 +106,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   public void start() {
     replicas.start();
     PeriodicTimer.start(
-        context, "writeback", setup.config().writeback(), () -> context.disk().sync(WRITEBACK));
+        context, "writeback", setup.config().writeback(), () -> context.disk().sync(new BackgroundSync("log.flush.interval.messages: 1", () -> {})));
     Cell<Long> cell = context.disk().cell(CLEAN_SHUTDOWN);
     long cleanEpoch = cell.read().whole().orElse(NO_EPOCH);
     if (cleanEpoch == NEVER_STARTED) {

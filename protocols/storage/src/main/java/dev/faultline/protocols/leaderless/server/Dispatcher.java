@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.server;
 
+import dev.faultline.disk.BackgroundSync;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.leaderless.QuorumMessage;
 import dev.faultline.protocols.leaderless.QuorumMessage.Chunk;
@@ -68,7 +69,7 @@ final class Dispatcher {
           server.context,
           "commit log sync",
           settings.commitLogSyncPeriod(),
-          () -> server.storage.whenDurable(() -> {}));
+          () -> server.storage.whenDurable(new BackgroundSync("commitlog_sync: batch", () -> {})));
     }
     server
         .config
