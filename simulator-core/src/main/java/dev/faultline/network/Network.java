@@ -428,14 +428,22 @@ public final class Network implements Receiver {
   }
 
   /**
-   * Finds the degradations without which this transmission would go differently. Draws are keyed,
+   * Finds the degradations that change this transmission: without them it would go differently, or
+   * they alone would change it in the same way, like two faults that each lose it. Draws are keyed,
    * so repeating them changes nothing.
    */
   private void watchNoises(Endpoint from, Endpoint to, Link link, long who, int ordinal) {
     for (int i = idleNoises.size() - 1; i >= 0; i--) {
       WatchedNoise watched = idleNoises.get(i);
+      if (!watched.noise.links().covers(from, to)) {
+        continue;
+      }
+      Fate actual = fate(link, who, ordinal);
+      Link plain = plainRoute(from, to).link();
       Link without = routeWithout(watched.noise, from, to).link();
-      if (without != link && !fate(without, who, ordinal).equals(fate(link, who, ordinal))) {
+      if (!actual.equals(fate(without, who, ordinal))
+          || (!actual.equals(fate(plain, who, ordinal))
+              && actual.equals(fate(plain.withNoise(watched.noise), who, ordinal)))) {
         watched.hasActed = true;
         idleNoises.remove(i);
       }
@@ -455,11 +463,15 @@ public final class Network implements Receiver {
     return routeWithout(null, from, to);
   }
 
+  /** Returns the route as it is without any degradation. */
+  private Route plainRoute(Endpoint from, Endpoint to) {
+    return uniform != null
+        ? uniform
+        : routes.between(routingClasses[from.index()], routingClasses[to.index()]);
+  }
+
   private Route routeWithout(@Nullable Noise omitted, Endpoint from, Endpoint to) {
-    Route route =
-        uniform != null
-            ? uniform
-            : routes.between(routingClasses[from.index()], routingClasses[to.index()]);
+    Route route = plainRoute(from, to);
     for (int i = 0; i < noises.size(); i++) {
       Noise noise = noises.get(i);
       if (noise != omitted && noise.links().covers(from, to)) {

@@ -149,6 +149,16 @@ class FaultEffectsTest {
         .containsExactly("the target was down");
   }
 
+  @ParameterizedTest
+  @CsvSource({"loss: 100%", "latency: 50ms"})
+  void networkFaultsThatChangeTheSameMessagesBothAct(String change) {
+    String fault = "{ at: 1s, for: 1s, network: { " + change + " } }";
+    String idle = "{ id: idle, at: 1s, for: 1s, network: { corrupt: 0.0001% } }";
+    assertThat(run(RAFT, "faults=[" + String.join(", ", fault, fault, idle) + "]").idleFaults())
+        .extracting(IdleFault::id)
+        .containsExactly("idle");
+  }
+
   @Test
   void slowMultipliesTheWaitOfADatabase() {
     String fault = "faults=[{ at: 1s, for: 3s, slow: { target: db, factor: 20x } }]";
