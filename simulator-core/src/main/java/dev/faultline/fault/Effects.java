@@ -1,7 +1,5 @@
 package dev.faultline.fault;
 
-import java.util.function.UnaryOperator;
-import java.util.Optional;
 import dev.faultline.engine.Engine;
 import dev.faultline.network.Network;
 import dev.faultline.network.Noise;
@@ -18,6 +16,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -28,6 +27,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +96,8 @@ public final class FaultInjector {
     this.network = network;
     this.effects = new Effects(cluster, network, engine);
     this.targets = new TargetResolver(cluster, choices);
-    this.uncalledServices = new UncalledServices(cluster.containers(), service -> Long.MAX_VALUE);
+    this.uncalledServices =
+        new UncalledServices(cluster.containers(), service -> Long.MAX_VALUE, service -> true);
     this.end = end;
   }
 
@@ -108,9 +110,10 @@ public final class FaultInjector {
    * Makes faults on services that nothing calls count as having no effect.
    *
    * @param lastCall gives the latest virtual time at which a call to a service was in progress
+   * @param hasCaller tells whether the scenario lists a service in any call or route
    */
-  public void watchCalls(ToLongFunction<NodeId> lastCall) {
-    uncalledServices = new UncalledServices(cluster.containers(), lastCall);
+  public void watchCalls(ToLongFunction<NodeId> lastCall, Predicate<NodeId> hasCaller) {
+    uncalledServices = new UncalledServices(cluster.containers(), lastCall, hasCaller);
   }
 
   /**

@@ -50,8 +50,10 @@ final class FaultNotes {
 
   private static String assumedServiceTime(Effect.Slow slow, List<Machine<?>> machines) {
     long nanos = machines.stream().mapToLong(Machine::assumedServiceNanos).max().orElse(0);
-    return nanos == 0 || slow.factor() == 1
-        ? ""
-        : " (" + Durations.format(Slowdown.stretched(nanos, slow.factor())) + " per message)";
+    if (nanos == 0 || slow.factor() == 1) {
+      return "";
+    }
+    long total = Slowdown.stretched(nanos, slow.factor()) + slow.by().toNanos();
+    return " (assumed " + Durations.format(total) + " per message)";
   }
 }

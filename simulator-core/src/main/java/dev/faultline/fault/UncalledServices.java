@@ -3,6 +3,7 @@ package dev.faultline.fault;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -11,8 +12,10 @@ import java.util.stream.Collectors;
  * a fault, but no request does, so a run with it says nothing about availability.
  *
  * @param lastCall gives the latest virtual time at which a call to a service was in progress
+ * @param hasCaller tells whether the scenario lists a service in any call or route
  */
-record UncalledServices(ContainerGroups containers, ToLongFunction<NodeId> lastCall) {
+record UncalledServices(
+    ContainerGroups containers, ToLongFunction<NodeId> lastCall, Predicate<NodeId> hasCaller) {
 
   /**
    * Returns why no request met a fault. Calls after its end count too, because restarts and
@@ -31,7 +34,11 @@ record UncalledServices(ContainerGroups containers, ToLongFunction<NodeId> lastC
       return Optional.empty();
     }
     String names = services.stream().map(NodeId::name).collect(Collectors.joining(" or "));
-    return Optional.of("no request called " + names + "; list it in calls or ingress.routes");
+    String rest =
+        services.stream().anyMatch(hasCaller)
+            ? " after the fault began"
+            : "; list it in calls or ingress.routes";
+    return Optional.of("no request called " + names + rest);
   }
 
   private static List<NodeId> hit(Effect effect) {

@@ -74,6 +74,11 @@ public final class CallGraphMeter {
         .orElse(-1);
   }
 
+  /** Returns whether any edge leads to a service. */
+  public boolean hasCaller(NodeId service) {
+    return graph.edges().stream().anyMatch(edge -> edge.to().equals(service.name()));
+  }
+
   public void on(Telemetry fact, NodeId node, long now) {
     switch (fact) {
       case Telemetry.CallEnded call -> {

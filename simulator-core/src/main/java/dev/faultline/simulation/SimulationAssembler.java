@@ -153,7 +153,7 @@ final class SimulationAssembler {
     Optional<Orchestration> orchestration = Orchestration.of(deployment);
     this.calls = orchestration.map(system -> metrics.measureCalls(system, world)).orElse(null);
     if (calls != null) {
-      faults.watchCalls(calls::lastCall);
+      faults.watchCalls(calls::lastCall, calls::hasCaller);
     }
     this.log = metrics.log().orElse(null);
     this.figures = metrics.figures().orElse(null);

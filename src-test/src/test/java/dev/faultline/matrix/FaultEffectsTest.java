@@ -72,7 +72,8 @@ class FaultEffectsTest {
     Duration calm = meanLatency(run(KAFKA, "faults=[]"));
     RunResult slowed = run(KAFKA);
     assertThat(meanLatency(slowed)).isGreaterThan(calm.plusMillis(15));
-    assertThat(slowed.faults().getFirst().label()).isEqualTo("slow b2 (20ms per message)");
+    assertThat(slowed.faults().getFirst().label()).isEqualTo("slow b2 (assumed 20ms per message)");
+    assertThat(run(KAFKA, "faults[0].slow.by=5ms").faults().getFirst().label()).contains("25ms");
     assertThat(slowed.idleFaults()).isEmpty();
   }
 
@@ -95,8 +96,7 @@ class FaultEffectsTest {
     String disk = "faults=[{ at: 2s, disk: { target: b2, sync: 100x } }]";
     RunResult cached = run(KAFKA, disk, "system.config.writeback=1s");
     assertThat(cached.idleFaults().getFirst().why()).contains("log.flush.interval.messages: 1");
-    RunResult betweenSyncs =
-        run(KAFKA, disk, "faults[0].for=1s", "system.config.writeback=5s");
+    RunResult betweenSyncs = run(KAFKA, disk, "faults[0].for=1s", "system.config.writeback=5s");
     assertThat(betweenSyncs.idleFaults()).isEqualTo(cached.idleFaults());
     RunResult flushed =
         run(
@@ -159,6 +159,16 @@ class FaultEffectsTest {
         .containsExactly("idle");
   }
 
+  /** The fault matrix accepts a drift that changes nothing, so this shows that it is applied. */
+  @Test
+  void aDriftThatMovesTheElectionTimerActsEvenIfTheTimerNeverExpires() {
+    String fault = "faults=[{ at: 1s, clock: { target: follower, drift: %s } }]";
+    RunResult small = run(RAFT, fault.formatted("50%"));
+    assertThat(small.idleFaults()).isEmpty();
+    assertThat(small.events()).isEqualTo(run(RAFT).events() + 1);
+    assertThat(run(RAFT, fault.formatted("800%")).events()).isGreaterThan(small.events());
+  }
+
   @Test
   void slowMultipliesTheWaitOfADatabase() {
     String fault = "faults=[{ at: 1s, for: 3s, slow: { target: db, factor: 20x } }]";
@@ -180,8 +190,16 @@ class FaultEffectsTest {
   void killingAServiceActsOnlyIfARequestCallsIt() {
     String kill = "{ at: 1s, kill: { target: backup } }";
     assertThat(run(SHOP, "faults=[" + kill + "]").idleFaults())
-        .extracting(IdleFault::label)
-        .containsExactly("kill backup");
+        .extracting(IdleFault::why)
+        .containsExactly("no request called backup after the fault began");
+    assertThat(
+            run(
+                    SHOP,
+                    "faults=[" + kill + "]",
+                    "system.config.services.web.endpoints.page.calls=[db]")
+                .idleFaults())
+        .extracting(IdleFault::why)
+        .containsExactly("no request called backup; list it in calls or ingress.routes");
     assertThat(run(SHOP, "faults=[" + kill + ", { at: 2s, errors: { target: db } }]").idleFaults())
         .isEmpty();
   }

@@ -195,11 +195,20 @@ class FaultMatrixTest {
           : Outcome.FALSE_WARNING;
     }
     if (!isChanged) {
-      return effect.startsWith("clock") ? Outcome.TOLERATED : Outcome.SILENT;
+      return mayBeTolerated(system, effect) ? Outcome.TOLERATED : Outcome.SILENT;
     }
     return followsTheManual(effect, faulty) && !hitsUncalledService(effect)
         ? Outcome.EFFECT
         : Outcome.WRONG;
+  }
+
+  /**
+   * A drift moves timers that may never expire; a jump needs a server that reads the wall clock.
+   */
+  private static boolean mayBeTolerated(MatrixSystem system, String effect) {
+    return effect.contains("drift:")
+        || (effect.contains("jump:")
+            && Set.of("file-lock", "quorum-store").contains(system.name()));
   }
 
   /** Probes notice a service that nothing calls, and write-back notices a slow disk. */

@@ -49,7 +49,8 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
     String label = fault.label();
     String clients = label.contains(" (") ? label.substring(label.indexOf(" (")) : "";
     if (label.startsWith("isolate ")) {
-      return "The network cuts " + names + " off from all others" + clients;
+      String others = clients.contains("connected") ? "all other servers" : "all others";
+      return "The network cuts " + names + " off from " + others + clients;
     }
     if (label.endsWith(" | others" + clients)) {
       return "The network cuts " + names + " off from the others" + clients;

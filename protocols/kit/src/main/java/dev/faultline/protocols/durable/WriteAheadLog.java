@@ -1,6 +1,5 @@
 package dev.faultline.protocols.durable;
 
-import org.jspecify.annotations.Nullable;
 import dev.faultline.disk.BackgroundSync;
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.Journal;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A write-ahead log of the changes to a server's persistent state. It is append-only, so a torn

@@ -106,7 +106,10 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   public void start() {
     replicas.start();
     PeriodicTimer.start(
-        context, "writeback", setup.config().writeback(), () -> context.disk().sync(new BackgroundSync("log.flush.interval.messages: 1", () -> {})));
+        context,
+        "writeback",
+        setup.config().writeback(),
+        () -> context.disk().sync(new BackgroundSync("log.flush.interval.messages: 1", () -> {})));
     Cell<Long> cell = context.disk().cell(CLEAN_SHUTDOWN);
     long cleanEpoch = cell.read().whole().orElse(NO_EPOCH);
     if (cleanEpoch == NEVER_STARTED) {
