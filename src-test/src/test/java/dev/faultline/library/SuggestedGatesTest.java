@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,8 +35,21 @@ class SuggestedGatesTest {
     "coap/server-restart, figure.duplicatesStored"
   })
   void theSuggestedGatesAreViolated(String scenario, String kind) {
-    List<UncheckedProblem> problems = run(scenario, Stream.empty()).uncheckedProblems().all();
-    CompletedRun gated = run(scenario, problems.stream().flatMap(each -> each.gate().stream()));
+    assertSuggestsViolatedGates(scenario, kind);
+  }
+
+  @Test
+  void theGateOnVisibleAbortedRecordsIsViolated() {
+    assertSuggestsViolatedGates(
+        "kafka/delayed-commit", "log.abortedVisible", "system.config.broker.transaction.version=1");
+  }
+
+  private static void assertSuggestsViolatedGates(
+      String scenario, String kind, String... overrides) {
+    List<UncheckedProblem> problems =
+        run(scenario, Stream.empty(), overrides).uncheckedProblems().all();
+    CompletedRun gated =
+        run(scenario, problems.stream().flatMap(each -> each.gate().stream()), overrides);
 
     assertThat(problems).map(UncheckedProblem::kind).contains(kind).doesNotHaveDuplicates();
     assertThat(gated.result().violations())
@@ -44,13 +58,15 @@ class SuggestedGatesTest {
             problems.stream().map(UncheckedProblem::kind).toList());
   }
 
-  private static CompletedRun run(String name, Stream<String> gates) {
+  private static CompletedRun run(String name, Stream<String> gates, String... overrides) {
     String checks =
         Stream.concat(Stream.of(name.substring(0, name.indexOf('/'))), gates)
             .collect(Collectors.joining(", ", "checks=[", "]"));
     return new Execution(
             new ScenarioLoader(PROTOCOLS)
-                .load(LIBRARY.resolve(name + ".yaml"), List.of(checks, "expect=pass")),
+                .load(
+                    LIBRARY.resolve(name + ".yaml"),
+                    Stream.concat(Stream.of(checks, "expect=pass"), Stream.of(overrides)).toList()),
             PROTOCOLS,
             false)
         .run(share -> {});
