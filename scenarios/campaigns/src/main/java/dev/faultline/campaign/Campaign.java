@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,19 @@ public final class Campaign {
   private @Nullable CampaignEnd end;
 
   /** A seed that was submitted to the worker pool, and whose result has not been counted yet. */
-  private record Pending(long seed, Trial trial, Shift<SeedRun> shift) {}
+  private record Pending(long seed, Shift<Completed> shift) {}
+
+  private record Completed(Trial trial, SeedRun run) {}
+
+  /** Carries an exception of the strategy to the caller, because it is no failure of a run. */
+  private static final class GenerationException extends RuntimeException {
+    private final RuntimeException original;
+
+    GenerationException(RuntimeException original) {
+      super(original);
+      this.original = original;
+    }
+  }
 
   Campaign(
       CampaignSettings settings,
@@ -122,17 +135,17 @@ public final class Campaign {
 
   private void runGeneration(long[] seeds) {
     if (watcher.interrupts()) {
-      // Otherwise seeds that run faster than they are generated would all end before anyone waits.
+      // Otherwise short seeds could all end before this thread first waits for one.
       crew.dismiss();
     }
     Deque<Pending> pending = new ArrayDeque<>();
     for (long seed : seeds) {
-      Trial trial = strategy.next(seed);
-      pending.add(new Pending(seed, trial, crew.submit(vigil -> run(vigil, trial))));
+      Supplier<Trial> trial = trial(seed);
+      pending.add(new Pending(seed, crew.submit(vigil -> run(vigil, trial.get()))));
     }
     while (end == null && !pending.isEmpty()) {
       Pending next = pending.remove();
-      awaitAndCount(next.seed(), next.trial(), next.shift());
+      awaitAndCount(next.seed(), next.shift());
       if (outOfMemory) {
         pending.addFirst(next);
         abortOutOfMemory(pending);
@@ -140,30 +153,46 @@ public final class Campaign {
     }
   }
 
-  private SeedRun run(Vigil vigil, Trial trial) {
+  /** Leaves the generation to the workers if possible: one thread could not keep many busy. */
+  private Supplier<Trial> trial(long seed) {
+    if (!strategy.isStateless()) {
+      Trial trial = strategy.next(seed);
+      return () -> trial;
+    }
+    return () -> {
+      try {
+        return strategy.next(seed);
+      } catch (RuntimeException e) {
+        throw new GenerationException(e);
+      }
+    };
+  }
+
+  private Completed run(Vigil vigil, Trial trial) {
     SeedRun run = runner.alsoWatchedBy(vigil).run(trial.scenario(), trial.observer());
     if (Reserve.isNeededAfter(run.result())) {
       crew.dismiss();
     }
-    return run;
+    return new Completed(trial, run);
   }
 
-  private void awaitAndCount(long seed, Trial trial, Shift<SeedRun> shift) {
+  private void awaitAndCount(long seed, Shift<Completed> shift) {
     switch (shift.await(settings.patience(), this::isInterrupted)) {
-      case Shift.End.Done<SeedRun>(SeedRun run) -> {
+      case Shift.End.Done<Completed>(Completed(Trial trial, SeedRun run)) -> {
         outOfMemory = Reserve.isNeededAfter(run.result());
         if (!outOfMemory) {
           count(seed, trial, run);
         }
       }
-      case Shift.End.Skipped<SeedRun> skipped -> {
+      case Shift.End.Skipped<Completed> skipped -> {
         boolean interrupted = watcher.interrupts() || Thread.currentThread().isInterrupted();
         end = interrupted ? new CampaignEnd.Interrupted() : new CampaignEnd.TimeUp();
         // A later seed may have used the memory up before this one began.
         outOfMemory = !interrupted && !settings.isUp(began);
       }
-      case Shift.End.Stuck<SeedRun>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
-      case Shift.End.Threw<SeedRun>(Throwable thrown) -> {
+      case Shift.End.Stuck<Completed>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
+      case Shift.End.Threw<Completed>(GenerationException failure) -> throw failure.original;
+      case Shift.End.Threw<Completed>(Throwable thrown) -> {
         outOfMemory = thrown instanceof OutOfMemoryError;
         end = new CampaignEnd.Broke(seed, thrown);
       }
@@ -178,19 +207,19 @@ public final class Campaign {
   private void abortOutOfMemory(Collection<Pending> pending) {
     crew.dismiss();
     @Nullable Pending first = null;
-    @Nullable SeedRun exhausted = null;
+    @Nullable Completed exhausted = null;
     for (Pending next : pending) {
-      Shift.End<SeedRun> last = next.shift().await(settings.patience(), watcher::interrupts);
+      Shift.End<Completed> last = next.shift().await(settings.patience(), watcher::interrupts);
       if (exhausted == null
-          && last instanceof Shift.End.Done<SeedRun>(SeedRun run)
-          && Reserve.isNeededAfter(run.result())) {
+          && last instanceof Shift.End.Done<Completed>(Completed completed)
+          && Reserve.isNeededAfter(completed.run().result())) {
         first = next;
-        exhausted = run;
+        exhausted = completed;
       }
     }
     reserve.release();
     if (first != null && exhausted != null) {
-      count(first.seed(), first.trial(), exhausted);
+      count(first.seed(), exhausted.trial(), exhausted.run());
       end = new CampaignEnd.Broke(first.seed(), new OutOfMemoryError("used up by the system"));
     }
   }

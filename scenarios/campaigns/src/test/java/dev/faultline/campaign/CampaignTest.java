@@ -1,9 +1,11 @@
 package dev.faultline.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -18,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
@@ -61,6 +65,28 @@ class CampaignTest {
       assertThat(there.seeds()).isEqualTo(here.seeds());
       assertThat(there.smallest().result()).isEqualTo(here.smallest().result());
     }
+  }
+
+  @Test
+  void aStatelessStrategyGeneratesOnTheWorkersAndItsExceptionReachesTheCaller() {
+    Scenario sound = scenario(Behaviour.SOUND);
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    RuntimeException invalid = new IllegalArgumentException("seed 5 cannot be generated");
+    Strategy random =
+        Search.RANDOM.over(
+            seed -> {
+              threads.add(Thread.currentThread());
+              if (seed == 5) {
+                throw invalid;
+              }
+              return sound.withSeed(seed);
+            },
+            any -> true);
+
+    assertThatThrownBy(
+            () -> Campaign.run(settings(9), random, List.of(), runner, CampaignWatcher.NONE))
+        .isSameAs(invalid);
+    assertThat(threads).isNotEmpty().doesNotContain(Thread.currentThread());
   }
 
   @Test

@@ -37,5 +37,10 @@ record PctStrategy(LongFunction<Scenario> swarm) implements Strategy {
   }
 
   @Override
+  public boolean isStateless() {
+    return true;
+  }
+
+  @Override
   public void learn(Trial trial, SeedRun run) {}
 }

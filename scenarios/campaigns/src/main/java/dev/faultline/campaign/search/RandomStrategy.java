@@ -12,5 +12,10 @@ record RandomStrategy(LongFunction<Scenario> swarm) implements Strategy {
   }
 
   @Override
+  public boolean isStateless() {
+    return true;
+  }
+
+  @Override
   public void learn(Trial trial, SeedRun run) {}
 }

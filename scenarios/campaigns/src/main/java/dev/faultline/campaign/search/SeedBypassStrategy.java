@@ -25,6 +25,11 @@ public record SeedBypassStrategy(
   }
 
   @Override
+  public boolean isStateless() {
+    return strategy.isStateless();
+  }
+
+  @Override
   public void learn(Trial trial, SeedRun run) {
     if (trial.observer() != Unobserved.TRIAL) {
       strategy.learn(trial, run);

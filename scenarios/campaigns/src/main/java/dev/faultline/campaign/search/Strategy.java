@@ -7,8 +7,8 @@ import dev.faultline.scenario.Scenario;
 /**
  * Chooses the scenario that a campaign runs for each seed. A campaign requests the scenarios for a
  * batch of seeds in seed order, runs them in parallel, and reports the results in seed order. A
- * strategy can therefore learn from results without depending on the number of threads. It is
- * called by one thread at a time.
+ * strategy can therefore learn from results without depending on the number of threads. Unless it
+ * {@linkplain #isStateless is stateless}, it is called by one thread at a time.
  *
  * <p>Every scenario is self-contained, and runs identically outside the campaign. Its seed may
  * differ from the requested one: a mutated scenario keeps the seed of its parent, so that both runs
@@ -24,6 +24,11 @@ public interface Strategy {
   }
 
   Trial next(long seed);
+
+  /** Returns whether {@link #next} depends only on the seed, so that any thread may call it. */
+  default boolean isStateless() {
+    return false;
+  }
 
   /** Receives the result of a trial of the current batch of seeds. */
   void learn(Trial trial, SeedRun run);

@@ -109,10 +109,14 @@ final class StatedFaultScenarioGenerator {
 
   /** Returns the seed's scenario; empty if the seed gets no stated fault, or none fits it. */
   Optional<Scenario> scenario() {
-    if (!luck.at("present").chance(share(base, protocols))) {
+    double draw = luck.at("present").unit();
+    if (draw >= SHARE_BEYOND_BUDGET || faults(base).isEmpty()) {
       return Optional.empty();
     }
     boolean isBeyondBudget = exceedsBudget(base, protocols);
+    if (!isBeyondBudget && draw >= SHARE_WITHIN_BUDGET) {
+      return Optional.empty();
+    }
     StatedFaultScheduler scheduler =
         new StatedFaultScheduler(faults(base), base.duration(), !isBeyondBudget, luck.at("faults"));
     Supplier<Scenario> drawn = () -> inDrawnEnvironment(scheduler);
