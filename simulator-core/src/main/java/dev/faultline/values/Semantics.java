@@ -18,7 +18,7 @@ public enum Semantics {
   V4(4),
   /** The recovery phase waits for replication, and speeds up the disks of clients. */
   V5(5),
-  /** Corrections of what faults and timeouts do; the manual lists them. */
+  /** {@code isolate} and {@code slow} reach more systems; the manual lists all changes. */
   V6(6);
 
   /** The version that a run uses unless its scenario selects another. */
