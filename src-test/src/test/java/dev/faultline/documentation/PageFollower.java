@@ -118,7 +118,9 @@ final class PageFollower {
       boolean mayChange = scope == Scope.UPDATE && !step.command().equals(EXIT);
       assertThat(mayChange || step.printed(done.output())).as("what is printed: %s", what).isTrue();
       dialogue.add("$ " + step.command());
-      done.output().lines().map(String::stripTrailing).forEach(dialogue::add);
+      if (!step.output().isEmpty()) {
+        done.output().lines().map(String::stripTrailing).forEach(dialogue::add);
+      }
     }
     return dialogue;
   }

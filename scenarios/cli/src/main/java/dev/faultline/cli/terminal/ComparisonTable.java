@@ -23,7 +23,7 @@ public final class ComparisonTable {
   private static final String NONE = "-";
   private static final int WIDTH = 100;
 
-  /** The maximum width when there are extra columns, such as gauges or the mean latency. */
+  /** The maximum width with extra columns, such as gauges, or with a count of problems. */
   private static final int WIDTH_WITH_MORE = 120;
 
   private static final int GAP = 2;
@@ -159,7 +159,9 @@ public final class ComparisonTable {
     }
     int all = GAP + IntStream.of(widths).map(width -> width + GAP).sum();
     // If the table is too wide, each name gets a line of its own.
-    boolean hasMore = widths.length > ABOVE.size() + 1;
+    boolean hasMore =
+        widths.length > ABOVE.size() + 1
+            || sides.stream().anyMatch(side -> !side.run().uncheckedProblems().isEmpty());
     boolean inline = all <= (hasMore ? WIDTH_WITH_MORE : WIDTH);
     widths[0] = inline ? widths[0] : GAP;
     StringBuilder text = new StringBuilder();
