@@ -56,6 +56,15 @@ class FuzzBeyondBudgetTest extends Fuzzing {
   }
 
   @Test
+  void runWarnsOfAGeneratedSeedOnlyIfItHasTheStatedFault() throws IOException {
+    String file = Files.writeString(folder.resolve("locks.yaml"), LONG_PAUSES).toString();
+
+    assertThat(shell.run("run", file, "--swarm", "--seed", "4", "--no-files").err())
+        .contains("redlock relies on pauses of at most ");
+    assertThat(shell.run("run", file, "--swarm", "--seed", "2", "--no-files").err()).isEmpty();
+  }
+
+  @Test
   void aBugThatViolatesTheSameCheckGetsAGroupOfItsOwn() throws IOException {
     JsonNode findings =
         campaign(

@@ -7,6 +7,7 @@ import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.budget.Tolerance;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -48,10 +49,13 @@ public final class ScenarioSource {
 
   /**
    * Prepares the execution and prints the scenario's warnings. A randomly drawn (swarm) scenario
-   * gets no warnings: its faults may interrupt service, but stay within the protocol's guarantees.
+   * gets them only for stated faults beyond the fault budget: generated faults may interrupt
+   * service, but stay within the protocol's guarantees.
    */
   public Execution execution(boolean keepGoing) {
-    if (!drawn) {
+    if (drawn) {
+      Tolerance.excess(scenario, protocols).forEach(environment::warn);
+    } else {
       ScenarioWarnings.of(scenario, protocols).forEach(environment::warn);
       ScenarioWarnings.ofOverrides(scenario, overrides).forEach(environment::warn);
     }
