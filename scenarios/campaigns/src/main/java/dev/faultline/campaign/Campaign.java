@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Runs a scenario under many seeds in parallel.
  *
  * <p>Seeds run in generations of fixed size. The scenarios of a generation are created in seed
- * order, run by any free thread, and counted in seed order, so the result does not depend on the
- * number of threads. When the campaign ends early, later seeds that have already run are discarded.
+ * order unless the strategy is stateless, run by any free thread, and counted in seed order, so the
+ * result does not depend on the number of threads. When the campaign ends early, later seeds that
+ * have already run are discarded.
  */
 public final class Campaign {
   /** Seeds per batch: enough to keep all threads busy, few enough for a strategy to learn early. */

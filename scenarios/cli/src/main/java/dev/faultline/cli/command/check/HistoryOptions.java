@@ -116,7 +116,9 @@ final class HistoryOptions {
   @Option(
       names = "--max-steps",
       paramLabel = "N",
-      description = "the bound of a search, beyond which the verdict is undecided")
+      description =
+          "the limit of a search, beyond which the verdict is undecided; for transactions, see"
+              + " --exhaustive")
   private @Nullable Long maxSteps;
 
   @Option(
