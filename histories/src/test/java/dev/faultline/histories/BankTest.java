@@ -51,6 +51,7 @@ class BankTest extends HistoryFileFixture {
         "0 did read {0 2, 1 7}",
         "0 did read {\"0\" 2M, \"1\" 7.0}",
         "0 did read [2 7]",
+        "0 did read {0 0, 1 9}",
         "0 did read {1 9}",
         "0 invoke read nil; 0 info read nil; 2 invoke read nil; 2 fail read {0 1}"
       })

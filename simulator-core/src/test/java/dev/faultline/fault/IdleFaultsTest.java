@@ -11,6 +11,7 @@ import static dev.faultline.fixtures.Faults.oneWay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.faultline.disk.BackgroundSync;
 import dev.faultline.disk.Disk;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
@@ -149,6 +150,24 @@ class IdleFaultsTest {
     assertThat(result.idleFaults()).extracting(IdleFault::id).containsExactly("factor");
     assertThat(result.idleFaults().getFirst().why()).contains("by: ", "system.serviceTime");
     assertThat(result.faults()).as("gates still see both").allMatch(it -> it.skipped().isEmpty());
+  }
+
+  @Test
+  void aSlowdownActsIfItsBackgroundSyncIsAwaitedAfterItsEnd() {
+    Simulation simulation =
+        play(
+            fault("awaited", 10, 4, new Effect.Slow(named("n1"), 20, Duration.ZERO)),
+            fault("unnoticed", 10, 4, new Effect.Slow(named("n2"), 20, Duration.ZERO)));
+    simulation.runUntil(Duration.ofMillis(12));
+    for (String node : List.of("n1", "n2")) {
+      Disk disk = stage.context(node).disk();
+      disk.journal("log").append("line");
+      disk.sync(new BackgroundSync("flush: always", () -> {})); // slowed until 22
+    }
+    writeAt(simulation, 16);
+    assertThat(simulation.run().idleFaults())
+        .extracting(IdleFault::id)
+        .containsExactly("unnoticed");
   }
 
   private void writeAt(Simulation simulation, long millis) {

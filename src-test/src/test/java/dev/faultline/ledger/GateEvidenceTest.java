@@ -150,6 +150,15 @@ class GateEvidenceTest {
   }
 
   @Test
+  void callsThatWereNotMadeInTheWarmUpDoNotCount() {
+    String scenario = CALL_GRAPH + "faults: [{ at: 5s, for: 15s, kill: { target: web } }]\n";
+    String gate = "edge: { from: web, to: store, availability: '>= 99%' }";
+
+    assertGate(run(scenario, gate), Verdict.UNDECIDED, "calls were not made");
+    assertGate(run(scenario + "measure: { from: 40s }\n", gate), Verdict.PASS, "is 100%");
+  }
+
+  @Test
   void aCallerWithASurvivingPodGivesEvidence() {
     String scenario = CALL_GRAPH + "faults: [{ at: 20s, kill: { target: web-1 } }]\n";
 

@@ -204,6 +204,13 @@ class FaultEffectsTest {
         .isEmpty();
   }
 
+  @Test
+  void killingSeveralServicesActsIfARequestCallsOneOfThem() {
+    String kill = "faults=[{ at: 1s, kill: { target: [db, backup] } }]";
+    String noFallback = "system.config.services.web.endpoints.page.calls=[db]";
+    assertThat(run(SHOP, kill, noFallback).idleFaults()).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({"mqtt, b1", "coap, servers", "redlock, servers", "balancer, b1", "services, hosts"})
   void isolateCutsAStandaloneServerOffFromItsClients(String protocol, String target) {

@@ -230,6 +230,22 @@ class OutsidePaymentTest {
     assertThat(run.figure("refundDelay")).isGreaterThan(1_500_000_000L);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"saga", "saga-by-events"})
+  void reconciliationResumesAfterARestartWithoutAnotherLatePayment(String protocol) {
+    Run run =
+        run(
+            protocol,
+            NOT_CANCELLABLE,
+            RECONCILED,
+            CHARGE + "duration=500ms",
+            "recovery=false",
+            "operations=[{ at: 0s, client: c1, order: { customer: u1, item: x } }]",
+            "faults=[{ at: 1s, for: 100ms, crash: { target: bank } }]");
+
+    assertThat(run.paid().values()).containsExactly(0L);
+  }
+
   private static String crashes() {
     return "faults=[{ at: 1500ms, for: 100ms, crash: { target: bank } }, { at: 3s, for: 100ms, crash: { target: all } }]";
   }

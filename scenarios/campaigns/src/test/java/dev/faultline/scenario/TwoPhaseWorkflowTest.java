@@ -73,6 +73,19 @@ class TwoPhaseWorkflowTest {
   }
 
   @Test
+  void parallelStepsOfOneParticipantAllWaitForItsLocks() {
+    String steps =
+        """
+        system.config.steps=[
+          { do: reserve, at: depot, take: 1 unit, duration: 100ms },
+          { do: pack, at: depot, after: [], duration: 300ms },
+          { do: pay, at: bank, after: [pack], duration: 300ms }]
+        """;
+
+    assertThat(slowestMillis(run(steps))).isBetween(1_190L, 1_240L);
+  }
+
+  @Test
   void underWaitDieTheYoungerOrderIsAbortedAndRetried() {
     RunResult result = run("system.config.locks=wait-die");
 

@@ -74,6 +74,19 @@ class CheckSeveralHistoriesTest {
   }
 
   @Test
+  void anUndecidedHistoryDoesNotHideAViolation() {
+    shell.write("a.edn", "{:process 0, :type :invoke, :f :write, :value 1}");
+    shell.write("b.edn", BAD);
+
+    Answer answer = check("a.edn", "b.edn", "--json");
+
+    JsonNode result = new JsonMapper().readTree(answer.out());
+    assertThat(result.at("/histories/0/verdict").asString()).isEqualTo("undecided");
+    assertThat(result.at("/verdict").asString()).isEqualTo("violation");
+    assertThat(answer.code()).isEqualTo(1);
+  }
+
+  @Test
   void eachTestOfAStoreIsCheckedOnceUnderItsOwnName() throws IOException {
     shell.write("store/reg/t1/history.edn", BAD);
     shell.write("store/reg/t2/history.edn", GOOD);

@@ -75,6 +75,8 @@ class SecretsTest {
         "show|FILE",
         "show|FILE|--set|KEY=#",
         "compare|FILE|--no-files|--set|KEY=#|--with|disk.sync=5ms KEY=#",
+        "compare|FILE|--no-files|--with=disk.sync=5ms KEY=#",
+        "sweep|FILE|--no-files|--json|--seeds=1|--vary=KEY=#,2#",
         "sweep|FILE|--no-files|--json|--seeds=1|--vary|KEY=#,2#",
         "sweep|FILE|--out|OUT|--seeds=1|--vary|disk.sync=1ms,2ms|--set|KEY=#|--shard=1/2",
         "fuzz|FILE|--out|OUT|--seeds=2|--jobs=1|--no-canary|--set|KEY=#|--shard=1/2"

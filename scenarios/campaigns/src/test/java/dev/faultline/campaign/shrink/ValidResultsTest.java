@@ -55,6 +55,22 @@ class ValidResultsTest {
   }
 
   @Test
+  void aCandidateMayConflictWithItsNetworkOnlyIfTheFailingScenarioDid() {
+    String probes =
+        """
+        system: { protocol: balancer, config: { health: { check: { timeout: 50ms } } } }
+        network: { latency: 1ms }
+        """;
+    Scenario fitting = Failing.text(probes);
+    Scenario far = Failing.text("system: { protocol: raft }\nnetwork: { latency: 100ms }");
+    Scenario conflicting = fitting.edited(draft -> draft.network = far.network());
+
+    assertThat(new CandidateValidator(fitting, Failing.PROTOCOLS).accepts(conflicting)).isFalse();
+    assertThat(new CandidateValidator(conflicting, Failing.PROTOCOLS).accepts(conflicting))
+        .isTrue();
+  }
+
+  @Test
   void theLongestNameAndControlCharactersInCommentsStillLoad() {
     Minimal minimal = shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "a".repeat(100)));
 

@@ -137,6 +137,18 @@ class StatedFaultsTest {
   }
 
   @Test
+  void aRuleThatIsMovedKeepsTheTimeBetweenFromAndUntil() {
+    String rule = "{ id: own-1, every: 2s, from: 20s, until: 25s, crash: { target: n1 }, for: 1s }";
+
+    assertThat(withStatedFaults(load(RAFT + "faults: [" + rule + "]")))
+        .map(seed -> ((Fault.Repeated) stated(seed).getFirst()).rule().schedule())
+        .filteredOn(FaultRule.Every.class::isInstance)
+        .map(FaultRule.Every.class::cast)
+        .anyMatch(every -> !every.from().equals(Duration.ofSeconds(20)))
+        .allSatisfy(every -> assertThat(every.until()).hasValue(every.from().plusSeconds(5)));
+  }
+
+  @Test
   void aLongerRunHasALowerRate() {
     assertThat(withStatedFaults(load(CUT_AND_CRASH)))
         .filteredOn(seed -> seed.workload().orElseThrow().rate().orElseThrow().perSecond() >= 400)

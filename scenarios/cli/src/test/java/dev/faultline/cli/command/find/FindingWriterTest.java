@@ -26,6 +26,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,16 @@ class FindingWriterTest {
     assertThat(err.toString())
         .contains("is discarded, because it violates no check")
         .contains("no command for found.yaml is shown, because it violates no check");
+  }
+
+  @Test
+  void aRecordingWithAnotherFingerprintDoesNotReproduceTheFailure() throws IOException {
+    Path found = write(FAILED, MINIMAL).folder().resolve("found.yaml");
+    String fingerprint = HexFormat.of().toHexDigits(FAILED.result().fingerprint());
+    Files.writeString(found, Files.readString(found).replace(fingerprint, "f".repeat(16)));
+
+    assertThat(new ReplayCheck(PROTOCOLS, Duration.ofMinutes(1)).problem(found, FAILED.result()))
+        .hasValue("replays with another fingerprint");
   }
 
   private static Scenario fixed(Scenario scenario) {
