@@ -79,7 +79,7 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
             ofGroup(
                 group,
                 LogMeasure.STALL,
-                stall.length(),
+                loadEnd() - stall.from(),
                 "stopped making progress",
                 "it did not advance in "
                     + stall.partition()
