@@ -3,9 +3,14 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +67,20 @@ class FuzzBeyondBudgetTest extends Fuzzing {
     assertThat(shell.run("run", file, "--swarm", "--seed", "4", "--no-files").err())
         .contains("redlock relies on pauses of at most ");
     assertThat(shell.run("run", file, "--swarm", "--seed", "2", "--no-files").err()).isEmpty();
+  }
+
+  @Test
+  void shrinkingKeepsTheSettingsAndDoesNotLengthenTheFault() throws IOException {
+    campaignOver(LONG_PAUSES, "--seeds", "2..50", "--stop-after", "1", "--shrink-runs", "1500");
+
+    ScenarioLoader loader = new ScenarioLoader(Protocols.installed());
+    Scenario minimal = loader.load(only("locks", "redlock-").resolve("minimal.yaml"), List.of());
+    Scenario written = loader.parse(LONG_PAUSES, "locks.yaml", List.of());
+    assertThat(minimal.system().config()).isEqualTo(written.system().config());
+    assertThat(minimal.faults())
+        .map(fault -> ((Fault.Once) fault).action().lasts().orElse(minimal.duration()))
+        .isNotEmpty()
+        .allSatisfy(lasts -> assertThat(lasts).isLessThanOrEqualTo(Duration.ofSeconds(4)));
   }
 
   @Test

@@ -231,7 +231,9 @@ public final class Shrinker {
     if (OrchestratedSystem.isIn(failing, protocols) || ProgramScenarios.includes(failing)) {
       return scenario -> scenario.system().equals(failing.system());
     }
-    return withoutNewMisfits(failing).and(Tolerance.ofVariants(failing, protocols));
+    return withoutNewMisfits(failing)
+        .and(Tolerance.ofVariants(failing, protocols))
+        .and(Tolerance.withoutLargerExcess(failing, protocols));
   }
 
   /**

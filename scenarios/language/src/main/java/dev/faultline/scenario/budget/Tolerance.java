@@ -10,7 +10,9 @@ import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.RunSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a scenario stays within the protocol's fault budget, so that a safety violation
@@ -77,6 +79,29 @@ public final class Tolerance {
     }
     boolean hasExcess = !excess(original, protocols).isEmpty();
     return variant -> hasExcess || excess(variant, protocols).isEmpty();
+  }
+
+  /**
+   * Returns a test for the variants of a scenario that has an {@link #excess}: they keep its
+   * settings, and make no kind of fault last longer. The budget does not bound such variants, and a
+   * failure with other timeouts or larger faults would say nothing about the user's system.
+   */
+  public static Predicate<Scenario> withoutLargerExcess(Scenario original, Protocols protocols) {
+    if (excess(original, protocols).isEmpty()) {
+      return variant -> true;
+    }
+    Map<String, Long> longest = longestByKind(original, protocols);
+    return variant ->
+        variant.system().config().equals(original.system().config())
+            && longestByKind(variant, protocols).entrySet().stream()
+                .allMatch(
+                    kind -> kind.getValue() <= longest.getOrDefault(kind.getKey(), Long.MAX_VALUE));
+  }
+
+  private static Map<String, Long> longestByKind(Scenario scenario, Protocols protocols) {
+    PreparedRun run = scenario.prepare(protocols);
+    return FaultWindow.of(run.settings(), Budgets.of(run.deployment())).stream()
+        .collect(Collectors.toMap(window -> window.effect().kind(), FaultWindow::lasts, Math::max));
   }
 
   /** Describes the excess of which {@link FaultOutlook} does not warn. */
