@@ -268,7 +268,7 @@ class GeneralsTest {
     List<Figure> figures = meter.figures();
     assertThat(meter.measure(6).values())
         .containsExactly(
-            figures.get(0).exactly(3), figures.get(1).exactly(5), figures.get(2).exactly(0.25));
+            figures.get(0).exactly(3), figures.get(1).exactly(5), figures.get(2).ratio(1, 4, ""));
   }
 
   @Test
