@@ -133,7 +133,9 @@ final class Desk implements AutoCloseable {
 
   /** Types a command, as a shell would take it. */
   Done type(String command) throws IOException, InterruptedException {
-    List<String> words = words(command);
+    List<String> words = new ArrayList<>(words(command));
+    // The program prints the full path of the compiler.
+    words.set(0, words.getFirst().replaceFirst(".*/javac$", "javac"));
     Done done =
         switch (words.get(0)) {
           case "echo" -> new Done(0, lastExit + "\n");

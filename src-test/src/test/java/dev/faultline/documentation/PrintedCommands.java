@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class PrintedCommands {
   /** A row of a summary whose value is a command. Two spaces end the row's label. */
   private static final Pattern ROW =
-      Pattern.compile("(?m)^ *(?:(\\S+(?: \\S+)*) {2,})?((?:\\./faultline|javac|mvn) .+)$");
+      Pattern.compile("(?m)^ *(?:(\\S+(?: \\S+)*) {2,})?((?:\\./faultline|\\S*javac|mvn) .+)$");
 
   private static final Pattern FINGERPRINT = Pattern.compile("(?m)^ +fingerprint +(\\p{XDigit}+)$");
 
@@ -56,7 +56,8 @@ final class PrintedCommands {
       if (printed.command().startsWith("mvn ")) {
         return; // The commands after it need its build. NewProgramTest runs them.
       }
-      if (seen.add(printed.command())) {
+      // A shard prints the merge, which needs the other shards too. The page runs it.
+      if (!command.contains(" --shard ") && seen.add(printed.command())) {
         Desk.Done next = desk.type(printed.command());
         verify(command, done, printed, next);
         follow(printed.command(), next);

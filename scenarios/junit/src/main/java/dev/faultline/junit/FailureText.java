@@ -22,17 +22,14 @@ import java.time.Duration;
 final class FailureText {
   private static final Ink INK = new Ink(false, true);
 
-  /** Long, because the run has just ended twice, and a debugger may stop in its handlers. */
-  private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(10);
-
   private final Protocols protocols;
   private final FailureFiles files;
   private final ReplayCheck check;
 
-  FailureText(Protocols protocols, FailureFiles files) {
+  FailureText(Protocols protocols, FailureFiles files, Duration hangTimeout) {
     this.protocols = protocols;
     this.files = files;
-    this.check = new ReplayCheck(protocols, REPLAY_TIMEOUT);
+    this.check = new ReplayCheck(protocols, hangTimeout);
   }
 
   /** Returns a headline, the output of {@code faultline run}, and the commands to reproduce it. */

@@ -185,6 +185,6 @@ public final class Simulations {
   }
 
   private FailureText failureText() {
-    return new FailureText(subject.protocols(), FailureFiles.below(folder));
+    return new FailureText(subject.protocols(), FailureFiles.below(folder), patience);
   }
 }

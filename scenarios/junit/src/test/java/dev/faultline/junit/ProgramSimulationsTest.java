@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnJre;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.JRE;
@@ -54,7 +56,9 @@ class ProgramSimulationsTest {
     assertThat(simulations().swarm(true).findings()).isNotEmpty().allSatisfy(TestResult::raise);
   }
 
+  /** The time limit shows that the check of the failure's file uses the test's hang timeout. */
   @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void aHangFailsItsSeed() throws IOException {
     TestResult first =
         simulations()
