@@ -35,6 +35,7 @@ import org.opentest4j.AssertionFailedError;
 @API(status = API.Status.STABLE)
 public final class Simulations {
   private static final long FIRST_SEED = 1;
+  private static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);
 
   private final ScenarioUnderTest subject;
   private final List<String> overrides = new ArrayList<>();
@@ -142,15 +143,17 @@ public final class Simulations {
     long first = minimal && firstSeed == FIRST_SEED ? scenario.seed() : firstSeed;
     Seeds range = SeedProperties.orElse(new Seeds(first, seeds));
     boolean regression = minimal && range.first() == scenario.seed();
+    // A single seed has no timeout, so that a debugger can stop in its handlers.
+    Duration timeout = range.count() == 1 ? NO_TIMEOUT : patience;
     TestResults findings =
         new TestResults(
             range,
             stopAfter,
-            patience,
+            timeout,
             regression ? witnessOnlyOnOwnSeed(scenario) : scenarioPerSeed(scenario),
             regression,
             subject.protocols(),
-            failureText());
+            failureText(timeout));
     return StreamSupport.stream(findings, false);
   }
 
@@ -179,12 +182,12 @@ public final class Simulations {
   public SeedRun check(Scenario scenario) {
     SeedRun run = new SeedRunner(subject.protocols()).run(scenario);
     if (TestResults.failed(run)) {
-      throw new AssertionFailedError(failureText().of(run));
+      throw new AssertionFailedError(failureText(patience).of(run));
     }
     return run;
   }
 
-  private FailureText failureText() {
-    return new FailureText(subject.protocols(), FailureFiles.below(folder), patience);
+  private FailureText failureText(Duration hangTimeout) {
+    return new FailureText(subject.protocols(), FailureFiles.below(folder), hangTimeout);
   }
 }

@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * the remaining seeds, up to the first that does not end as expected.
  */
 final class TestResults extends AbstractSpliterator<TestResult> {
-  private static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);
 
   private final Seeds seeds;
   private final int stopAfter;
@@ -81,8 +80,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     this.seeds = seeds;
     this.stopAfter = stopAfter;
     this.strategy = Search.RANDOM.over(scenarios);
-    // A single seed has no timeout, so that a debugger can stop in its handlers.
-    this.timeout = seeds.count() == 1 ? NO_TIMEOUT : timeout;
+    this.timeout = timeout;
     this.regression = regression;
     this.runner =
         new SeedRunner(protocols)

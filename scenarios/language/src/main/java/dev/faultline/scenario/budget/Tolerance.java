@@ -91,16 +91,20 @@ public final class Tolerance {
       return variant -> true;
     }
     Map<String, Long> longest = longestByKind(original, protocols);
+    // Shrinking may replace a fault with one of a simpler kind.
+    long ofNewKinds = longest.values().stream().max(Long::compare).orElse(Long.MAX_VALUE);
     return variant ->
         variant.system().config().equals(original.system().config())
             && longestByKind(variant, protocols).entrySet().stream()
                 .allMatch(
-                    kind -> kind.getValue() <= longest.getOrDefault(kind.getKey(), Long.MAX_VALUE));
+                    kind -> kind.getValue() <= longest.getOrDefault(kind.getKey(), ofNewKinds));
   }
 
+  /** Leaves out faults on a single message, whose size is not their duration. */
   private static Map<String, Long> longestByKind(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
     return FaultWindow.of(run.settings(), Budgets.of(run.deployment())).stream()
+        .filter(window -> !(window.effect() instanceof Effect.MessageFault one && one.count() == 1))
         .collect(Collectors.toMap(window -> window.effect().kind(), FaultWindow::lasts, Math::max));
   }
 

@@ -81,6 +81,22 @@ class ToleranceTest {
   }
 
   @Test
+  void variantsOfAnExcessHaveNoLongerFaultsExceptOnSingleMessages() throws IOException {
+    String wipe = "{ at: 1s, for: 2s, wipe: { target: [n1, n2, n3] } }";
+    String drops = "{ at: 1s, for: 100ms, drop: { from: n1, count: 5 } }";
+
+    assertThat(Tolerance.withoutLargerExcess(load(faults(wipe, drops)), PROTOCOLS))
+        .accepts(
+            load(faults(wipe.replace("2s", "1s"))),
+            load(faults(wipe, "{ at: 1s, for: 2s, pause: { target: n4 } }")),
+            load(faults(wipe, "{ at: 1s, drop: { from: n1, count: 1 } }")))
+        .rejects(
+            load(faults(wipe.replace("2s", "3s"))),
+            load(faults(wipe, drops.replace("100ms", "1s"))),
+            load(faults(wipe, "{ at: 1s, pause: { target: n4 } }")));
+  }
+
+  @Test
   void theExcessNamesItsCause() throws IOException {
     Scenario replaced =
         load(
