@@ -331,16 +331,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.onDisks(
-          nodes,
-          Machine::syncs,
-          "no sync ended",
-          () ->
-              world.each(
-                  nodes,
-                  machine -> machine.disk().startFailing(),
-                  (machine, cause) ->
-                      world.endDiskFault(machine, machine.disk()::endFailing, cause)));
+      return world.disks().fail(nodes);
     }
   }
 
@@ -360,7 +351,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.fillDisks(nodes);
+      return world.disks().fill(nodes);
     }
   }
 
@@ -383,7 +374,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
-      return world.rot(nodes, share);
+      return world.disks().rot(nodes, share);
     }
   }
 

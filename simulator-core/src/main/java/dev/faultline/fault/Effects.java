@@ -17,16 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -168,6 +165,10 @@ final class Effects {
     return new SlowdownEffects(this, cluster);
   }
 
+  DiskEffects disks() {
+    return new DiskEffects(this, cluster);
+  }
+
   ClockEffects clocks() {
     return clocks;
   }
@@ -227,63 +228,6 @@ final class Effects {
     return new OperatorCommand(engine, cluster.operator(), kind, begin);
   }
 
-  /** Makes a disk fault count as skipped unless it raised the counter {@code disturbed}. */
-  Undo onDisks(
-      List<NodeId> nodes, ToLongFunction<Machine<?>> disturbed, String why, Supplier<Undo> begin) {
-    List<Machine<?>> machines = cluster.machines(nodes);
-    LongSupplier count = () -> machines.stream().mapToLong(disturbed).sum();
-    long before = count.getAsLong();
-    Undo undo = begin.get();
-    return new Undo() {
-      private OptionalLong atEnd = OptionalLong.empty();
-
-      @Override
-      public void run(long cause) {
-        atEnd = OptionalLong.of(count.getAsLong());
-        undo.run(cause);
-      }
-
-      @Override
-      public String skipped() {
-        return atEnd.orElseGet(count) > before ? "" : why;
-      }
-    };
-  }
-
-  /** Fills disks. A node notices that when it syncs a refused write, which may be much later. */
-  Undo fillDisks(List<NodeId> nodes) {
-    ActivityCounter failedSyncs = new ActivityCounter(NodeActivity.NO_SPACE);
-    cluster.machines(nodes).forEach(failedSyncs::add);
-    return onDisks(
-            nodes,
-            machine -> machine.disk().refusedWrites(),
-            "nothing was written",
-            () ->
-                each(
-                    nodes,
-                    machine -> machine.disk().startFull(),
-                    (machine, cause) -> endDiskFault(machine, machine.disk()::endFull, cause)))
-        .idleIf(failedSyncs::isZero, () -> "the run ended before a refused write was synced");
-  }
-
-  /** Damages a random fraction of the durable records on the nodes' disks. */
-  Undo rot(List<NodeId> nodes, Share share) {
-    // Never stopped, because the damage stays.
-    ActivityCounter reads = new ActivityCounter(NodeActivity.DAMAGED_READ);
-    List<Machine<?>> machines = cluster.machines(nodes);
-    boolean damaged = false;
-    for (Machine<?> machine : machines) {
-      reads.add(machine);
-      damaged |= machine.disk().rot(share);
-    }
-    String skipped = damaged ? "" : "nothing was damaged";
-    boolean areReadsCounted = machines.stream().allMatch(it -> it.disk().reportsDamagedReads());
-    return undo(cause -> {}, () -> skipped)
-        .idleIf(
-            () -> areReadsCounted && reads.isZero(),
-            () -> "no damaged record was read; add a later crash with for, so that it restarts");
-  }
-
   /** Cuts links; {@code nodes} is the resolved target of the cut, or empty if it has none. */
   Undo cut(Cut cut, List<NodeId> nodes) {
     TrackedLinkFilter links = new TrackedLinkFilter(filters.links(cut, nodes));
@@ -298,7 +242,7 @@ final class Effects {
     return undo(cause -> network.unclog(links), links::skipped);
   }
 
-  private static Undo undo(LongConsumer end, Supplier<String> skipped) {
+  static Undo undo(LongConsumer end, Supplier<String> skipped) {
     return undo(end, skipped, "");
   }
 
@@ -400,7 +344,7 @@ final class Effects {
   }
 
   boolean isHeldDown(NodeId node) {
-    return !holds(node).isEmpty();
+    return !heldDown.getOrDefault(node, List.of()).isEmpty();
   }
 
   /**
@@ -439,14 +383,6 @@ final class Effects {
     network.keep((a, b) -> false);
     prolonged.forEach(Runnable::run);
     prolonged.clear();
-  }
-
-  /** Ends a disk fault, and restarts the node if the fault had crashed it. */
-  void endDiskFault(Machine<?> machine, Runnable end, long cause) {
-    end.run();
-    if (!machine.isUp() && !isHeldDown(machine.id())) {
-      machine.start(cause);
-    }
   }
 
   Undo noise(Effect.Noise effect) {

@@ -66,7 +66,8 @@ record SlowdownEffects(Effects effects, Cluster cluster) {
                 machine -> machine.slowDisk(factor),
                 (machine, cause) -> machine.endSlowDisk(factor));
     return effects
-        .onDisks(
+        .disks()
+        .skippedUnless(
             nodes,
             machine -> machine.disk().syncsBegun() + machine.activity(NodeActivity.DISK_WAIT),
             "no sync began",
