@@ -1,5 +1,8 @@
 package dev.faultline.protocols.business;
 
+import static dev.faultline.protocols.business.StepEffects.number;
+import static dev.faultline.protocols.business.StepEffects.plural;
+
 import dev.faultline.figures.Figure;
 import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.FigureValue;
@@ -14,6 +17,7 @@ import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
+import dev.faultline.protocols.business.StepEffects.Effect;
 import dev.faultline.protocols.transactions.commitment.RecoveryProbes;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
@@ -21,16 +25,12 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Measures, from the ledger entries of all services, what steps have taken and not returned for
@@ -50,12 +50,10 @@ public final class HalfDoneMeter implements Meter {
 
   private final Plan plan;
   private final RecoveryProbes probes;
+  private final LedgerPositions reported = new LedgerPositions();
 
   /** The amount that customers paid for failed orders; empty unless all pay in one resource. */
   private final Optional<Figure> amount;
-
-  /** The number of the latest entry that each server reported; never iterated. */
-  private final Map<NodeId, Long> lastEntries = new HashMap<>();
 
   /** The effects that are neither compensated nor the due part of a completed order. */
   private final SortedMap<Txid, List<Effect>> effects = new TreeMap<>();
@@ -68,13 +66,6 @@ public final class HalfDoneMeter implements Meter {
 
   private long longestRefundDelay;
 
-  /** An execution of a step that took a resource from the balance {@code shelf}. */
-  private record Effect(Step step, String shelf, long time, boolean unmatched) {
-    Amount amount() {
-      return step.take().orElseThrow();
-    }
-  }
-
   /**
    * @param durationNanos when the recovery phase begins
    */
@@ -83,7 +74,7 @@ public final class HalfDoneMeter implements Meter {
     this.plan = plan;
     List<String> currencies =
         plan.steps().stream()
-            .filter(HalfDoneMeter::charges)
+            .filter(Step::charges)
             .map(step -> step.take().orElseThrow().what())
             .distinct()
             .toList();
@@ -95,10 +86,6 @@ public final class HalfDoneMeter implements Meter {
                     currencies.getFirst() + " charged without an order",
                     FigureUnit.COUNT))
             : Optional.empty();
-  }
-
-  private static boolean charges(Step step) {
-    return step.take().isPresent() && step.of().equals(Optional.of(Owner.CUSTOMER));
   }
 
   @Override
@@ -113,13 +100,13 @@ public final class HalfDoneMeter implements Meter {
   public void on(Fact fact, NodeId node, long time) {
     probes.on(fact, time);
     switch (fact) {
-      case CarriedOut done when isNew(done.line(), node) ->
+      case CarriedOut done when reported.advance(node, done.line()) ->
           take(done.id(), done.step(), done.shift(), time, false);
-      case UnmatchedEffect effect when isNew(effect.line(), node) ->
+      case UnmatchedEffect effect when reported.advance(node, effect.line()) ->
           take(effect.id(), effect.step(), effect.shift(), time, true);
-      case Undone undone when isNew(undone.line(), node) && undone.shift().isPresent() ->
+      case Undone undone when reported.advance(node, undone.line()) && undone.shift().isPresent() ->
           refund(undone.id(), undone.step(), time, false);
-      case Reconciled found when isNew(found.line(), node) && found.undone() ->
+      case Reconciled found when reported.advance(node, found.line()) && found.undone() ->
           refund(found.id(), found.step(), time, true);
       case SetAside(Txid id, String step) -> setAside.add(id);
       case Resumed(Txid id) -> setAside.remove(id);
@@ -128,13 +115,6 @@ public final class HalfDoneMeter implements Meter {
           plan.steps().forEach(step -> remove(id, step.name(), false));
       default -> {}
     }
-  }
-
-  /** Returns false for a report that only repeats an earlier one, as after a restart. */
-  private boolean isNew(long line, NodeId node) {
-    boolean isNew = line > lastEntries.getOrDefault(node, 0L);
-    lastEntries.merge(node, line, Math::max);
-    return isNew;
   }
 
   private void take(Txid id, String step, Optional<Shift> shift, long time, boolean unmatched) {
@@ -146,7 +126,7 @@ public final class HalfDoneMeter implements Meter {
 
   private void refund(Txid id, String step, long time, boolean unmatched) {
     remove(id, step, unmatched)
-        .filter(effect -> charges(effect.step()) && !probes.contains(id))
+        .filter(effect -> effect.step().charges() && !probes.contains(id))
         .ifPresent(
             effect -> longestRefundDelay = Math.max(longestRefundDelay, time - effect.time()));
   }
@@ -169,20 +149,19 @@ public final class HalfDoneMeter implements Meter {
     List<Txid> failed = orders.stream().filter(this::hasFailed).toList();
     List<Txid> completed = orders.stream().filter(this::isCompleted).toList();
     boolean anyRunning = failed.size() + completed.size() < orders.size();
-    List<Effect> kept = effectsOf(failed);
-    List<Effect> charged = kept.stream().filter(effect -> charges(effect.step())).toList();
-    List<Effect> duplicates = effectsOf(completed);
+    StepEffects kept = effectsOf(failed);
+    StepEffects charged = kept.charges();
+    StepEffects duplicates = effectsOf(completed);
 
     List<FigureValue> values = new ArrayList<>();
     values.add(count(HALF_DONE, failed.size(), anyRunning));
-    values.add(count(CUSTOMERS, owners(charged), anyRunning));
-    amount.ifPresent(figure -> values.add(count(figure, total(charged), anyRunning)));
-    values.add(count(DUPLICATES, duplicates.size(), anyRunning));
+    values.add(count(CUSTOMERS, charged.owners(), anyRunning));
+    amount.ifPresent(figure -> values.add(count(figure, charged.total(), anyRunning)));
+    values.add(count(DUPLICATES, duplicates.all().size(), anyRunning));
     values.add(
-        refundDelay(
-            Stream.concat(
-                    charged.stream(), duplicates.stream().filter(effect -> charges(effect.step())))
-                .toList()));
+        charged.isEmpty() && duplicates.charges().isEmpty()
+            ? REFUND_DELAY.exactly(longestRefundDelay)
+            : REFUND_DELAY.unmeasured("some charges were never refunded"));
 
     List<String> notes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
@@ -190,22 +169,22 @@ public final class HalfDoneMeter implements Meter {
       String summary =
           charged.isEmpty()
               ? plural(failed.size(), "order stays", "orders stay") + " half done"
-              : plural(owners(charged), "customer", "customers")
+              : plural(charged.owners(), "customer", "customers")
                   + " paid "
-                  + amounts(charged)
-                  + (owners(charged) == 1 ? " and has no order" : " in all and have no order");
+                  + charged.amounts()
+                  + (charged.owners() == 1 ? " and has no order" : " in all and have no order");
       problems.add(HALF_DONE.problem(summary));
       notes.add(
           plural(failed.size(), "failed order stays", "failed orders stay")
               + " half done ("
               + causes(failed)
               + "): "
-              + bySteps(kept));
+              + kept.bySteps(plan));
     }
     if (!duplicates.isEmpty()) {
       problems.add(
-          DUPLICATES.problem("completed orders took " + amounts(duplicates) + " too much"));
-      notes.add("duplicate steps of completed orders: " + bySteps(duplicates));
+          DUPLICATES.problem("completed orders took " + duplicates.amounts() + " too much"));
+      notes.add("duplicate steps of completed orders: " + duplicates.bySteps(plan));
     }
     if (problems.isEmpty()) {
       noteOnProbes().ifPresent(notes::add);
@@ -223,7 +202,7 @@ public final class HalfDoneMeter implements Meter {
 
   /** Invariants also judge probes, so a violation needs this explanation if all figures are 0. */
   private Optional<String> noteOnProbes() {
-    List<Effect> kept =
+    StepEffects kept =
         effectsOf(
             effects.keySet().stream()
                 .filter(id -> probes.contains(id) && (hasFailed(id) || isCompleted(id)))
@@ -232,7 +211,7 @@ public final class HalfDoneMeter implements Meter {
         ? Optional.empty()
         : Optional.of(
             "probe orders of the recovery phase, which the figures do not count, were left with "
-                + amounts(kept)
+                + kept.amounts()
                 + " not compensated");
   }
 
@@ -248,20 +227,15 @@ public final class HalfDoneMeter implements Meter {
         .toList();
   }
 
-  private List<Effect> effectsOf(List<Txid> orders) {
-    return orders.stream().flatMap(id -> effects.getOrDefault(id, List.of()).stream()).toList();
+  private StepEffects effectsOf(List<Txid> orders) {
+    return new StepEffects(
+        orders.stream().flatMap(id -> effects.getOrDefault(id, List.of()).stream()).toList());
   }
 
   private static FigureValue count(Figure figure, long count, boolean anyRunning) {
     return anyRunning
         ? figure.atLeast(count, "orders were still running at the end")
         : figure.exactly(count);
-  }
-
-  private FigureValue refundDelay(List<Effect> neverRefunded) {
-    return neverRefunded.isEmpty()
-        ? REFUND_DELAY.exactly(longestRefundDelay)
-        : REFUND_DELAY.unmeasured("some charges were never refunded");
   }
 
   private String causes(List<Txid> failed) {
@@ -274,51 +248,5 @@ public final class HalfDoneMeter implements Meter {
       causes.add(number(failed.size() - aside) + " reported as compensated");
     }
     return String.join(", ", causes);
-  }
-
-  /** Returns a phrase such as {@code charge keeps 240 money of 8 customers} for each step. */
-  private String bySteps(List<Effect> kept) {
-    List<String> phrases = new ArrayList<>();
-    for (Step step : plan.steps()) {
-      List<Effect> own = kept.stream().filter(effect -> effect.step().equals(step)).toList();
-      if (!own.isEmpty()) {
-        String owner = step.of().orElse(Owner.ITEM).name().toLowerCase(Locale.ROOT);
-        phrases.add(
-            step.name()
-                + " keeps "
-                + amounts(own)
-                + " of "
-                + plural(owners(own), owner, owner + "s"));
-      }
-    }
-    return String.join("; ", phrases);
-  }
-
-  /** Returns the total of each resource, such as {@code 240 money and 8 points}. */
-  private static String amounts(List<Effect> kept) {
-    return kept.stream()
-        .collect(
-            Collectors.groupingBy(
-                effect -> effect.amount().what(), LinkedHashMap::new, Collectors.toList()))
-        .entrySet()
-        .stream()
-        .map(each -> number(total(each.getValue())) + " " + each.getKey())
-        .collect(Collectors.joining(" and "));
-  }
-
-  private static long total(List<Effect> kept) {
-    return kept.stream().mapToLong(effect -> effect.amount().count()).sum();
-  }
-
-  private static long owners(List<Effect> kept) {
-    return kept.stream().map(effect -> effect.step().ownerOf(effect.shelf())).distinct().count();
-  }
-
-  private static String plural(long count, String one, String many) {
-    return number(count) + " " + (count == 1 ? one : many);
-  }
-
-  private static String number(long count) {
-    return FigureUnit.COUNT.format((double) count);
   }
 }

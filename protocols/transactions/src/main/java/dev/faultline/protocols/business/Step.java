@@ -206,6 +206,11 @@ public record Step(
     return pivot.orElse(false);
   }
 
+  /** Returns whether it takes a resource from the customer. */
+  boolean charges() {
+    return take.isPresent() && of.equals(Optional.of(Owner.CUSTOMER));
+  }
+
   boolean isCancellable() {
     return cancellable.orElse(true);
   }

@@ -5,30 +5,26 @@ import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.BusinessFact.Reconciled;
 import dev.faultline.protocols.business.BusinessFact.Unmatched;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
+import dev.faultline.protocols.business.LedgerPositions;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The late and duplicate executions that reconciliation has neither compensated nor escalated. */
 final class UnmatchedEffectIndex {
-  /** The number of the latest entry that each server reported; never iterated. */
-  private final Map<NodeId, Long> lastEntries = new HashMap<>();
-
+  private final LedgerPositions reported = new LedgerPositions();
   private final Map<Key, Deque<Sighting>> open = new LinkedHashMap<>();
 
   private record Key(Txid id, String step) {}
 
   /** Adds a report, and returns false if it only repeats an earlier one, as after a restart. */
   boolean add(Unmatched report, Sighting seen) {
-    if (report.line() <= lastEntries.getOrDefault(seen.node(), 0L)) {
+    if (!reported.advance(seen.node(), report.line())) {
       return false;
     }
-    lastEntries.put(seen.node(), report.line());
     Deque<Sighting> ofStep =
         open.computeIfAbsent(new Key(report.id(), report.step()), key -> new ArrayDeque<>());
     switch (report) {
