@@ -48,7 +48,7 @@ public final class ComparedScenarios {
 
   /**
    * Loads the named scenarios, and then one modified copy of the first for each {@code --with}
-   * option. Warns about settings that are dropped because a copy uses another protocol.
+   * option. Warns about settings and checks that are dropped because a copy uses another protocol.
    *
    * @param names the scenario names as they were typed
    * @param settings overrides for all scenarios
@@ -98,14 +98,19 @@ public final class ComparedScenarios {
       ProtocolOverrideAdapter change =
           ProtocolOverrideAdapter.of(file, settings, original, own, protocols);
       added.addAll(0, change.overrides());
-      if (!change.dropped().isEmpty()) {
+      Scenario loaded =
+          loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());
+      InheritedChecks checks = InheritedChecks.of(change.checks(), loaded, protocols);
+      List<String> dropped = new ArrayList<>(change.dropped());
+      checks.dropped().forEach(name -> dropped.add("the check " + name));
+      if (!dropped.isEmpty()) {
         warnings.add(
             shortened(variant)
                 + ": runs without "
-                + String.join(", ", change.dropped())
+                + String.join(", ", dropped)
                 + " of the first scenario; --with can set its own");
       }
-      return loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());
+      return checks.scenario();
     } catch (ScenarioException e) {
       throw variantError(variant, added, String.valueOf(e.getMessage()));
     }

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Warns of gates on a figure that the system does not report, which can only be undecided. */
-final class GateWarnings {
+public final class GateWarnings {
   private GateWarnings() {}
 
-  static List<String> of(Scenario scenario, Deployment<?> system, Protocols protocols) {
+  public static List<String> of(Scenario scenario, Deployment<?> system, Protocols protocols) {
     return scenario.thresholds().stream()
         .flatMap(gate -> warning(gate, scenario, system, protocols).stream())
         .distinct()

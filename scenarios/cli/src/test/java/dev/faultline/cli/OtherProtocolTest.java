@@ -6,6 +6,7 @@ import dev.faultline.cli.Shell.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,11 +116,73 @@ class OtherProtocolTest {
   }
 
   @Test
-  void settingsAndGatesThatAreLeftOutAreNamed() {
+  void aGateAppliesToTheOtherProtocolInEveryCommand() {
+    String strict = LOCK.replace("< 1s", "< 1us").replace(", config: { backOff: 5ms..10ms }", "");
+
+    Answer compared = type("compare", strict, "--with", "system.protocol=lock");
+
+    assertThat(compared.err()).isEmpty();
+    assertThat(compared.out()).contains("with protocol=lock: latency.max").doesNotContain("PASS");
+    assertThat(type("run", strict, "--set", "system.protocol=lock").out())
+        .startsWith("VIOLATION")
+        .contains("latency.max");
+    assertThat(type("sweep", strict, "--vary", "system.protocol=lock").out())
+        .contains("latency.max");
+  }
+
+  @Test
+  void onlyTheChecksThatTheOtherProtocolCannotEvaluateAreDropped() {
+    String file =
+        shell
+            .write(
+                "case.yaml",
+                """
+                name: store
+                duration: 1s
+                system: { protocol: raft }
+                workload: { clients: 1, rate: 5/s }
+                checks: [raft, sequential, { writesLost: "< 1" }, { latency: { max: "< 1us" } }]
+                """)
+            .toString();
+    String out = shell.file("out").toString();
+    shell.run("run", file, "--out", out);
+
+    for (String first : List.of(file, shell.results("store", 1).toString())) {
+      Answer answer =
+          shell.run("compare", first, "--with", "system.protocol=multi-paxos", "--out", out);
+
+      assertThat(answer.err()).contains("runs without the check writesLost of");
+      assertThat(
+              Shell.read(
+                  shell.file(
+                      "out/store/comparison-seed-1/2-with-protocol-multi-paxos/scenario.yaml")))
+          .containsPattern("(?s)checks:.*linearizable.*multi-paxos.*sequential.*latency")
+          .doesNotContain("writesLost", "raft");
+    }
+  }
+
+  @Test
+  void anInvariantOfTheFirstProtocolIsNamedOrRefused() {
+    String own = LOCK.replace("checks: [", "checks: [redlock/mutual-exclusion, ");
+    String plain = own.replace(", config: { backOff: 5ms..10ms }", "");
+
+    assertThat(type("compare", plain, "--with", "system.protocol=lock").err())
+        .contains("runs without the check redlock/mutual-exclusion of");
+    for (Answer answer :
+        List.of(
+            type("run", plain, "--set", "system.protocol=lock"),
+            type("sweep", plain, "--vary", "system.protocol=redlock,lock"))) {
+      assertThat(answer.code()).isEqualTo(64);
+      assertThat(answer.err()).contains("checks[0]").hasLineCount(1);
+    }
+  }
+
+  @Test
+  void settingsThatAreLeftOutAreNamed() {
     assertThat(type("compare", LOCK, "--with", "system.protocol=lock").err())
         .isEqualTo(
-            "faultline: warning: with protocol=lock: runs without system.config.backOff, the check"
-                + " latency.max of the first scenario; --with can set its own\n");
+            "faultline: warning: with protocol=lock: runs without system.config.backOff"
+                + " of the first scenario; --with can set its own\n");
     String own = "system.protocol=saga-by-events system.config.patience=700ms";
     assertThat(type("compare", LOAN, "--with", own).err()).isEmpty();
   }

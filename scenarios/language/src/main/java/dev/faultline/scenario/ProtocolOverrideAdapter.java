@@ -1,6 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.check.Validation;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
@@ -23,15 +22,19 @@ import java.util.stream.Stream;
  * the new protocol is rejected.
  *
  * @param overrides remove the old protocol's settings and keep the clients' service
- * @param dropped the paths or names of the user's settings that are removed
+ * @param dropped the paths of the user's settings that are removed
+ * @param checks the user's checks, which the overrides remove; the caller adds those that the new
+ *     protocol can evaluate
  */
-public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropped) {
+public record ProtocolOverrideAdapter(
+    List<String> overrides, List<String> dropped, List<Check> checks) {
   private static final String PROTOCOL = "system.protocol=";
   private static final String CONFIG = "system.config";
 
   public ProtocolOverrideAdapter {
     overrides = List.copyOf(overrides);
     dropped = List.copyOf(dropped);
+    checks = List.copyOf(checks);
   }
 
   /**
@@ -62,17 +65,13 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
       throw new ScenarioException(e.line());
     }
     if (other.isEmpty() || other.get().equals(original.system().protocol())) {
-      return new ProtocolOverrideAdapter(List.of(), List.of());
+      return new ProtocolOverrideAdapter(List.of(), List.of(), List.of());
     }
-    return between(original, configKeys(tree), other.get(), variant, protocols);
+    return between(original, tree, other.get(), variant, protocols);
   }
 
   private static ProtocolOverrideAdapter between(
-      Scenario original,
-      List<String> written,
-      String other,
-      List<String> variant,
-      Protocols protocols) {
+      Scenario original, Tree tree, String other, List<String> variant, Protocols protocols) {
     List<String> overrides =
         new ArrayList<>(List.of("system.flaw=null", "checks=null", "expect=null"));
     if (original.workload().isPresent()) {
@@ -84,7 +83,7 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
     String first = original.system().protocol();
     List<String> changed = changedKeys(original, protocols);
     RenamedKeys renamed = renamed(first, protocols);
-    for (String spelling : written) {
+    for (String spelling : configKeys(tree)) {
       String key = renamed.former(spelling);
       String path = CONFIG + "." + spelling;
       if (!sharedKeys(first, protocols).contains(key)) {
@@ -102,13 +101,20 @@ public record ProtocolOverrideAdapter(List<String> overrides, List<String> dropp
     if (original.system().flaw().isPresent() && !sets(variant, "system.flaw")) {
       dropped.add("system.flaw");
     }
-    if (!sets(variant, "checks")) {
-      original.thresholds().stream()
-          .map(Validation::name)
-          .distinct()
-          .forEach(name -> dropped.add("the check " + name));
+    boolean inherits = new Value(tree, "").get("checks").isPresent() && !sets(variant, "checks");
+    return new ProtocolOverrideAdapter(
+        overrides, dropped, inherits ? chosenChecks(original, protocols) : List.of());
+  }
+
+  /** A stored scenario also lists its default checks, which are its protocol's own guarantees. */
+  private static List<Check> chosenChecks(Scenario scenario, Protocols protocols) {
+    if (!scenario.isStored()) {
+      return scenario.checks();
     }
-    return new ProtocolOverrideAdapter(overrides, dropped);
+    SystemSection system = scenario.system();
+    List<Check> defaults =
+        Judged.of(system.protocol(), protocols.deploy(system), protocols.service(scenario)).usual();
+    return scenario.checks().stream().filter(check -> !defaults.contains(check)).toList();
   }
 
   private static boolean sets(List<String> overrides, String path) {
