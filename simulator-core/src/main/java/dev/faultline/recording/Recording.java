@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,7 @@ public class Recording implements LogTape {
   private final List<Stop> stops = new ArrayList<>();
   private final Map<Class<?>, long[]> skippedFacts = new HashMap<>();
   private final SortedMap<NodeId, NodeLog> logs = new TreeMap<>();
+  private UnaryOperator<String> logFilter = UnaryOperator.identity();
   private long skipped;
   private long droppedSteps;
   private long droppedEntries;
@@ -220,12 +222,17 @@ public class Recording implements LogTape {
     }
   }
 
+  /** Sets a function that changes each line of a log before it is kept, such as to hide secrets. */
+  public void filterLogs(UnaryOperator<String> filter) {
+    logFilter = filter;
+  }
+
   @Override
   public void logged(long event, long time, NodeId node, Fact entry) {
     String session = node.equals(node.machine()) ? "" : node + ": ";
     String text = entry instanceof LogLine line ? line.text() : entry.inWords();
     logs.computeIfAbsent(node.machine(), NodeLog::new)
-        .add(event, time, session + text, entry instanceof LogMark);
+        .add(event, time, session + logFilter.apply(text), entry instanceof LogMark);
   }
 
   @Override

@@ -36,6 +36,7 @@ public final class HungRunRecorder {
     }
     Scenario scenario = hang.scenario();
     UntilEvent recording = new UntilEvent(hang.event());
+    recording.filterLogs(protocols.secrets()::redacted);
     if (scenario.retention() == Retention.SUMMARY) {
       recording.keepOnlyEndOf(hang.event(), scenario.system().nodes().size());
     }

@@ -1,5 +1,6 @@
 package dev.faultline.execution;
 
+import dev.faultline.scenario.SecretVariables;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,9 +34,15 @@ public final class Canary implements AutoCloseable {
    * @throws IOException when the JVM cannot be started
    */
   public static Canary start(List<String> program, List<String> files) throws IOException {
+    return start(program, files, SecretVariables.NONE);
+  }
+
+  /** Like {@link #start(List, List)}, for files that refer to secrets. */
+  public static Canary start(List<String> program, List<String> files, SecretVariables secrets)
+      throws IOException {
     List<String> arguments = new ArrayList<>(program);
     arguments.addAll(files.reversed());
-    return new Canary(DeterminismCheckJvm.start(JVM_OPTIONS, arguments), files.size());
+    return new Canary(DeterminismCheckJvm.start(JVM_OPTIONS, arguments, secrets), files.size());
   }
 
   /** Runs the scenario, and returns its fingerprint, including message contents, as text. */

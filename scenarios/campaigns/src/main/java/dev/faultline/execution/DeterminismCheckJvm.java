@@ -1,6 +1,7 @@
 package dev.faultline.execution;
 
 import dev.faultline.outside.Agent;
+import dev.faultline.scenario.SecretVariables;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,13 +55,14 @@ public final class DeterminismCheckJvm implements AutoCloseable {
   }
 
   /** Starts the program in a second JVM with these command-line arguments. */
-  static DeterminismCheckJvm start(List<String> arguments) throws IOException {
-    return start(List.of(), arguments);
+  static DeterminismCheckJvm start(List<String> arguments, SecretVariables secrets)
+      throws IOException {
+    return start(List.of(), arguments, secrets);
   }
 
-  /** Like {@link #start(List)}, with further options for the JVM. */
-  static DeterminismCheckJvm start(List<String> options, List<String> arguments)
-      throws IOException {
+  /** Like {@link #start(List, SecretVariables)}, with further options for the JVM. */
+  static DeterminismCheckJvm start(
+      List<String> options, List<String> arguments, SecretVariables secrets) throws IOException {
     Path errors = Files.createTempFile("faultline-second-jvm-", ".txt");
     List<String> command = new ArrayList<>();
     command.add(System.getProperty("java.home") + File.separator + "bin" + File.separator + "java");
@@ -76,6 +78,7 @@ public final class DeterminismCheckJvm implements AutoCloseable {
           builder
               .environment()
               .computeIfPresent(each, (name, value) -> COLLECTOR.matcher(value).replaceAll("")));
+      builder.environment().putAll(secrets.environment());
       Process process = builder.start();
       return new DeterminismCheckJvm(process, errors);
     } catch (IOException e) {

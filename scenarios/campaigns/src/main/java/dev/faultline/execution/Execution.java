@@ -109,6 +109,7 @@ public final class Execution {
         .filter(result -> !result.hasHistory())
         .ifPresent(
             result -> recording.keepOnlyEndOf(lastEvent(result), scenario.system().nodes().size()));
+    recording.filterLogs(protocols.secrets()::redacted);
     RunRequest request = new RunRequest(Options.DEFAULT.taping(recording), true, Optional.empty());
     PreparedResult outcome = execute(request, () -> false, progress).orElseThrow();
     return new RunRecording(outcome.run(), recording, outcome.prepared(), protocols);

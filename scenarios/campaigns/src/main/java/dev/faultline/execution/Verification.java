@@ -91,7 +91,8 @@ public final class Verification {
    * @throws IOException if the second JVM cannot be started or fails
    */
   public Finding verify(Progress progress) throws IOException {
-    try (DeterminismCheckJvm second = DeterminismCheckJvm.start(twin)) {
+    try (DeterminismCheckJvm second =
+        DeterminismCheckJvm.start(twin, execution.protocols().secrets())) {
       CompletedRun run = execution.run(RunRequest.withContents(), progress);
       String mine = report(run, result.apply(run));
       String theirs = new String(second.output().readAllBytes(), StandardCharsets.UTF_8);
@@ -105,7 +106,8 @@ public final class Verification {
   private Finding search(String mine, String theirs, Progress progress) throws IOException {
     List<String> arguments = new ArrayList<>(twin);
     arguments.add(STEPS);
-    try (DeterminismCheckJvm second = DeterminismCheckJvm.start(arguments);
+    try (DeterminismCheckJvm second =
+            DeterminismCheckJvm.start(arguments, execution.protocols().secrets());
         BufferedReader steps =
             new BufferedReader(new InputStreamReader(second.output(), StandardCharsets.UTF_8))) {
       StepComparison comparison = new StepComparison(steps);

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -127,7 +126,7 @@ public final class Points {
     Scenario essence = scenario.withSeed(0).edited(draft -> draft.about = "");
     return new Digest()
         .add(code.apply(scenario))
-        .add(new ScenarioWriter(protocols).print(essence, Optional.empty()))
+        .add(new ScenarioWriter(protocols).printWithSecrets(essence))
         .finish();
   }
 }

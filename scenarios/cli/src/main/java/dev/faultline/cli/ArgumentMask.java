@@ -5,42 +5,56 @@ import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.scenario.OverrideMask;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.SecretExtractor;
+import dev.faultline.scenario.SecretVariables;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Secrets;
 import dev.faultline.sweep.Variation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Removes secrets from the command line before any command sees it, so that none can print them,
- * store them or pass them to another JVM.
+ * Removes secrets from the command line before any command sees it, so that none can print them or
+ * store them.
  */
 final class ArgumentMask {
   private static final List<String> OPTIONS = List.of("--set", "--with", "--vary");
 
   private final OverrideMask mask;
+  private final SecretExtractor extractor;
 
-  private ArgumentMask(OverrideMask mask) {
-    this.mask = mask;
+  /**
+   * A command line without secrets.
+   *
+   * @param secrets the values that the arguments refer to
+   * @param warnings tell the user the variables of new references
+   */
+  record Masked(List<String> arguments, SecretVariables secrets, List<String> warnings) {}
+
+  private ArgumentMask(Supplier<Protocols> protocols, SecretVariables known) {
+    this.mask = new OverrideMask(protocols);
+    this.extractor = new SecretExtractor(protocols, known);
   }
 
-  /** Returns the arguments with their secrets hidden; empty if they have none. */
-  static Optional<List<String>> masked(ParseResult parsed) {
-    CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
-    OverrideMask mask =
-        new OverrideMask(() ->
-            classPaths(command)
-                .findFirst()
-                .map(ClassPathOption::protocols)
-                .orElseGet(Protocols::installed));
-    List<String> arguments = parsed.expandedArgs();
-    return Optional.of(new ArgumentMask(mask).masked(arguments))
-        .filter(masked -> !masked.equals(arguments));
+  /** Hides the secrets that no run uses, and replaces the others by references. */
+  static Masked masked(ParseResult parsed, SecretVariables known) {
+    ArgumentMask mask =
+        new ArgumentMask(
+            () -> classPath(parsed).map(ClassPathOption::protocols).orElseGet(Protocols::installed),
+            known);
+    List<String> arguments = mask.masked(parsed.expandedArgs());
+    return new Masked(arguments, mask.extractor.variables(), mask.extractor.warnings());
+  }
+
+  /** Returns the option through which the parsed command gets its protocols, if it has one. */
+  static Optional<ClassPathOption> classPath(ParseResult parsed) {
+    return classPaths(parsed.asCommandLineList().getLast().getCommandSpec()).findFirst();
   }
 
   private static Stream<ClassPathOption> classPaths(CommandSpec command) {
@@ -71,13 +85,18 @@ final class ArgumentMask {
     return switch (option) {
       case "--with" -> variant(value);
       case "--vary" -> variation(value);
-      default -> mask.masked(value);
+      default -> setting(value);
     };
+  }
+
+  private String setting(String override) {
+    String[] parts = mask.masked(override).split("=", 2);
+    return parts.length < 2 ? override : parts[0] + "=" + extractor.extracted(parts[0], parts[1]);
   }
 
   private String variant(String text) {
     List<String> settings = ComparedScenarios.settingsOf(text);
-    List<String> masked = settings.stream().map(mask::masked).toList();
+    List<String> masked = settings.stream().map(this::setting).toList();
     return masked.equals(settings) ? text : String.join(" ", masked);
   }
 
@@ -87,7 +106,7 @@ final class ArgumentMask {
     try {
       values = new Variation(text).items();
     } catch (InputException malformed) {
-      if (mask.hides(path) || Secrets.areIn(text)) {
+      if (mask.hides(path) || Secrets.isSecretText(path) || Secrets.areIn(text)) {
         throw new ScenarioException(
             "--vary " + path + ": expected values between commas; put each password in quotes");
       }
@@ -97,6 +116,7 @@ final class ArgumentMask {
     List<String> masked =
         IntStream.range(0, values.size())
             .mapToObj(i -> mask.masked(path, values.get(i), Secrets.HIDDEN + "-" + (i + 1)))
+            .map(value -> extractor.extracted(path, value))
             .toList();
     return masked.equals(values) ? text : path + "=" + String.join(",", masked);
   }

@@ -31,6 +31,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.SecretVariables;
 import dev.faultline.scenario.tree.Secrets;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,7 +67,7 @@ public final class Faultline {
 
   /** Runs a command and returns its exit code. */
   int run(String... arguments) {
-    int code = execute(arguments);
+    int code = execute(SecretVariables.in(environment.variables()), arguments);
     boolean lost = environment.out().checkError();
     if (lost) {
       environment.complain("faultline: not all output could be written");
@@ -76,9 +77,11 @@ public final class Faultline {
   }
 
   /** Also catches JVM errors such as a stack overflow, which bypass picocli's handlers. */
-  private int execute(String... arguments) {
+  private int execute(SecretVariables secrets, String... arguments) {
     try {
-      return command().execute(arguments);
+      return command()
+          .setExecutionStrategy(parsed -> executeWithoutSecrets(parsed, secrets))
+          .execute(arguments);
     } catch (StackOverflowError | OutOfMemoryError | LinkageError e) {
       return failed(e);
     }
@@ -121,23 +124,25 @@ public final class Faultline {
     root.setErr(environment.err());
     root.setParameterExceptionHandler((exception, words) -> usageError(exception));
     root.setExecutionExceptionHandler((exception, failed, result) -> failed(exception));
-    root.setExecutionStrategy(this::executeWithoutSecrets);
     return root;
   }
 
-  private int executeWithoutSecrets(ParseResult parsed) {
-    Optional<List<String>> masked;
+  private int executeWithoutSecrets(ParseResult parsed, SecretVariables secrets) {
+    ArgumentMask.Masked masked;
     try {
-      masked = ArgumentMask.masked(parsed);
+      masked = ArgumentMask.masked(parsed, secrets);
     } catch (RuntimeException e) {
       return failed(e); // picocli handles only the exceptions of commands
     }
-    if (masked.isEmpty()) {
+    if (masked.arguments().equals(parsed.expandedArgs())) {
+      ArgumentMask.classPath(parsed).ifPresent(option -> option.use(secrets));
       return new CommandLine.RunLast().execute(parsed);
     }
+    masked.warnings().forEach(environment::warn);
     // Argument files have been expanded, so a remaining @ is literal and must be escaped.
     return execute(
-        masked.get().stream()
+        masked.secrets(),
+        masked.arguments().stream()
             .map(each -> each.startsWith("@") ? "@" + each : each)
             .toArray(String[]::new));
   }

@@ -3,6 +3,7 @@ package dev.faultline.execution;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.scenario.SecretVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ class TwinOutputTest {
             """);
 
     try (DeterminismCheckJvm twin =
-        DeterminismCheckJvm.start(List.of("twin", scenario.toString(), Verification.STEPS))) {
+        DeterminismCheckJvm.start(
+            List.of("twin", scenario.toString(), Verification.STEPS), SecretVariables.NONE)) {
       assertThat(new String(twin.output().readAllBytes(), UTF_8)).contains("k\u009b", "v\u001b");
     }
   }

@@ -34,11 +34,14 @@ public final class Protocols {
   private final Optional<String> classPathError;
 
   private final LanguageExtensions language;
+  private final SecretVariables secrets;
 
   private Protocols(
       SortedMap<String, Protocol<?>> byName,
       Optional<String> classPathError,
-      LanguageExtensions language) {
+      LanguageExtensions language,
+      SecretVariables secrets) {
+    this.secrets = secrets;
     this.language = language;
     this.classPathError = classPathError;
     this.byName = byName;
@@ -85,7 +88,8 @@ public final class Protocols {
         throw duplicateName("protocols", name, other, protocol);
       }
     }
-    return new Protocols(byName, Optional.empty(), LanguageExtensions.BUILT_IN);
+    return new Protocols(
+        byName, Optional.empty(), LanguageExtensions.BUILT_IN, SecretVariables.in(System.getenv()));
   }
 
   private static ScenarioException duplicateName(
@@ -267,7 +271,19 @@ public final class Protocols {
   /** Returns a copy whose scenarios have these extensions in place of the built-in ones. */
   @API(status = API.Status.INTERNAL)
   public Protocols with(LanguageExtensions other) {
-    return new Protocols(byName, classPathError, other);
+    return new Protocols(byName, classPathError, other, secrets);
+  }
+
+  /** Returns a copy whose scenarios have these secrets in place of those of the environment. */
+  @API(status = API.Status.INTERNAL)
+  public Protocols withSecrets(SecretVariables other) {
+    return new Protocols(byName, classPathError, language, other);
+  }
+
+  /** Returns the secrets that scenario files refer to. */
+  @API(status = API.Status.INTERNAL)
+  public SecretVariables secrets() {
+    return secrets;
   }
 
   LanguageExtensions language() {
@@ -275,7 +291,7 @@ public final class Protocols {
   }
 
   Protocols onlyForPrograms(String message) {
-    return new Protocols(byName, Optional.of(message), language);
+    return new Protocols(byName, Optional.of(message), language, secrets);
   }
 
   /** Rejects a class path that has nothing for this protocol, whose name may be misspelled. */

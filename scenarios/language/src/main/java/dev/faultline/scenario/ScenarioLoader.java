@@ -94,7 +94,7 @@ public final class ScenarioLoader {
       String source, String text, String name, Path folder, List<String> overrides) {
     try {
       List<SuspectedTypo> typos = new ArrayList<>();
-      Tree tree = overridden(tree(source, text), overrides, typos);
+      Tree tree = protocols.secrets().resolved(overridden(tree(source, text), overrides, typos));
       DataFiles ofThis = files.fork();
       Scenario scenario =
           new ScenarioReader(protocols, folder)
@@ -108,7 +108,9 @@ public final class ScenarioLoader {
       return scenario;
     } catch (InputException e) {
       boolean inScenario = e.place().origin().equals(source);
-      throw new ScenarioException(e.line() + (inScenario ? LookAlikes.hint(text, e.place()) : ""));
+      // A protocol's own validation may quote a secret.
+      String line = new InputException(e.place(), protocols.secrets().redacted(e.problem())).line();
+      throw new ScenarioException(line + (inScenario ? LookAlikes.hint(text, e.place()) : ""));
     }
   }
 

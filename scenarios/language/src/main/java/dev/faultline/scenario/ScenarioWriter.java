@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Prints scenarios as YAML that the loader reads back as an equal scenario. */
+/**
+ * Prints scenarios as YAML that the loader reads back as an equal scenario. Secrets are printed as
+ * references to their {@linkplain SecretVariables variables}.
+ */
 public final class ScenarioWriter {
   private final Protocols protocols;
 
@@ -26,7 +29,12 @@ public final class ScenarioWriter {
    */
   public String print(Scenario scenario, Optional<String> schema) {
     String modeline = schema.map(at -> "# yaml-language-server: $schema=" + at + "\n").orElse("");
-    return modeline + TreePrinter.print(tree(scenario));
+    return modeline + TreePrinter.print(protocols.secrets().withReferences(tree(scenario)));
+  }
+
+  /** Prints a scenario in full and with the values of its secrets, for digests and workers. */
+  public String printWithSecrets(Scenario scenario) {
+    return TreePrinter.print(tree(scenario));
   }
 
   /** Prints a scenario without default values and without generated fault ids. */
@@ -34,7 +42,10 @@ public final class ScenarioWriter {
     ScenarioAbbreviator abbreviation = new ScenarioAbbreviator(scenario, protocols);
     boolean usualIds = withUsualIds(scenario).faults().equals(scenario.faults());
     return TreePrinter.print(
-        abbreviation.of(tree(scenario), tree(abbreviation.scaledDefaults()), usualIds));
+        protocols
+            .secrets()
+            .withReferences(
+                abbreviation.of(tree(scenario), tree(abbreviation.scaledDefaults()), usualIds)));
   }
 
   /** Returns whether {@link #printBriefly} needs at most half the size limit of a scenario file. */

@@ -78,7 +78,7 @@ public final class CampaignDeterminismChecker {
           Files.writeString(
               file, new ScenarioWriter(protocols).print(run.scenario(), Optional.empty()));
         }
-        canary = Canary.start(fingerprintArguments, files);
+        canary = Canary.start(fingerprintArguments, files, protocols.secrets());
       } catch (IOException | RuntimeException e) {
         // Reported by finish, after the campaign has stored its failures.
         startFailure = e;

@@ -5,6 +5,7 @@ import dev.faultline.scenario.ClassPathEntries;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.SecretVariables;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
@@ -31,6 +32,13 @@ public final class ClassPathOption {
           "jars and folders with your own protocols, policies, jobs or programs; DIR/* stands for all jars in DIR")
   private @Nullable String path;
 
+  private Optional<SecretVariables> secrets = Optional.empty();
+
+  /** Replaces the secrets of this process's environment in {@link #protocols}. */
+  public void use(SecretVariables variables) {
+    secrets = Optional.of(variables);
+  }
+
   /** Returns the class path as the user typed it. */
   public Optional<String> path() {
     return Optional.ofNullable(path);
@@ -50,6 +58,11 @@ public final class ClassPathOption {
    * @throws ScenarioException when an entry is missing or unusable
    */
   public Protocols protocols() {
+    Protocols loaded = load();
+    return secrets.map(loaded::withSecrets).orElse(loaded);
+  }
+
+  private Protocols load() {
     if (path == null) {
       return Protocols.installed();
     }

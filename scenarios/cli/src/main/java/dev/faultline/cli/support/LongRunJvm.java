@@ -55,7 +55,9 @@ public final class LongRunJvm {
     }
     Process child;
     try {
-      child = new ProcessBuilder(command(options, arguments)).inheritIO().start();
+      ProcessBuilder builder = new ProcessBuilder(command(options, arguments)).inheritIO();
+      builder.environment().putAll(source.protocols().secrets().environment());
+      child = builder.start();
     } catch (IOException e) {
       // This JVM gives the same result, only later.
       return OptionalInt.empty();

@@ -55,6 +55,7 @@ public final class Misbehaving {
                   + System.getProperty("a.b")
                   + " "
                   + System.getenv("FLAG"));
+      case "echo" -> System.out.println("login " + System.getenv("DB_PASSWORD"));
       case "version" -> {
         System.out.println(Misbehaving.class.getResource("/new.txt") == null ? "old" : "new");
         new CountDownLatch(1).await();

@@ -171,9 +171,7 @@ final class TaskCluster implements Cluster {
       Scenario scenario, Protocols protocols, String name, ZipOutputStream zip) throws IOException {
     zip.putNextEntry(new ZipEntry(name));
     zip.write(
-        new ScenarioWriter(protocols)
-            .print(scenario, Optional.empty())
-            .getBytes(StandardCharsets.UTF_8));
+        new ScenarioWriter(protocols).printWithSecrets(scenario).getBytes(StandardCharsets.UTF_8));
   }
 
   private void ship(Archives.Contents contents) throws IOException {

@@ -180,7 +180,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
     Digest digest = new Digest();
     scenarios.forEach(each ->
         digest.add(
-            new ScenarioWriter(protocols).print(each, Optional.empty())
+            new ScenarioWriter(protocols).printWithSecrets(each)
                 + CodeDigest.ofPrograms(each, options.out)));
     return digest.finish();
   }

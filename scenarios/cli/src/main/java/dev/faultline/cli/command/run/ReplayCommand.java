@@ -74,6 +74,10 @@ public final class ReplayCommand implements Callable<Integer> {
     Path file = environment.findScenario(run);
     Protocols protocols = classPath.protocols();
     Scenario scenario = new ScenarioLoader(protocols).load(file, List.of());
+    if (whatIf.givesSecrets()
+        && new ScenarioLoader(protocols).load(file, whatIf.settings).equals(scenario)) {
+      whatIf.settings = List.of(); // they only supply what the recording lacks
+    }
     if (scenario.found().isPresent()) {
       return replayMinimal(scenario.found().get(), file, scenario, protocols);
     }

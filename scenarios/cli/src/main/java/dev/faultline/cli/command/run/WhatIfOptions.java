@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.tree.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,10 @@ final class WhatIfOptions {
 
   boolean changesSettings() {
     return !settings.isEmpty();
+  }
+
+  boolean givesSecrets() {
+    return settings.stream().anyMatch(setting -> setting.contains("$" + Secrets.VARIABLE_PREFIX));
   }
 
   /** Rejects {@code --out} without {@code --set}, because no files would be written. */
