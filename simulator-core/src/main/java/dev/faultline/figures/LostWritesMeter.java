@@ -11,6 +11,15 @@ public interface LostWritesMeter extends Meter {
   /** What a system loses, unless its meter says otherwise. */
   String ACKNOWLEDGED_WRITE = "acknowledged write";
 
+  /**
+   * A deployment whose lost writes are counted only in runs with the gate {@code writesLost},
+   * because it guarantees to lose none.
+   */
+  interface OnDemand {
+    /** Creates the meter for one run. */
+    LostWritesMeter lostWritesMeter();
+  }
+
   /** Returns the part of a system's meter that counts lost writes, if any. */
   static Optional<LostWritesMeter> in(Meter meter) {
     List<Meter> parts = meter instanceof CombinedMeter all ? all.meters() : List.of(meter);
@@ -29,8 +38,8 @@ public interface LostWritesMeter extends Meter {
   }
 
   /**
-   * Returns when each write that the figure counts was lost; empty if the figure is unmeasured.
-   * Called after the run has ended.
+   * Returns when each write that the figure counts was lost; empty if the figure is unmeasured, or
+   * if the times are unknown. Called after the run has ended.
    */
   Optional<List<Long>> lossTimes();
 }

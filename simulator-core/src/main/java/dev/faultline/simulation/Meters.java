@@ -1,7 +1,10 @@
 package dev.faultline.simulation;
 
+import dev.faultline.check.Validation;
 import dev.faultline.figures.CombinedMeter;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Meter;
+import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.values.Extensions;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +24,26 @@ public final class Meters {
    */
   public static Optional<Meter> of(
       Deployment<?> system, Extensions sections, long warmUpNanos, long durationNanos) {
-    List<Meter> meters =
+    return of(system, sections, warmUpNanos, durationNanos, List.of());
+  }
+
+  /** Like {@link #of}, and includes the meters that run only if one of these gates needs them. */
+  public static Optional<Meter> of(
+      Deployment<?> system,
+      Extensions sections,
+      long warmUpNanos,
+      long durationNanos,
+      List<Validation> gates) {
+    Stream<Meter> always =
         Stream.concat(
                 GuardedDeployment.as(Meter.Provider.class, system).stream(),
                 sections.all(Meter.Provider.class).stream())
-            .flatMap(provider -> provider.meters(warmUpNanos, durationNanos).stream())
-            .toList();
+            .flatMap(provider -> provider.meters(warmUpNanos, durationNanos).stream());
+    Stream<Meter> onDemand =
+        GuardedDeployment.as(LostWritesMeter.OnDemand.class, system).stream()
+            .filter(provider -> gates.stream().anyMatch(WritesLost.class::isInstance))
+            .map(LostWritesMeter.OnDemand::lostWritesMeter);
+    List<Meter> meters = Stream.concat(always, onDemand).toList();
     return meters.isEmpty() ? Optional.empty() : Optional.of(new CombinedMeter(meters));
   }
 }

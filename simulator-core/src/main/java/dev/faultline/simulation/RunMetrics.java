@@ -74,7 +74,8 @@ final class RunMetrics {
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
     this.log = LogMeters.of(system, period.from(), end);
-    this.figures = Meters.of(system, settings.extensions(), period.from(), end);
+    this.figures =
+        Meters.of(system, settings.extensions(), period.from(), end, options.validations());
     this.service = settings.workload().map(WorkloadSettings::service);
     this.closedLoops =
         settings

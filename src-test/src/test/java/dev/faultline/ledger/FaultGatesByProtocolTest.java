@@ -35,7 +35,20 @@ class FaultGatesByProtocolTest {
       Path.of(System.getProperty("faultline.root", ".")).resolve("scenarios/library");
 
   private static final Set<String> COUNT_LOST_WRITES =
-      Set.of("block-store", "kafka", "mqtt", "primary-backup", "quorum-store", "stream");
+      Set.of(
+          "block-store",
+          "controller",
+          "coordination",
+          "counter",
+          "discovery",
+          "kafka",
+          "lock",
+          "mqtt",
+          "multi-paxos",
+          "primary-backup",
+          "quorum-store",
+          "raft",
+          "stream");
 
   /** With the settings of their calm scenarios: no health checks, and a single coordinator. */
   private static final Set<String> DETECT_NOTHING =
@@ -85,8 +98,8 @@ class FaultGatesByProtocolTest {
 
   @Test
   void namesTheChecksThatFindALostWrite() {
-    assertThat(warnings(load("raft/calm", "checks=[{ writesLost: '<= 0' }]")))
-        .contains("use checks: [linearizable, raft]");
+    assertThat(warnings(load("sharded-store/calm", "checks=[{ writesLost: '<= 0' }]")))
+        .contains("use checks: [linearizable, sharded-store]");
   }
 
   /** The bounds follow from each scenario's timeouts. */

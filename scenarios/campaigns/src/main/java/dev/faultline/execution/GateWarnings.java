@@ -55,7 +55,12 @@ public final class GateWarnings {
   private static boolean countsLostWrites(Deployment<?> system, Scenario scenario) {
     return system.lostWrites().isPresent()
         || LogMeters.isPartitionedLog(system)
-        || Meters.of(system, scenario.extensions(), 0, scenario.duration().toNanos())
+        || Meters.of(
+                system,
+                scenario.extensions(),
+                0,
+                scenario.duration().toNanos(),
+                scenario.thresholds())
             .flatMap(LostWritesMeter::in)
             .isPresent();
   }

@@ -2,16 +2,19 @@ package dev.faultline.protocols.logs;
 
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.NamedDisk;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.logs.LogMessage.OfMultiPaxos;
 import dev.faultline.protocols.logs.LogMessage.OfRaft;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
 import dev.faultline.protocols.multipaxos.MultiPaxosWire;
+import dev.faultline.protocols.multipaxos.system.MultiPaxosLossMeter;
 import dev.faultline.protocols.multipaxos.system.MultiPaxosProtocol;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftMessage;
 import dev.faultline.protocols.raft.RaftWire;
+import dev.faultline.protocols.raft.system.RaftLossMeter;
 import dev.faultline.protocols.raft.system.RaftProtocol;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.protocols.replicated.LogClient;
@@ -53,7 +56,8 @@ public final class InnerLog {
       Class<M> messages,
       Function<M, LogMessage> wrap,
       Requests<M> requests,
-      Wire<M> wire) {
+      Wire<M> wire,
+      Function<List<NodeId>, LostWritesMeter> lossMeter) {
     LogServer<LogMessage> server(
         Context<LogMessage> context, StateMachine<?, ?> machine, LeaderProgram program) {
       return new Server<>(system.server(context.embed(NAME, wrap), machine, program), messages);
@@ -126,7 +130,8 @@ public final class InnerLog {
         RaftMessage.class,
         OfRaft::new,
         RaftMessage.ClientRequest::new,
-        new RaftWire(config));
+        new RaftWire(config),
+        RaftLossMeter::new);
   }
 
   private static Binding<MultiPaxosMessage> multiPaxos(
@@ -136,7 +141,8 @@ public final class InnerLog {
         MultiPaxosMessage.class,
         OfMultiPaxos::new,
         MultiPaxosMessage.ClientRequest::new,
-        new MultiPaxosWire(config));
+        new MultiPaxosWire(config),
+        MultiPaxosLossMeter::new);
   }
 
   /**
@@ -144,6 +150,15 @@ public final class InnerLog {
    */
   public ReplicatedLog<?> system() {
     return binding.system();
+  }
+
+  /**
+   * Creates a meter of the acknowledged writes that the log loses in one run.
+   *
+   * @param otherStores the nodes of the system that acknowledge writes of their own
+   */
+  public LostWritesMeter lostWritesMeter(List<NodeId> otherStores) {
+    return binding.lossMeter().apply(otherStores);
   }
 
   /** Formats the part of a server's disk that the embedded log uses. */

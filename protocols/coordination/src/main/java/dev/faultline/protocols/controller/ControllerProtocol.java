@@ -1,6 +1,7 @@
 package dev.faultline.protocols.controller;
 
 import dev.faultline.check.Sign;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
@@ -11,6 +12,7 @@ import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -62,9 +64,15 @@ public final class ControllerProtocol extends EnsembleProtocol {
                 .goal(() ->
                     Sign.again(NAME + "/controller-replaced", ControllerFact.TookControl.class))
                 .maySee("order-refused", ControllerFact.Disobeyed.class);
-    return new Cluster(EnsembleSpec.of(NAME, ensemble, ControllerMessage.OfService::new, own));
+    return new Cluster(
+        EnsembleSpec.of(NAME, ensemble, ControllerMessage.OfService::new, own), ensemble.log());
   }
 
-  private record Cluster(DeploymentSpec<ControllerMessage> spec)
-      implements DeclaredDeployment<ControllerMessage> {}
+  private record Cluster(DeploymentSpec<ControllerMessage> spec, InnerLog log)
+      implements DeclaredDeployment<ControllerMessage>, LostWritesMeter.OnDemand {
+    @Override
+    public LostWritesMeter lostWritesMeter() {
+      return log.lostWritesMeter(List.of());
+    }
+  }
 }

@@ -1,9 +1,19 @@
 package dev.faultline.protocols.coordination;
 
+import dev.faultline.protocols.replicated.ConditionalResult;
 import java.util.List;
 
 /** The results of the replicated state machine. */
-public sealed interface TreeAnswer {
+public sealed interface TreeAnswer extends ConditionalResult {
+  /** Sessions, watches and refused requests are in the log too, but change no entry. */
+  @Override
+  default boolean changedData() {
+    return this instanceof Served(News news, Response response)
+        && (response instanceof Response.Made
+            || response instanceof Response.Written
+            || response instanceof Response.Removed);
+  }
+
   record Opened(long session) implements TreeAnswer {}
 
   /** The response to a call. */

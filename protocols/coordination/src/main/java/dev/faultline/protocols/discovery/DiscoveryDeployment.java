@@ -1,6 +1,8 @@
 package dev.faultline.protocols.discovery;
 
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.network.RoundTrips;
+import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.simulation.Misfit;
@@ -14,8 +16,13 @@ import java.util.List;
 
 /** Adds the cache's time to live to the validation and the recovery bound of a deployment. */
 record DiscoveryDeployment(
-    List<NodeId> servers, DiscoveryConfig config, DeploymentSpec<DiscoveryMessage> spec)
-    implements DeclaredDeployment<DiscoveryMessage> {
+    Ensemble ensemble, DiscoveryConfig config, DeploymentSpec<DiscoveryMessage> spec)
+    implements DeclaredDeployment<DiscoveryMessage>, LostWritesMeter.OnDemand {
+  @Override
+  public LostWritesMeter lostWritesMeter() {
+    return ensemble.log().lostWritesMeter(List.of());
+  }
+
   /**
    * Rejects a time to live that is shorter than a lookup, since clients would retry forever. A
    * lookup takes one round trip to the leader, and one from the leader to a majority.
@@ -26,7 +33,7 @@ record DiscoveryDeployment(
       return List.of();
     }
     RoundTrips network = new RoundTrips(run.network(), run.placement());
-
+    List<NodeId> servers = ensemble.servers();
     Duration lookup =
         network
             .until(1, run.clients(), servers)

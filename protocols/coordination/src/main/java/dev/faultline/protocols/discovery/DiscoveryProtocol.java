@@ -97,6 +97,6 @@ public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
                 .maySee("check-failed", DiscoveryFact.CheckFailed.class)
                 .timeouts(config.caches() ? List.of(ttl, call) : List.of(call));
     return new DiscoveryDeployment(
-        servers, config, EnsembleSpec.of(NAME, ensemble, OfService::new, own));
+        ensemble, config, EnsembleSpec.of(NAME, ensemble, OfService::new, own));
   }
 }

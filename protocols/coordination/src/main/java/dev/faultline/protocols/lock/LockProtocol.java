@@ -1,6 +1,7 @@
 package dev.faultline.protocols.lock;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.protocols.coordination.CoordinationFact;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
@@ -23,6 +24,7 @@ import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.lock.LockMessage.OfResource;
 import dev.faultline.protocols.lock.LockMessage.OfService;
+import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.protocols.logs.InnerNode;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Tier;
@@ -73,7 +75,8 @@ public final class LockProtocol extends EnsembleProtocol {
                 .goal(() -> MutualExclusion.written(NAME))
                 .maySee("waiter-woken", CoordinationFact.Notified.class)
                 .maySee("holder-fenced", ExclusionFact.HolderFenced.class);
-    return new Cluster(EnsembleSpec.of(NAME, ensemble, OfService::new, own));
+    return new Cluster(
+        EnsembleSpec.of(NAME, ensemble, OfService::new, own), ensemble.log(), resources);
   }
 
   private static List<Invariant> invariants() {
@@ -85,6 +88,11 @@ public final class LockProtocol extends EnsembleProtocol {
         new SyncBeforeAckInvariant(NAME, List.of(ValueIs.class, ValueWritten.class)));
   }
 
-  private record Cluster(DeploymentSpec<LockMessage> spec)
-      implements DeclaredDeployment<LockMessage> {}
+  private record Cluster(DeploymentSpec<LockMessage> spec, InnerLog log, List<NodeId> resources)
+      implements DeclaredDeployment<LockMessage>, LostWritesMeter.OnDemand {
+    @Override
+    public LostWritesMeter lostWritesMeter() {
+      return log.lostWritesMeter(resources);
+    }
+  }
 }

@@ -116,6 +116,9 @@ public final class Answers<M> {
 
   private void acknowledge(Session session, Executed executed) {
     context.report(acknowledgement.of(session, executed.sequence(), executed.index()));
+    if (!ConditionalResult.changedData(executed.result())) {
+      context.report(new ChangedNothing(session, executed.sequence()));
+    }
     send(new Reply.Done(session, executed.sequence(), executed.result()));
   }
 

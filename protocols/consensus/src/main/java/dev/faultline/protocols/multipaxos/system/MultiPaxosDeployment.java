@@ -3,6 +3,7 @@ package dev.faultline.protocols.multipaxos.system;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
@@ -55,7 +56,7 @@ import java.util.function.Function;
 /** A deployment of Multi-Paxos: its servers, clients, invariants and fault budget. */
 record MultiPaxosDeployment(
     MultiPaxosConfig config, List<NodeId> servers, QuorumSystem quorums, MultiPaxosRules rules)
-    implements ReplicatedLog<MultiPaxosMessage> {
+    implements ReplicatedLog<MultiPaxosMessage>, LostWritesMeter.OnDemand {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
@@ -133,6 +134,11 @@ record MultiPaxosDeployment(
 
   private Configurations initial() {
     return new Configurations(config.quorum(), config.window(), Configuration.initial(servers));
+  }
+
+  @Override
+  public LostWritesMeter lostWritesMeter() {
+    return new MultiPaxosLossMeter(List.of());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.faultline.protocols.raft.system;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
@@ -58,7 +59,7 @@ import java.util.function.Function;
 
 /** A deployment of Raft: its servers, clients, invariants and fault budget. */
 record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
-    implements ReplicatedLog<RaftMessage> {
+    implements ReplicatedLog<RaftMessage>, LostWritesMeter.OnDemand {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
@@ -138,6 +139,11 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
       invariants.add(new CommitFollowsMajority(servers));
     }
     return List.copyOf(invariants);
+  }
+
+  @Override
+  public LostWritesMeter lostWritesMeter() {
+    return new RaftLossMeter(List.of());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.coordination.system;
 
 import dev.faultline.check.Sign;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.protocols.coordination.CoordinationFact.ActedAsLeader;
 import dev.faultline.protocols.coordination.CoordinationFact.Notified;
 import dev.faultline.protocols.coordination.CoordinationFact.PassedBarrier;
@@ -16,6 +17,7 @@ import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
@@ -89,9 +91,15 @@ public final class CoordinationProtocol extends DeclaredProtocol<CoordinationCon
                         false,
                         PassedBarrier.class,
                         it -> it.parties() > 1));
-    return new Cluster(EnsembleSpec.withServer(NAME, ensemble, ensemble::server, own));
+    return new Cluster(
+        EnsembleSpec.withServer(NAME, ensemble, ensemble::server, own), ensemble.log());
   }
 
-  private record Cluster(DeploymentSpec<CoordinationMessage> spec)
-      implements DeclaredDeployment<CoordinationMessage> {}
+  private record Cluster(DeploymentSpec<CoordinationMessage> spec, InnerLog log)
+      implements DeclaredDeployment<CoordinationMessage>, LostWritesMeter.OnDemand {
+    @Override
+    public LostWritesMeter lostWritesMeter() {
+      return log.lostWritesMeter(List.of());
+    }
+  }
 }

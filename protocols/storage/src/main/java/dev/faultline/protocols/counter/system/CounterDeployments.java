@@ -4,6 +4,7 @@ import static dev.faultline.simulation.Timeout.Waiting.CLIENTS;
 import static dev.faultline.simulation.Timeout.Waiting.SERVERS;
 
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.protocols.counter.CounterConfig;
 import dev.faultline.protocols.counter.CounterFact;
 import dev.faultline.protocols.counter.CounterMessage;
@@ -61,14 +62,15 @@ final class CounterDeployments {
     };
   }
 
-  private static Linearizable replicated(
+  private static Replicated replicated(
       DeploymentSpec<CounterMessage> spec, CounterConfig config, InnerLog log) {
     Duration catchUp = config.electionTimeout().max().multipliedBy(ELECTIONS);
-    return new Linearizable(
+    return new Replicated(
         spec.format(log::format)
             .invariants(log.system()::rulesInside)
             .timeouts(log.system().timeouts())
-            .recovery(() -> log.system().recovery().restingWithin(catchUp)));
+            .recovery(() -> log.system().recovery().restingWithin(catchUp)),
+        log);
   }
 
   private static Gossiping gossiping(
@@ -102,6 +104,14 @@ final class CounterDeployments {
 
   private record Linearizable(DeploymentSpec<CounterMessage> spec)
       implements DeclaredDeployment<CounterMessage> {}
+
+  private record Replicated(DeploymentSpec<CounterMessage> spec, InnerLog log)
+      implements DeclaredDeployment<CounterMessage>, LostWritesMeter.OnDemand {
+    @Override
+    public LostWritesMeter lostWritesMeter() {
+      return log.lostWritesMeter(List.of());
+    }
+  }
 
   private record Gossiping(DeploymentSpec<CounterMessage> spec, boolean onlyGrows)
       implements DeclaredDeployment<CounterMessage> {
