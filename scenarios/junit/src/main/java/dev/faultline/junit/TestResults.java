@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * the remaining seeds, up to the first that does not end as expected.
  */
 final class TestResults extends AbstractSpliterator<TestResult> {
-
   private final Seeds seeds;
   private final int stopAfter;
   private final Strategy strategy;

@@ -90,22 +90,38 @@ public final class Tolerance {
     if (excess(original, protocols).isEmpty()) {
       return variant -> true;
     }
-    Map<String, Long> longest = longestByKind(original, protocols);
+    List<FaultWindow> written = windowsWithDuration(original, protocols);
+    Map<String, Long> longest =
+        written.stream()
+            .collect(Collectors.toMap(window -> window.effect().kind(), Tolerance::size, Math::max));
     // Shrinking may replace a fault with one of a simpler kind.
-    long ofNewKinds = longest.values().stream().max(Long::compare).orElse(Long.MAX_VALUE);
+    long ofNewKinds =
+        written.stream().filter(Tolerance::actsThroughout).mapToLong(Tolerance::size).max().orElse(0);
     return variant ->
         variant.system().config().equals(original.system().config())
-            && longestByKind(variant, protocols).entrySet().stream()
+            && windowsWithDuration(variant, protocols).stream()
                 .allMatch(
-                    kind -> kind.getValue() <= longest.getOrDefault(kind.getKey(), ofNewKinds));
+                    window -> size(window) <= longest.getOrDefault(window.effect().kind(), ofNewKinds));
   }
 
   /** Leaves out faults on a single message, whose size is not their duration. */
-  private static Map<String, Long> longestByKind(Scenario scenario, Protocols protocols) {
+  private static List<FaultWindow> windowsWithDuration(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
     return FaultWindow.of(run.settings(), Budgets.of(run.deployment())).stream()
         .filter(window -> !(window.effect() instanceof Effect.MessageFault one && one.count() == 1))
-        .collect(Collectors.toMap(window -> window.effect().kind(), FaultWindow::lasts, Math::max));
+        .toList();
+  }
+
+  /** Returns the nanoseconds of one injection, which ends with the fault phase at the latest. */
+  private static long size(FaultWindow window) {
+    return actsThroughout(window)
+        ? Math.min(window.lasts(), window.to() - window.from())
+        : window.lasts();
+  }
+
+  /** Other faults, such as a clock jump, are over long before their window ends. */
+  private static boolean actsThroughout(FaultWindow window) {
+    return window.effect().isLasting() && !(window.effect() instanceof Effect.Order);
   }
 
   /** Describes the excess of which {@link FaultOutlook} does not warn. */

@@ -96,6 +96,32 @@ class ToleranceTest {
             load(faults(wipe, "{ at: 1s, pause: { target: n4 } }")));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ at: 1s, clock: { target: n1, jump: 1s } }",
+        "{ at: 1s, drop: { from: n1, count: 5 } }",
+        "{ at: 1s, transfer: { target: n2 } }",
+        "{ at: 58s, partition: { split: majority } }"
+      })
+  void aShortFaultWithoutADurationDoesNotPermitLongFaultsOfOtherKinds(String other)
+      throws IOException {
+    String wipe = "{ at: 1s, for: 2s, wipe: { target: [n1, n2, n3] } }";
+
+    assertThat(Tolerance.withoutLargerExcess(load(faults(wipe, other)), PROTOCOLS))
+        .accepts(load(faults(wipe, other, "{ at: 1s, for: 2s, pause: { target: n4 } }")))
+        .rejects(load(faults(wipe, other, "{ at: 1s, for: 3s, pause: { target: n4 } }")));
+  }
+
+  @Test
+  void variantsOfAnExcessWithoutFaultsGetOnlyFaultsOnSingleMessages() throws IOException {
+    String disk = "disk: { checksums: false }\n";
+
+    assertThat(Tolerance.withoutLargerExcess(load(disk), PROTOCOLS))
+        .accepts(load(disk + faults("{ at: 1s, drop: { from: n1, count: 1 } }")))
+        .rejects(load(disk + faults("{ at: 1s, for: 1s, pause: { target: n4 } }")));
+  }
+
   @Test
   void theExcessNamesItsCause() throws IOException {
     Scenario replaced =
