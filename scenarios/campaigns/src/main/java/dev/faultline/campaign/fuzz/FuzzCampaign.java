@@ -1,5 +1,6 @@
 package dev.faultline.campaign.fuzz;
 
+import dev.faultline.scenario.budget.VariantTolerance;
 import dev.faultline.campaign.Campaign;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
@@ -234,7 +235,7 @@ public final class FuzzCampaign {
     warnOfKeptSections(swarm);
     LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
-    Predicate<Scenario> tolerated = Tolerance.ofVariants(first, protocols);
+    Predicate<Scenario> tolerated = VariantTolerance.forMutations(first, protocols);
     return new SeedBypassStrategy(
         plan.strategy().over(scenarios, changed -> valid.test(changed) && tolerated.test(changed)),
         seed -> UnmodifiedSeedSelector.includes(scenario, seed),

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.scenario.budget.VariantTolerance;
 import dev.faultline.campaign.run.OrchestratedSystem;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.ConsistencyModel;
@@ -231,9 +232,7 @@ public final class Shrinker {
     if (OrchestratedSystem.isIn(failing, protocols) || ProgramScenarios.includes(failing)) {
       return scenario -> scenario.system().equals(failing.system());
     }
-    return withoutNewMisfits(failing)
-        .and(Tolerance.ofVariants(failing, protocols))
-        .and(Tolerance.withoutLargerExcess(failing, protocols));
+    return withoutNewMisfits(failing).and(VariantTolerance.forShrinking(failing, protocols));
   }
 
   /**

@@ -69,61 +69,6 @@ public final class Tolerance {
     return excess;
   }
 
-  /**
-   * Returns a test for the variants of a scenario, which must not turn a bug into an expected
-   * failure. A scenario that only stops too many servers must keep the rest of the budget.
-   */
-  public static Predicate<Scenario> ofVariants(Scenario original, Protocols protocols) {
-    if (permits(original, protocols)) {
-      return variant -> permits(variant, protocols);
-    }
-    boolean hasExcess = !excess(original, protocols).isEmpty();
-    return variant -> hasExcess || excess(variant, protocols).isEmpty();
-  }
-
-  /**
-   * Returns a test for the variants of a scenario that has an {@link #excess}: they keep its
-   * settings, and make no kind of fault last longer. The budget does not bound such variants, and a
-   * failure with other timeouts or larger faults would say nothing about the user's system.
-   */
-  public static Predicate<Scenario> withoutLargerExcess(Scenario original, Protocols protocols) {
-    if (excess(original, protocols).isEmpty()) {
-      return variant -> true;
-    }
-    List<FaultWindow> written = windowsWithDuration(original, protocols);
-    Map<String, Long> longest =
-        written.stream()
-            .collect(Collectors.toMap(window -> window.effect().kind(), Tolerance::size, Math::max));
-    // Shrinking may replace a fault with one of a simpler kind.
-    long ofNewKinds =
-        written.stream().filter(Tolerance::actsThroughout).mapToLong(Tolerance::size).max().orElse(0);
-    return variant ->
-        variant.system().config().equals(original.system().config())
-            && windowsWithDuration(variant, protocols).stream()
-                .allMatch(
-                    window -> size(window) <= longest.getOrDefault(window.effect().kind(), ofNewKinds));
-  }
-
-  /** Leaves out faults on a single message, whose size is not their duration. */
-  private static List<FaultWindow> windowsWithDuration(Scenario scenario, Protocols protocols) {
-    PreparedRun run = scenario.prepare(protocols);
-    return FaultWindow.of(run.settings(), Budgets.of(run.deployment())).stream()
-        .filter(window -> !(window.effect() instanceof Effect.MessageFault one && one.count() == 1))
-        .toList();
-  }
-
-  /** Returns the nanoseconds of one injection, which ends with the fault phase at the latest. */
-  private static long size(FaultWindow window) {
-    return actsThroughout(window)
-        ? Math.min(window.lasts(), window.to() - window.from())
-        : window.lasts();
-  }
-
-  /** Other faults, such as a clock jump, are over long before their window ends. */
-  private static boolean actsThroughout(FaultWindow window) {
-    return window.effect().isLasting() && !(window.effect() instanceof Effect.Order);
-  }
-
   /** Describes the excess of which {@link FaultOutlook} does not warn. */
   private String describeDataLoss(String protocol) {
     return scopes.stream().anyMatch(scope -> wiped(scope) > scope.budget().wiped())

@@ -75,9 +75,11 @@ class ToleranceTest {
     Scenario stops = load(faults("{ at: 1s, crash: { target: [n1, n2, n3] } }"));
     Scenario wipes = load(faults("{ at: 1s, for: 1s, wipe: { target: [n1, n2, n3] } }"));
 
-    assertThat(Tolerance.ofVariants(calm, PROTOCOLS)).accepts(calm).rejects(stops, wipes);
-    assertThat(Tolerance.ofVariants(stops, PROTOCOLS)).accepts(calm, stops).rejects(wipes);
-    assertThat(Tolerance.ofVariants(wipes, PROTOCOLS)).accepts(calm, stops, wipes);
+    assertThat(VariantTolerance.forMutations(calm, PROTOCOLS)).accepts(calm).rejects(stops, wipes);
+    assertThat(VariantTolerance.forMutations(stops, PROTOCOLS)).accepts(calm, stops).rejects(wipes);
+    assertThat(VariantTolerance.forMutations(wipes, PROTOCOLS)).accepts(calm, stops, wipes);
+    assertThat(VariantTolerance.forShrinking(calm, PROTOCOLS)).accepts(calm).rejects(stops, wipes);
+    assertThat(VariantTolerance.forShrinking(stops, PROTOCOLS)).accepts(calm, stops).rejects(wipes);
   }
 
   @Test
@@ -85,7 +87,7 @@ class ToleranceTest {
     String wipe = "{ at: 1s, for: 2s, wipe: { target: [n1, n2, n3] } }";
     String drops = "{ at: 1s, for: 100ms, drop: { from: n1, count: 5 } }";
 
-    assertThat(Tolerance.withoutLargerExcess(load(faults(wipe, drops)), PROTOCOLS))
+    assertThat(VariantTolerance.forShrinking(load(faults(wipe, drops)), PROTOCOLS))
         .accepts(
             load(faults(wipe.replace("2s", "1s"))),
             load(faults(wipe, "{ at: 1s, for: 2s, pause: { target: n4 } }")),
@@ -108,7 +110,7 @@ class ToleranceTest {
       throws IOException {
     String wipe = "{ at: 1s, for: 2s, wipe: { target: [n1, n2, n3] } }";
 
-    assertThat(Tolerance.withoutLargerExcess(load(faults(wipe, other)), PROTOCOLS))
+    assertThat(VariantTolerance.forShrinking(load(faults(wipe, other)), PROTOCOLS))
         .accepts(load(faults(wipe, other, "{ at: 1s, for: 2s, pause: { target: n4 } }")))
         .rejects(load(faults(wipe, other, "{ at: 1s, for: 3s, pause: { target: n4 } }")));
   }
@@ -117,7 +119,7 @@ class ToleranceTest {
   void variantsOfAnExcessWithoutFaultsGetOnlyFaultsOnSingleMessages() throws IOException {
     String disk = "disk: { checksums: false }\n";
 
-    assertThat(Tolerance.withoutLargerExcess(load(disk), PROTOCOLS))
+    assertThat(VariantTolerance.forShrinking(load(disk), PROTOCOLS))
         .accepts(load(disk + faults("{ at: 1s, drop: { from: n1, count: 1 } }")))
         .rejects(load(disk + faults("{ at: 1s, for: 1s, pause: { target: n4 } }")));
   }
