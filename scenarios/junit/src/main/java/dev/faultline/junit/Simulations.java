@@ -168,8 +168,7 @@ public final class Simulations {
   }
 
   private LongFunction<Scenario> scenarioPerSeed(Scenario scenario) {
-    Swarm drawer = new Swarm(subject.protocols());
-    return isDrawn(scenario) ? seed -> drawer.scenario(scenario, seed) : scenario::withSeed;
+    return isDrawn(scenario) ? new Swarm(subject.protocols()).scenarios(scenario) : scenario::withSeed;
   }
 
   /**

@@ -232,8 +232,8 @@ public final class FuzzCampaign {
     if (!plan.beyondBudget()) {
       warnIfBeyondBudget(first);
     }
-    warnOfKeptSections(swarm);
-    LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
+    LongFunction<Scenario> scenarios = swarm.scenarios(scenario);
+    warnOfKeptSections(scenarios);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
     Predicate<Scenario> tolerated = VariantTolerance.forMutations(first, protocols);
     return new SeedBypassStrategy(
@@ -254,10 +254,10 @@ public final class FuzzCampaign {
   }
 
   /** Reports the warnings of {@code run} for the sections of the scenario that seeds keep. */
-  private void warnOfKeptSections(Swarm swarm) {
+  private void warnOfKeptSections(LongFunction<Scenario> scenarios) {
     if (UnmodifiedSeedSelector.applies(scenario)) {
       warnAsRun(
-          swarm.scenario(scenario, UnmodifiedSeedSelector.next(plan.settings().seeds().first())));
+          scenarios.apply(UnmodifiedSeedSelector.next(plan.settings().seeds().first())));
     } else if (scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent()) {
       warnAsRun(scenario);
     }

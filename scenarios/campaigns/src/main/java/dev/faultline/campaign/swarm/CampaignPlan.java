@@ -31,7 +31,7 @@ public final class CampaignPlan {
     if (UnmodifiedSeedSelector.applies(base)) {
       plan.put(AS_WRITTEN, asWritten(base, first, count));
     }
-    double share = StatedFaultScenarioGenerator.share(base, protocols);
+    double share = StatedFaults.of(pinned, protocols).share();
     if (share > 0) {
       plan.put("stated faults", describeStatedFaults(pinned, share));
     }

@@ -36,16 +36,10 @@ import java.util.function.Supplier;
  * pause is long or short only in relation to its timeouts.
  */
 final class StatedFaultScenarioGenerator {
-  private static final double SHARE_WITHIN_BUDGET = 0.25;
-
-  /** No generated fault resembles one beyond the budget, so more seeds get those. */
-  private static final double SHARE_BEYOND_BUDGET = 0.5;
-
-  private static final int SAMPLED_SEEDS = 400;
-
   /** A lower rate leaves a run at least this many operations. */
   private static final double MIN_OPERATIONS = 500;
 
+  private final StatedFaults statedFaults;
   private final PinnedScenarioSections pinned;
   private final Scenario base;
   private final Protocols protocols;
@@ -54,78 +48,34 @@ final class StatedFaultScenarioGenerator {
 
   /** The {@code generator} draws this seed's scenario, keeping the given sections. */
   StatedFaultScenarioGenerator(
-      Scenario base,
+      StatedFaults statedFaults,
+      PinnedScenarioSections pinned,
       Protocols protocols,
       long seed,
       Function<PinnedScenarioSections, Scenario> generator) {
-    this.pinned = PinnedScenarioSections.of(base, protocols);
-    this.base = base;
+    this.statedFaults = statedFaults;
+    this.pinned = pinned;
+    this.base = pinned.base();
     this.protocols = protocols;
     this.generator = generator;
     this.luck = Luck.of("stated faults", seed);
   }
 
-  /**
-   * Returns the stated faults that some seeds get: none if all keep them, or no kind is allowed.
-   */
-  static List<Fault> faults(Scenario base) {
-    Optional<List<String>> kinds = base.fuzz().flatMap(FuzzSection::faults);
-    return PinnedScenarioSections.of(base).includes(Kept.FAULTS)
-        ? List.of()
-        : base.faults().stream()
-            .filter(fault ->
-                kinds.isEmpty() || kinds.get().contains(FaultKind.of(fault.effect()).word()))
-            .toList();
-  }
-
-  /** Returns the share of the seeds that get stated faults. */
-  static double share(Scenario base, Protocols protocols) {
-    if (faults(base).isEmpty()) {
-      return 0;
-    }
-    return exceedsBudget(base, protocols) ? SHARE_BEYOND_BUDGET : SHARE_WITHIN_BUDGET;
-  }
-
-  private static boolean exceedsBudget(Scenario base, Protocols protocols) {
-    return !Tolerance.excess(base.edited(draft -> draft.faults = faults(base)), protocols)
-        .isEmpty();
-  }
-
-  /** Returns a note on the stated faults that none of the first seeds gets, if there are any. */
-  static Optional<String> unused(Scenario base, LongFunction<Optional<Scenario>> scenarios) {
-    Set<String> unused = new LinkedHashSet<>(faults(base).stream().map(Fault::id).toList());
-    for (long seed = 1; seed <= SAMPLED_SEEDS && !unused.isEmpty(); seed++) {
-      scenarios
-          .apply(seed)
-          .ifPresent(drawn -> drawn.faults().forEach(fault -> unused.remove(fault.id())));
-    }
-    return unused.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "only the seeds that run the scenario as written get "
-                + String.join(", ", unused)
-                + ": the others lack the nodes or the time for that, so widen the section fuzz");
-  }
-
   /** Returns the seed's scenario; empty if the seed gets no stated fault, or none fits it. */
   Optional<Scenario> scenario() {
-    double draw = luck.at("present").unit();
-    if (draw >= SHARE_BEYOND_BUDGET || faults(base).isEmpty()) {
+    if (luck.at("present").unit() >= statedFaults.share()) {
       return Optional.empty();
     }
-    boolean isBeyondBudget = exceedsBudget(base, protocols);
-    if (!isBeyondBudget && draw >= SHARE_WITHIN_BUDGET) {
-      return Optional.empty();
-    }
+    boolean isBeyondBudget = statedFaults.isBeyondBudget();
     StatedFaultScheduler scheduler =
-        new StatedFaultScheduler(faults(base), base.duration(), !isBeyondBudget, luck.at("faults"));
+        new StatedFaultScheduler(statedFaults.faults(), base.duration(), !isBeyondBudget, luck.at("faults"));
     Supplier<Scenario> drawn = () -> inDrawnEnvironment(scheduler);
     Supplier<Scenario> written = () -> inWrittenEnvironment(scheduler);
     // Later attempts take more from the base scenario, which the faults are known to fit.
     List<Supplier<Scenario>> attempts = new ArrayList<>();
     boolean isWritten = luck.at("environment").chance(0.5);
     // Beyond the budget, a scenario may rely on repairs that further faults would prevent.
-    boolean reliesOnRepairs = isBeyondBudget && CoreRecovery.isUncertain(faults(base));
+    boolean reliesOnRepairs = isBeyondBudget && CoreRecovery.isUncertain(statedFaults.faults());
     if (!isWritten && !reliesOnRepairs) {
       attempts.add(() -> withGeneratedFaults(drawn.get()));
       attempts.add(() -> withGeneratedFaults(withWrittenClients(drawn.get())));

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.swarm;
 
+import java.util.function.LongFunction;
 import dev.faultline.check.Invariant;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.Check;
@@ -65,11 +66,12 @@ public final class Swarm {
                     + kind.word()
                     + " is drawn: "
                     + kind.traits().whyNever(base.system().protocol()));
-    Optional<String> unused =
-        StatedFaultScenarioGenerator.unused(base, seed -> withStatedFaults(base, seed));
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
+    StatedFaults stated = StatedFaults.of(pinned, protocols);
+    Optional<String> unused = stated.describeUnused(seed -> withStatedFaults(stated, pinned, seed));
     RejectedSettingFinder settings =
-        new RejectedSettingFinder(base, protocols, seed -> draw(base, seed));
-    return Stream.of(faults, settings.find(), invalidDraws(base).stream(), unused.stream())
+        new RejectedSettingFinder(base, protocols, seed -> drawOrKeep(pinned, seed));
+    return Stream.of(faults, settings.find(), invalidDraws(pinned).stream(), unused.stream())
         .flatMap(each -> each)
         .toList();
   }
@@ -79,18 +81,28 @@ public final class Swarm {
    * the stated faults, or drawn.
    */
   public Scenario scenario(Scenario base, long seed) {
-    Scenario scenario =
-        UnmodifiedSeedSelector.includes(base, seed)
-            ? UnmodifiedSeedSelector.of(base, seed, beyondBudget)
-            : withStatedFaults(base, seed).orElseGet(() -> draw(base, seed));
-    return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
-        ? withoutCauses(scenario, expected)
-        : scenario;
+    return scenarios(base).apply(seed);
+  }
+
+  /** Returns the {@link #scenario} of each seed, and analyzes the base only once. */
+  public LongFunction<Scenario> scenarios(Scenario base) {
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
+    StatedFaults stated = StatedFaults.of(pinned, protocols);
+    return seed -> {
+      Scenario scenario =
+          UnmodifiedSeedSelector.includes(base, seed)
+              ? UnmodifiedSeedSelector.of(base, seed, beyondBudget)
+              : withStatedFaults(stated, pinned, seed).orElseGet(() -> drawOrKeep(pinned, seed));
+      return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
+          ? withoutCauses(scenario, expected)
+          : scenario;
+    };
   }
 
   /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */
-  private Optional<Scenario> withStatedFaults(Scenario base, long seed) {
-    return new StatedFaultScenarioGenerator(base, protocols, seed, pinned -> draw(pinned, seed))
+  private Optional<Scenario> withStatedFaults(
+      StatedFaults stated, PinnedScenarioSections pinned, long seed) {
+    return new StatedFaultScenarioGenerator(stated, pinned, protocols, seed, kept -> generate(kept, seed))
         .scenario();
   }
 
@@ -126,40 +138,44 @@ public final class Swarm {
    * @param base says what may be drawn, and what stays as it is
    */
   public Scenario draw(Scenario base, long seed) {
-    return validDraw(base, seed)
+    return drawOrKeep(PinnedScenarioSections.of(base, protocols), seed);
+  }
+
+  private Scenario drawOrKeep(PinnedScenarioSections pinned, long seed) {
+    return validDraw(pinned, seed)
         .or(() ->
-            Optional.of(UnmodifiedSeedSelector.of(base, seed, beyondBudget))
+            Optional.of(UnmodifiedSeedSelector.of(pinned.base(), seed, beyondBudget))
                 .filter(validator::accepts))
         // A scenario that is built in code may be invalid on purpose.
-        .orElseGet(() -> draw(PinnedScenarioSections.of(base, protocols), seed));
+        .orElseGet(() -> generate(pinned, seed));
   }
 
   /**
    * Draws a scenario that the loader accepts. If need be it keeps the base's system and network,
    * unless {@code fuzz} states values for them.
    */
-  private Optional<Scenario> validDraw(Scenario base, long seed) {
-    PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
-    return Optional.of(draw(pinned, seed))
+  private Optional<Scenario> validDraw(PinnedScenarioSections pinned, long seed) {
+    return Optional.of(generate(pinned, seed))
         .filter(validator::accepts)
         .or(() ->
             Optional.of(
-                    draw(pinned.andUnlessVaried(Kept.SYSTEM).andUnlessVaried(Kept.NETWORK), seed))
+                    generate(pinned.andUnlessVaried(Kept.SYSTEM).andUnlessVaried(Kept.NETWORK), seed))
                 .filter(validator::accepts));
   }
 
   /** Says why seeds run the scenario as written although they should be drawn, if any do. */
-  private Optional<String> invalidDraws(Scenario base) {
+  private Optional<String> invalidDraws(PinnedScenarioSections pinned) {
     return LongStream.rangeClosed(1, SAMPLED_SEEDS)
-        .filter(seed -> validDraw(base, seed).isEmpty() && validator.accepts(base))
-        .mapToObj(seed -> draw(PinnedScenarioSections.of(base, protocols), seed))
-        .flatMap(drawn -> validator.problem(drawn).stream())
+        .filter(seed -> validDraw(pinned, seed).isEmpty())
+        .boxed()
         .findFirst()
+        .filter(seed -> validator.accepts(pinned.base()))
+        .flatMap(seed -> validator.problem(generate(pinned, seed)))
         .map(problem ->
             "seeds whose generated scenario is invalid run the scenario as written: " + problem);
   }
 
-  private Scenario draw(PinnedScenarioSections pinned, long seed) {
+  private Scenario generate(PinnedScenarioSections pinned, long seed) {
     Luck luck = Luck.of("swarm", seed);
     if (pinned.base().system().config() instanceof ProgramSettings settings) {
       return new ProgramScenarioGenerator(protocols, beyondBudget, pinned, settings, luck)

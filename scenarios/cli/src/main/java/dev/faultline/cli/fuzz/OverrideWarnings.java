@@ -1,5 +1,7 @@
 package dev.faultline.cli.fuzz;
 
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.scenario.Scenario;
@@ -48,11 +50,11 @@ public final class OverrideWarnings {
     if (!override.startsWith("faults")
         && other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
       long own = UnmodifiedSeedSelector.next(1);
-      boolean used = !swarm.scenario(other.orElseThrow(), own).equals(swarm.scenario(with, own));
-      boolean usedWithStatedFaults =
-          LongStream.rangeClosed(own + 1, own + SAMPLE)
-              .anyMatch(seed ->
-                  !swarm.scenario(other.orElseThrow(), seed).equals(swarm.scenario(with, seed)));
+      LongFunction<Scenario> before = swarm.scenarios(other.orElseThrow());
+      LongFunction<Scenario> after = swarm.scenarios(with);
+      LongPredicate differs = seed -> !before.apply(seed).equals(after.apply(seed));
+      boolean used = differs.test(own);
+      boolean usedWithStatedFaults = LongStream.rangeClosed(own + 1, own + SAMPLE).anyMatch(differs);
       return Optional.of(
           start
               + (used
