@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  */
 public record FailedSeeds(
     Shape signature, long count, List<Long> seeds, SeedFingerprint shortest, long events) {
-  private static final String BEYOND_BUDGET = " (beyond the fault budget)";
+  /** Ends the signature of a run beyond the fault budget. */
+  public static final String BEYOND_BUDGET = " (beyond the fault budget)";
 
   public FailedSeeds {
     seeds = List.copyOf(seeds);

@@ -123,7 +123,6 @@ public final class Circumstances {
     List<String> sections = new ArrayList<>();
     addUnless(recording.system().nodes().equals(other.system().nodes()), "servers", sections);
     addUnless(recording.system().spares().equals(other.system().spares()), "spares", sections);
-
     addUnless(recording.network().equals(other.network()), "network", sections);
     addUnless(recording.disk().equals(other.disk()), "disk", sections);
     addUnless(recording.clocks().equals(other.clocks()), "clocks", sections);

@@ -168,7 +168,9 @@ public final class Simulations {
   }
 
   private LongFunction<Scenario> scenarioPerSeed(Scenario scenario) {
-    return isDrawn(scenario) ? new Swarm(subject.protocols()).scenarios(scenario) : scenario::withSeed;
+    return isDrawn(scenario)
+        ? new Swarm(subject.protocols()).scenarios(scenario)
+        : scenario::withSeed;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.fuzz;
 
+import dev.faultline.campaign.FailedSeeds;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.Tolerance;
@@ -15,7 +16,7 @@ import java.util.Optional;
  */
 public record BudgetExcess(List<String> reasons, boolean isNeeded) {
   /** The suffix of such a failure's one-line messages. */
-  public static final String MARK = " (beyond the fault budget)";
+  public static final String MARK = FailedSeeds.BEYOND_BUDGET;
 
   public BudgetExcess {
     reasons = List.copyOf(reasons);

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.fuzz;
 
-import dev.faultline.scenario.budget.VariantTolerance;
 import dev.faultline.campaign.Campaign;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
@@ -29,6 +28,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.VariantTolerance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -256,8 +256,7 @@ public final class FuzzCampaign {
   /** Reports the warnings of {@code run} for the sections of the scenario that seeds keep. */
   private void warnOfKeptSections(LongFunction<Scenario> scenarios) {
     if (UnmodifiedSeedSelector.applies(scenario)) {
-      warnAsRun(
-          scenarios.apply(UnmodifiedSeedSelector.next(plan.settings().seeds().first())));
+      warnAsRun(scenarios.apply(UnmodifiedSeedSelector.next(plan.settings().seeds().first())));
     } else if (scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent()) {
       warnAsRun(scenario);
     }

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.scenario.budget.VariantTolerance;
 import dev.faultline.campaign.run.OrchestratedSystem;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.ConsistencyModel;
@@ -12,7 +11,7 @@ import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.budget.Tolerance;
+import dev.faultline.scenario.budget.VariantTolerance;
 import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Misfit;

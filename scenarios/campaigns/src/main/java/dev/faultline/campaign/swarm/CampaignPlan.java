@@ -91,14 +91,10 @@ public final class CampaignPlan {
 
   private static String describeDrawn(PinnedScenarioSections pinned, Protocols protocols) {
     Scenario base = pinned.base();
-    boolean drawsFaults =
-        base.fuzz().flatMap(FuzzSection::faults).map(kinds -> !kinds.isEmpty()).orElse(true);
+    boolean drawsFaults = pinned.fuzz().faults().map(kinds -> !kinds.isEmpty()).orElse(true);
     List<String> parts = new ArrayList<>(sections(pinned, false));
     parts.remove("faults");
-    if (ProgramScenarios.includes(base)
-        && StatedFuzzKeys.of(base.fuzz().orElse(FuzzSection.USUAL), Kept.SYSTEM)
-            .names()
-            .isEmpty()) {
+    if (ProgramScenarios.includes(base) && !pinned.isVaried(Kept.SYSTEM)) {
       parts.replaceAll(part -> part.equals("system") ? "preemption, partial reads" : part);
     }
     if (parts.contains("workload")) {

@@ -50,7 +50,7 @@ record OrchestratedScenarioGenerator(
           draft.recorded = Optional.empty();
           draft.fuzz = Optional.empty();
           draft.expect = new Expectation.Pass();
-          fill(draft, pinned.base().fuzz().orElse(FuzzSection.USUAL));
+          fill(draft, pinned.fuzz());
         });
   }
 

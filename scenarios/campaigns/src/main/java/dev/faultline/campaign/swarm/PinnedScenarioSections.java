@@ -8,7 +8,6 @@ import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,36 +37,27 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrches
     if (!OrchestratedSystem.isIn(base, protocols)) {
       return of(base);
     }
-    FuzzSection fuzz = base.fuzz().orElse(FuzzSection.USUAL);
-    Stream<Kept> unstated =
-        Stream.of(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS, Kept.WORKLOAD)
-            .filter(section -> section != Kept.WORKLOAD || base.workload().isPresent())
-            .filter(section -> StatedFuzzKeys.of(fuzz, section).names().isEmpty());
-    return new PinnedScenarioSections(
-        base, Stream.concat(fuzz.keep().stream(), unstated).toList(), true);
+    PinnedScenarioSections pinned =
+        new PinnedScenarioSections(base, of(base).listed(), true)
+            .andUnlessVaried(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS);
+    return base.workload().isPresent() ? pinned.andUnlessVaried(Kept.WORKLOAD) : pinned;
   }
 
   /**
    * Programs keep the environment that the user has described, unless {@code fuzz} has keys for it.
    */
   private static PinnedScenarioSections ofPrograms(Scenario base) {
-    List<Kept> kept = new ArrayList<>(List.of(Kept.CLOCKS));
+    PinnedScenarioSections pinned = of(base).andUnlessVaried(Kept.CLOCKS);
     if (!base.network().over(Optional.empty()).equals(NetworkSection.CALM)) {
-      kept.add(Kept.NETWORK);
+      pinned = pinned.andUnlessVaried(Kept.NETWORK);
     }
     if (!base.disk().equals(DiskSettings.DEFAULT)) {
-      kept.add(Kept.DISK);
+      pinned = pinned.andUnlessVaried(Kept.DISK);
     }
     if (!base.operations().isEmpty()) {
-      kept.add(Kept.WORKLOAD);
+      pinned = pinned.andUnlessVaried(Kept.WORKLOAD);
     }
-    FuzzSection fuzz = base.fuzz().orElse(FuzzSection.USUAL);
-    kept.removeIf(section -> !StatedFuzzKeys.of(fuzz, section).names().isEmpty());
-    if (base.workload().isEmpty()) {
-      kept.add(Kept.WORKLOAD);
-    }
-    kept.addAll(fuzz.keep());
-    return new PinnedScenarioSections(base, kept, false);
+    return base.workload().isEmpty() ? pinned.and(Kept.WORKLOAD) : pinned;
   }
 
   PinnedScenarioSections and(Kept section) {
@@ -75,9 +65,11 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrches
         base, Stream.concat(listed.stream(), Stream.of(section)).toList(), isOrchestrated);
   }
 
-  /** Also keeps a section, unless {@code fuzz} states values for it. */
-  PinnedScenarioSections andUnlessVaried(Kept section) {
-    return isVaried(section) ? this : and(section);
+  /** Also keeps those of these sections for which {@code fuzz} states no values. */
+  PinnedScenarioSections andUnlessVaried(Kept... sections) {
+    Stream<Kept> unvaried = Stream.of(sections).filter(section -> !isVaried(section));
+    return new PinnedScenarioSections(
+        base, Stream.concat(listed.stream(), unvaried).toList(), isOrchestrated);
   }
 
   /** Keeps all of a drawn scenario, so that only further faults and the checks are drawn. */

@@ -77,7 +77,7 @@ record ProgramScenarioGenerator(
               draft.found = Optional.empty();
               draft.fuzz = Optional.empty();
               draft.expect = new Expectation.Pass();
-              fill(draft, pinned.base().fuzz().orElse(FuzzSection.USUAL));
+              fill(draft, pinned.fuzz());
             });
     return drawn.edited(draft -> draft.network = ProgramScenarios.network(drawn));
   }

@@ -64,7 +64,7 @@ final class ScenarioGenerator {
     this.beyondBudget = beyondBudget;
     this.base = pinned.base();
     this.pinned = pinned;
-    this.fuzz = base.fuzz().orElse(FuzzSection.USUAL);
+    this.fuzz = pinned.fuzz();
     this.luck = luck;
   }
 

@@ -3,7 +3,6 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.CoreRecovery;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
@@ -11,7 +10,6 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.Tolerance;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Healing;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
@@ -19,12 +17,9 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -68,7 +63,8 @@ final class StatedFaultScenarioGenerator {
     }
     boolean isBeyondBudget = statedFaults.isBeyondBudget();
     StatedFaultScheduler scheduler =
-        new StatedFaultScheduler(statedFaults.faults(), base.duration(), !isBeyondBudget, luck.at("faults"));
+        new StatedFaultScheduler(
+            statedFaults.faults(), base.duration(), !isBeyondBudget, luck.at("faults"));
     Supplier<Scenario> drawn = () -> inDrawnEnvironment(scheduler);
     Supplier<Scenario> written = () -> inWrittenEnvironment(scheduler);
     // Later attempts take more from the base scenario, which the faults are known to fit.
@@ -94,11 +90,7 @@ final class StatedFaultScenarioGenerator {
   /** Keeps the network, disks, clocks and workload, on which the harm of a fault can depend. */
   private Scenario inWrittenEnvironment(StatedFaultScheduler scheduler) {
     Scenario drawn =
-        generator.apply(
-            keepingSystem()
-                .andUnlessVaried(Kept.NETWORK)
-                .andUnlessVaried(Kept.DISK)
-                .andUnlessVaried(Kept.CLOCKS));
+        generator.apply(keepingSystem().andUnlessVaried(Kept.NETWORK, Kept.DISK, Kept.CLOCKS));
     // A closed loop has no rate that could limit the number of operations.
     Optional<WorkloadSettings> workload =
         base.workload()

@@ -172,13 +172,7 @@ final class StatedFaultScheduler {
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
           action.anchor() instanceof Anchor.At at ? Optional.of(at.time()) : Optional.empty();
-      case Fault.Repeated(FaultRule rule) ->
-          Optional.of(
-              switch (rule.schedule()) {
-                case Every every -> every.from();
-                case AtRandom random -> random.from();
-                case Each each -> each.from();
-              });
+      case Fault.Repeated(FaultRule rule) -> Optional.of(rule.schedule().from());
     };
   }
 

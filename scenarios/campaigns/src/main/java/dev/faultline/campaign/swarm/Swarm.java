@@ -1,6 +1,5 @@
 package dev.faultline.campaign.swarm;
 
-import java.util.function.LongFunction;
 import dev.faultline.check.Invariant;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.Check;
@@ -16,6 +15,7 @@ import dev.faultline.simulation.ProgramSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -102,7 +102,8 @@ public final class Swarm {
   /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */
   private Optional<Scenario> withStatedFaults(
       StatedFaults stated, PinnedScenarioSections pinned, long seed) {
-    return new StatedFaultScenarioGenerator(stated, pinned, protocols, seed, kept -> generate(kept, seed))
+    return new StatedFaultScenarioGenerator(
+            stated, pinned, protocols, seed, kept -> generate(kept, seed))
         .scenario();
   }
 
@@ -158,8 +159,7 @@ public final class Swarm {
     return Optional.of(generate(pinned, seed))
         .filter(validator::accepts)
         .or(() ->
-            Optional.of(
-                    generate(pinned.andUnlessVaried(Kept.SYSTEM).andUnlessVaried(Kept.NETWORK), seed))
+            Optional.of(generate(pinned.andUnlessVaried(Kept.SYSTEM, Kept.NETWORK), seed))
                 .filter(validator::accepts));
   }
 

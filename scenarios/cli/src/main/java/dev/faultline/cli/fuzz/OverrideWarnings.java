@@ -1,7 +1,5 @@
 package dev.faultline.cli.fuzz;
 
-import java.util.function.LongFunction;
-import java.util.function.LongPredicate;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.campaign.swarm.UnmodifiedSeedSelector;
 import dev.faultline.scenario.Scenario;
@@ -10,6 +8,8 @@ import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -54,7 +54,8 @@ public final class OverrideWarnings {
       LongFunction<Scenario> after = swarm.scenarios(with);
       LongPredicate differs = seed -> !before.apply(seed).equals(after.apply(seed));
       boolean used = differs.test(own);
-      boolean usedWithStatedFaults = LongStream.rangeClosed(own + 1, own + SAMPLE).anyMatch(differs);
+      boolean usedWithStatedFaults =
+          LongStream.rangeClosed(own + 1, own + SAMPLE).anyMatch(differs);
       return Optional.of(
           start
               + (used

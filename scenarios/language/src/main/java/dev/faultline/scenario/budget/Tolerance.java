@@ -10,9 +10,7 @@ import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.RunSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Decides whether a scenario stays within the protocol's fault budget, so that a safety violation

@@ -25,14 +25,16 @@ public final class VariantTolerance {
    * would say nothing about the user's system.
    */
   public static Predicate<Scenario> forShrinking(Scenario original, Protocols protocols) {
-    return withinBudget(original, protocols).orElseGet(() -> withoutLargerExcess(original, protocols));
+    return withinBudget(original, protocols)
+        .orElseGet(() -> withoutLargerExcess(original, protocols));
   }
 
   /**
    * Returns empty if the original has an {@linkplain Tolerance#excess excess}. One that only stops
    * too many servers must keep the rest of the budget.
    */
-  private static Optional<Predicate<Scenario>> withinBudget(Scenario original, Protocols protocols) {
+  private static Optional<Predicate<Scenario>> withinBudget(
+      Scenario original, Protocols protocols) {
     if (Tolerance.permits(original, protocols)) {
       return Optional.of(variant -> Tolerance.permits(variant, protocols));
     }
@@ -44,15 +46,21 @@ public final class VariantTolerance {
     List<FaultWindow> written = windowsWithDuration(original, protocols);
     Map<String, Long> longest =
         written.stream()
-            .collect(Collectors.toMap(window -> window.effect().kind(), VariantTolerance::size, Math::max));
+            .collect(
+                Collectors.toMap(
+                    window -> window.effect().kind(), VariantTolerance::size, Math::max));
     // Shrinking may replace a fault with one of a simpler kind.
     long ofNewKinds =
-        written.stream().filter(VariantTolerance::actsThroughout).mapToLong(VariantTolerance::size).max().orElse(0);
+        written.stream()
+            .filter(VariantTolerance::actsThroughout)
+            .mapToLong(VariantTolerance::size)
+            .max()
+            .orElse(0);
     return variant ->
         variant.system().config().equals(original.system().config())
             && windowsWithDuration(variant, protocols).stream()
-                .allMatch(
-                    window -> size(window) <= longest.getOrDefault(window.effect().kind(), ofNewKinds));
+                .allMatch(window ->
+                    size(window) <= longest.getOrDefault(window.effect().kind(), ofNewKinds));
   }
 
   /** Leaves out faults on a single message, whose size is not their duration. */
@@ -74,5 +82,4 @@ public final class VariantTolerance {
   private static boolean actsThroughout(FaultWindow window) {
     return window.effect().isLasting() && !(window.effect() instanceof Effect.Order);
   }
-
 }
