@@ -9,6 +9,7 @@ import dev.faultline.scenario.form.EnumForm;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.GeographyForms;
+import dev.faultline.scenario.form.LazyCodec;
 import dev.faultline.scenario.form.OrchestratedNames;
 import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Roster;
@@ -95,8 +96,13 @@ record ScenarioGrammar(
     Optional<Service> service = workload.map(settings -> protocols.service(settings.service()));
     List<Service> offered = protocols.offeredBy(protocol);
     Optional<Service> drawn = service.or(() -> offered.stream().findFirst());
-    FuzzConfigCodec config =
-        new FuzzConfigCodec(Optional.of(systems.config(protocol, system.nodes())));
+    Form<FuzzSection> fuzz =
+        new LazyCodec<>(() ->
+            FuzzCodec.of(
+                new FuzzConfigCodec(Optional.of(systems.config(protocol, system.nodes()))),
+                drawn.stream().toList(),
+                MAX_DRIFT,
+                forms));
     return new ScenarioGrammar(
         forms,
         geography,
@@ -112,7 +118,7 @@ record ScenarioGrammar(
             Orchestration.of(deployment).isPresent(),
             TraitorSupport.of(deployment).map(TraitorSupport::lieNames).orElse(List.of())),
         new VirtualTimeCodec(end),
-        FuzzCodec.of(config, drawn.stream().toList(), MAX_DRIFT, forms),
+        fuzz,
         protocols.language());
   }
 
@@ -171,7 +177,7 @@ record ScenarioGrammar(
         .with("clocks", clocks())
         .orElse("clocks", ClockSettings.TRUE)
         .with("workload", workload)
-        .with("operations", operations())
+        .with("operations", new LazyCodec<>(this::operations))
         .orElse("operations", List.of())
         .with("faults", new FaultsCodec(fault))
         .orElse("faults", List.of())

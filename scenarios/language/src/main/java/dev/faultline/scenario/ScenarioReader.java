@@ -106,9 +106,10 @@ record ScenarioReader(Protocols protocols, Path folder) {
         grammar
             .scenario(EnumForm.of(grammar.judged().violationNames(checks, deployment)), sections)
             .orElse("name", name)
-            .orElse("semantics", semantics)
-            .orElse("checks", checks);
-    workload.ifPresent(usual -> scenario.orElse("workload", Optional.of(usual)));
+            .alreadyRead("semantics", semantics)
+            .alreadyRead("system", system)
+            .alreadyRead("workload", workload)
+            .alreadyRead("checks", checks);
     Scenario read =
         ProgramScenarios.withTcp(
             scenario.read(root).edited(draft -> draft.extensions = sections), root);

@@ -22,7 +22,9 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -114,18 +116,18 @@ public record Vocabulary(List<String> facts, List<String> messages) {
 
   private static List<String> facts(List<Invariant> invariants, boolean withSilent) {
     Collection<String> facts = new TreeSet<>();
+    Set<Class<?>> families = new LinkedHashSet<>();
     for (Invariant invariant : invariants) {
       // Facts that only diagnose bugs are not offered as fault triggers.
       for (Class<?> fact : invariant.seesCause() ? List.<Class<?>>of() : invariant.observes()) {
         if (!withSilent && SilentFact.class.isAssignableFrom(fact)) {
           continue;
         }
-        addMembers(fact, facts);
-        for (Class<?> family : fact.getInterfaces()) {
-          facts.addAll((withSilent ? MEMBERS : TRACED_MEMBERS).get(family));
-        }
+        facts.addAll(MEMBERS.get(fact));
+        families.addAll(List.of(fact.getInterfaces()));
       }
     }
+    families.forEach(family -> facts.addAll((withSilent ? MEMBERS : TRACED_MEMBERS).get(family)));
     for (Invariant invariant : invariants) {
       if (invariant instanceof SharedInvariant shared) {
         shared.checker().untraced().forEach(family -> MEMBERS.get(family).forEach(facts::remove));

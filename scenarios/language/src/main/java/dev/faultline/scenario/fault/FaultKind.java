@@ -2,6 +2,7 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.LazyCodec;
 import dev.faultline.scenario.form.OneOfForm;
 import java.util.List;
 import java.util.Locale;
@@ -94,7 +95,7 @@ public enum FaultKind {
               each.word(),
               each.traits.about(),
               effect -> effect.kind().equals(each.word),
-              each.traits.form(common));
+              new LazyCodec<>(() -> each.traits.form(common)));
     }
     return effects;
   }

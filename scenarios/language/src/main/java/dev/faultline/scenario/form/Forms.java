@@ -155,7 +155,7 @@ public final class Forms {
   }
 
   private static Form<List<NodeId>> nodeList(Form<List<NodeId>> range) {
-    return oneOrMany(range, range.what() + ", or a list of some")
+    return new LazyCodec<>(() -> oneOrMany(range, range.what() + ", or a list of some"))
         .as(
             ranges -> ranges.stream().flatMap(List::stream).toList(),
             nodes -> nodes.stream().map(List::of).toList());

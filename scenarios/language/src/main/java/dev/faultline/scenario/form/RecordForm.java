@@ -31,34 +31,55 @@ import tools.jackson.databind.node.ObjectNode;
  * section is written as {@code false}, because the default may enable it.
  */
 public final class RecordForm<R extends Record> implements Form<R> {
+  private static final ClassValue<Layout> LAYOUTS =
+      new ClassValue<>() {
+        @Override
+        protected Layout computeValue(Class<?> type) {
+          return Layout.of(type);
+        }
+      };
+
   private final Class<R> type;
   private final RecordShape shape;
   private final Forms forms;
-  private final RenamedKeys renamed;
+  private final Layout layout;
   private final Map<String, Form<?>> customForms = new TreeMap<>();
   private final Map<String, Object> defaults = new TreeMap<>();
   private final Set<String> leftOut = new TreeSet<>();
   private final List<String> otherKeys = new ArrayList<>();
+  private final Map<String, Object> alreadyRead = new TreeMap<>();
+
+  /** The components of a record class and their keys, which are slow to find by reflection. */
+  private record Layout(RenamedKeys renamed, List<RecordComponent> components, List<String> keys) {
+    static Layout of(Class<?> type) {
+      RenamedKeys renamed = RenamedKeys.of(type);
+      List<RecordComponent> components = RecordShape.of(type).components();
+      return new Layout(
+          renamed,
+          components,
+          components.stream().map(RecordShape::key).map(renamed::current).toList());
+    }
+  }
 
   RecordForm(Class<R> type, Forms forms) {
     this.type = type;
     this.shape = RecordShape.of(type);
     this.forms = forms;
-    this.renamed = RenamedKeys.of(type);
+    this.layout = LAYOUTS.get(type);
   }
 
   /** Returns the documented key of a component. */
   String key(RecordComponent component) {
-    return renamed.current(RecordShape.key(component));
+    return layout.keys().get(layout.components().indexOf(component));
   }
 
   public RenamedKeys renamed() {
-    return renamed;
+    return layout.renamed();
   }
 
   /** Uses the components of this record as the defaults of omitted keys. */
   RecordForm<R> defaults(R record) {
-    for (RecordComponent component : shape.components()) {
+    for (RecordComponent component : layout.components()) {
       Object value = get(component, record);
       if (value != null && !value.equals(Optional.empty())) {
         defaults.put(key(component), value);
@@ -69,6 +90,12 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   public RecordForm<R> orElse(String key, Object value) {
     defaults.put(key, value);
+    return this;
+  }
+
+  /** Sets the value of a key that the caller has read, because other keys depend on it. */
+  public RecordForm<R> alreadyRead(String key, Object value) {
+    alreadyRead.put(key, value);
     return this;
   }
 
@@ -100,7 +127,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     Value resolved = propertyKeys().map(keys -> keys.resolve(value)).orElse(value);
     List<String> known = new ArrayList<>(names());
     known.addAll(otherKeys);
-    return Keys.of(renamed.normalize(resolved), known, this, this::hint);
+    return Keys.of(renamed().normalize(resolved), known, this, this::hint);
   }
 
   public boolean isPropertySection() {
@@ -122,7 +149,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   /** Returns the {@link KeyHint} of this record, or of an inlined one, for an unknown key. */
   public Optional<String> hint(String key) {
-    return shape.components().stream()
+    return layout.components().stream()
         .map(RecordComponent::getDeclaringRecord)
         .distinct()
         .flatMap(declaring -> Stream.of(declaring.getAnnotationsByType(KeyHint.class)))
@@ -135,14 +162,18 @@ public final class RecordForm<R extends Record> implements Form<R> {
   public R read(Value value) {
     Keys keys = keys(value);
     List<Object> components = new ArrayList<>();
-    for (RecordComponent component : shape.components()) {
+    for (RecordComponent component : layout.components()) {
       components.add(read(component, keys));
     }
-    return keys.mapping().checked(() -> make(components.toArray()), renamed::inMessage);
+    return keys.mapping().checked(() -> make(components.toArray()), renamed()::inMessage);
   }
 
   private Object read(RecordComponent component, Keys keys) {
     String key = key(component);
+    Object known = alreadyRead.get(key);
+    if (known != null) {
+      return known;
+    }
     Form<Object> form = form(component);
     if ((Form<?>) form instanceof NamedValuesCodec<?>) {
       keys.mapping().get(key).ifPresent(map -> rejectHintedNames(key, map.keys(form)));
@@ -170,7 +201,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
   @Override
   public Tree write(R record) {
     List<Entry> entries = new ArrayList<>();
-    for (RecordComponent component : shape.components()) {
+    for (RecordComponent component : layout.components()) {
       Object value = get(component, record);
       Object given = isSection(component) ? value : unwrap(value);
       String key = key(component);
@@ -239,14 +270,14 @@ public final class RecordForm<R extends Record> implements Form<R> {
   }
 
   RecordComponent component(String key) {
-    return shape.components().stream()
+    return layout.components().stream()
         .filter(component -> key(component).equals(key))
         .findFirst()
         .orElseThrow();
   }
 
   public List<String> names() {
-    return shape.components().stream().map(this::key).toList();
+    return layout.keys();
   }
 
   // The cast is safe, because a component's codec handles values of the component's type.
@@ -299,7 +330,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
   }
 
   @Nullable Object get(RecordComponent component, Record record) {
-    return shape.readAsDeclared(record, shape.components().indexOf(component));
+    return shape.readAsDeclared(record, layout.components().indexOf(component));
   }
 
   /** Creates the record. Only an {@link IllegalArgumentException} means that a value is invalid. */
