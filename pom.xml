@@ -86,6 +86,16 @@
     <dependencies>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>simulator-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>simulator-checkers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>simulator-core</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -157,6 +167,16 @@
       <dependency>
         <groupId>dev.faultline</groupId>
         <artifactId>scenarios-campaigns</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-output</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-debugger</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

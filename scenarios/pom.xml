@@ -17,6 +17,8 @@
   <modules>
     <module>language</module>
     <module>campaigns</module>
+    <module>output</module>
+    <module>debugger</module>
     <module>cli</module>
     <module>junit</module>
     <module>all</module>

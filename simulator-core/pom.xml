@@ -9,16 +9,16 @@
     <version>0.1.0</version>
   </parent>
 
-  <artifactId>simulator-core</artifactId>
+  <artifactId>simulator-parent</artifactId>
+  <packaging>pom</packaging>
   <name>Faultline: simulator-core</name>
-  <description>The simulated world and the judges.</description>
+  <description>The simulated world and its checkers.</description>
 
-  <dependencies>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
-  </dependencies>
+  <modules>
+    <module>engine</module>
+    <module>checkers</module>
+    <module>run</module>
+  </modules>
 
   <build>
     <plugins>

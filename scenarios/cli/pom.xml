@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>scenarios-campaigns</artifactId>
+      <artifactId>scenarios-debugger</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
@@ -37,14 +37,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
     </dependency>
   </dependencies>
 

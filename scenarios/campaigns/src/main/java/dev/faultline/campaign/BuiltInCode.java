@@ -1,5 +1,7 @@
 package dev.faultline.campaign;
 
+import dev.faultline.check.Invariant;
+import dev.faultline.engine.Engine;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
 import java.util.List;
@@ -41,7 +43,7 @@ final class BuiltInCode {
     String topLevel = frame.getClassName().replaceFirst("\\$.*", "");
     try {
       Class<?> type = Class.forName(topLevel, false, BuiltInCode.class.getClassLoader());
-      return Stream.of(Simulation.class, Scenario.class)
+      return Stream.of(Engine.class, Invariant.class, Simulation.class, Scenario.class)
           .anyMatch(known -> known.getProtectionDomain() == type.getProtectionDomain());
     } catch (ClassNotFoundException onUsersClassPath) {
       return false;

@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+  xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.faultline</groupId>
+    <artifactId>scenarios-parent</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>scenarios-debugger</artifactId>
+  <name>Faultline: scenarios/debugger</name>
+  <description>The interactive debugger, which steps through a run in both directions.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios-output</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>protocols</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
