@@ -24,7 +24,7 @@ public final class RecordedHistory {
   private final Options options;
   private final LocatedOperations operations;
   private final Specification specification;
-  private final Observations observations;
+  private final HarnessSanityCheck observations;
   private final NilReads nilReads;
   private final Optional<String> scope;
   private final List<String> warnings;
@@ -41,7 +41,7 @@ public final class RecordedHistory {
     this.options = options;
     this.operations = operations;
     this.specification = perKey ? specification.perKey() : specification;
-    this.observations = new Observations(specification.model(), operations.list());
+    this.observations = new HarnessSanityCheck(specification.model(), operations.list());
     this.nilReads = nilReads;
     this.scope = specification.scope();
     this.warnings = warnings;

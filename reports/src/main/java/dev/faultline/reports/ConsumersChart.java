@@ -1,9 +1,9 @@
 package dev.faultline.reports;
 
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.Rebalance;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.awt.Graphics2D;
@@ -56,9 +56,9 @@ record ConsumersChart(LogAnalysis log, LogPlots plots) {
 
   private static String finding(LogAnalysis part) {
     return "longest stall "
-        + LogText.words(part, LogMeasure.STALL)
+        + KafkaSummaryText.words(part, KafkaMetric.STALL)
         + ", peak lag "
-        + LogText.words(part, LogMeasure.LAG);
+        + KafkaSummaryText.words(part, KafkaMetric.LAG);
   }
 
   private String heading(GroupFigures group) {

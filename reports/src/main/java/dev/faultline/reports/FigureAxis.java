@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param position maps a value to its place, from 0 at the start of the axis to 1 at its end
  */
-public record FigureAxis(FigureUnit unit, DoubleUnaryOperator position, List<Double> ticks) {
+public record FigureAxis(MetricUnit unit, DoubleUnaryOperator position, List<Double> ticks) {
   private static final int STEPS = 4;
   private static final int CURVE_STEPS = 8;
 
@@ -37,7 +37,7 @@ public record FigureAxis(FigureUnit unit, DoubleUnaryOperator position, List<Dou
 
   /** Returns the x axis of curves; it is logarithmic if most points would crowd at its start. */
   public static FigureAxis xOf(List<Panel.Curve> curves) {
-    FigureUnit unit = curves.getFirst().xUnit();
+    MetricUnit unit = curves.getFirst().xUnit();
     double[] all = points(curves).mapToDouble(Panel.Point::x).distinct().sorted().toArray();
     double greatest = all[all.length - 1];
     double least = Arrays.stream(all).filter(x -> x > 0).min().orElse(greatest);
@@ -50,9 +50,9 @@ public record FigureAxis(FigureUnit unit, DoubleUnaryOperator position, List<Dou
 
   /** Returns the y axis of curves; it counts nines if a share comes close to 100 %. */
   public static FigureAxis yOf(List<Panel.Curve> curves) {
-    FigureUnit unit = curves.getFirst().unit();
+    MetricUnit unit = curves.getFirst().unit();
     double[] all = points(curves).mapToDouble(Panel.Point::y).toArray();
-    if (unit != FigureUnit.SHARE || Arrays.stream(all).noneMatch(y -> y >= 0.99 && y < 1)) {
+    if (unit != MetricUnit.SHARE || Arrays.stream(all).noneMatch(y -> y >= 0.99 && y < 1)) {
       return linear(unit, Arrays.stream(all), CURVE_STEPS);
     }
     NinesScale nines = NinesScale.around(Arrays.stream(all));
@@ -68,13 +68,13 @@ public record FigureAxis(FigureUnit unit, DoubleUnaryOperator position, List<Dou
     return curves.stream().flatMap(curve -> curve.points().stream());
   }
 
-  private static FigureAxis linear(FigureUnit unit, DoubleStream values, int steps) {
+  private static FigureAxis linear(MetricUnit unit, DoubleStream values, int steps) {
     DoubleSummaryStatistics range =
         DoubleStream.concat(values, DoubleStream.of(0)).summaryStatistics();
     double least = range.getMin();
     double length = range.getMax() > least ? range.getMax() - least : 1;
     boolean isWhole =
-        unit == FigureUnit.COUNT || unit == FigureUnit.BYTES || unit == FigureUnit.NANOSECONDS;
+        unit == MetricUnit.COUNT || unit == MetricUnit.BYTES || unit == MetricUnit.NANOSECONDS;
     double step = Math.max(AxisTicks.step(length, steps), isWhole && length >= 1 ? 1 : 0);
     long first = (long) Math.floor(least / step);
     long last = (long) Math.ceil((least + length) / step - 1e-9);
@@ -85,7 +85,7 @@ public record FigureAxis(FigureUnit unit, DoubleUnaryOperator position, List<Dou
   }
 
   private static FigureAxis logarithmic(
-      FigureUnit unit, double least, double greatest, boolean hasZero) {
+      MetricUnit unit, double least, double greatest, boolean hasZero) {
     double from = StrictMath.log10(least) - (hasZero ? ZERO_GAP : 0);
     double to = StrictMath.log10(greatest);
     List<Double> ticks = new ArrayList<>(hasZero ? List.of(0.0) : List.of());

@@ -1,8 +1,8 @@
 package dev.faultline.reports;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 
 /** One figure over several seeds. It is exact only if every seed measured it exactly. */
-public record FigureSpread(Figure figure, List<FigureValue> seeds) {
+public record FigureSpread(Metric figure, List<MetricValue> seeds) {
   /** Returns a figure over these runs; a run without the figure has not measured it. */
-  public static FigureSpread of(Figure figure, List<Measurements> runs) {
+  public static FigureSpread of(Metric figure, List<Measurements> runs) {
     return new FigureSpread(
         figure,
         runs.stream()
@@ -20,22 +20,22 @@ public record FigureSpread(Figure figure, List<FigureValue> seeds) {
                 run.value(figure.key())
                     .filter(value -> value.figure().unit() == figure.unit())
                     .orElseGet(
-                        () -> new FigureValue.Unmeasured(figure, "the system has no such figure")))
+                        () -> new MetricValue.Unmeasured(figure, "the system has no such figure")))
             .toList());
   }
 
   /** Returns the figures of these runs, each key and unit once. */
-  public static List<Figure> figuresOf(List<Measurements> runs) {
-    Map<List<?>, Figure> figures = new LinkedHashMap<>();
+  public static List<Metric> figuresOf(List<Measurements> runs) {
+    Map<List<?>, Metric> figures = new LinkedHashMap<>();
     runs.stream()
         .flatMap(run -> run.values().stream())
-        .map(FigureValue::figure)
+        .map(MetricValue::figure)
         .forEach(figure -> figures.putIfAbsent(List.of(figure.key(), figure.unit()), figure));
     return List.copyOf(figures.values());
   }
 
   /** Returns the measured figures, except those that are zero in all runs. */
-  public static List<Figure> worthShowing(List<Measurements> runs) {
+  public static List<Metric> worthShowing(List<Measurements> runs) {
     return figuresOf(runs).stream()
         .map(figure -> of(figure, runs))
         .filter(all -> all.range().isPresent() && !all.isZero())
@@ -55,7 +55,7 @@ public record FigureSpread(Figure figure, List<FigureValue> seeds) {
   }
 
   public boolean isExact() {
-    return seeds.stream().allMatch(FigureValue.Exact.class::isInstance);
+    return seeds.stream().allMatch(MetricValue.Exact.class::isInstance);
   }
 
   /** Returns the mean as a table's cell; {@code (2/3)} says that two of three seeds measured it. */
@@ -69,12 +69,12 @@ public record FigureSpread(Figure figure, List<FigureValue> seeds) {
     return measured == seeds ? "" : " (" + measured + "/" + seeds + ")";
   }
 
-  private FigureValue mean(SeedSpread range) {
+  private MetricValue mean(SeedSpread range) {
     // Floating-point error must not move the mean of equal amounts.
     double mean = Math.clamp(range.middle(), range.low(), range.high());
-    return seeds.stream().anyMatch(FigureValue.AtLeast.class::isInstance)
-        ? new FigureValue.AtLeast(figure, mean, "a seed has only a lower bound")
-        : new FigureValue.Exact(figure, mean);
+    return seeds.stream().anyMatch(MetricValue.AtLeast.class::isInstance)
+        ? new MetricValue.AtLeast(figure, mean, "a seed has only a lower bound")
+        : new MetricValue.Exact(figure, mean);
   }
 
   private DoubleStream amounts() {

@@ -1,8 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.figures.Figure;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
 import dev.faultline.figures.Panel;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
@@ -132,10 +132,10 @@ final class FiguresChart {
   }
 
   private List<ChartLayout.Panel> figures() {
-    List<Figure> figures = FigureSpread.worthShowing(measurements());
+    List<Metric> figures = FigureSpread.worthShowing(measurements());
     List<ChartLayout.Panel> rows = new ArrayList<>();
     for (int from = 0; from < figures.size(); from += COLUMNS) {
-      List<Figure> row = figures.subList(from, Math.min(figures.size(), from + COLUMNS));
+      List<Metric> row = figures.subList(from, Math.min(figures.size(), from + COLUMNS));
       rows.add(
           PlotOverlayAnnotation.panel(
               (runs.size() + 2) * ROW_HEIGHT, (pen, area) -> drawFigures(row, pen, area)));
@@ -143,9 +143,9 @@ final class FiguresChart {
     return rows;
   }
 
-  private void drawFigures(List<Figure> row, ChartPainter pen, Rectangle2D area) {
+  private void drawFigures(List<Metric> row, ChartPainter pen, Rectangle2D area) {
     double width = area.getWidth() / COLUMNS;
-    for (Figure figure : row) {
+    for (Metric figure : row) {
       List<FigureSpread> values =
           measurements().stream().map(run -> FigureSpread.of(figure, List.of(run))).toList();
       new FigureBars(values, this::color)

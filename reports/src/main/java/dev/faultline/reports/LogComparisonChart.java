@@ -1,7 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.partitioned.LogValue;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
@@ -26,7 +26,7 @@ final class LogComparisonChart {
 
   private final List<Subject> subjects;
   private final List<LogAnalysis> logs;
-  private final List<SortedMap<LogMeasure, LogValue>> values;
+  private final List<SortedMap<KafkaMetric, LogValue>> values;
   private final LogPlots plots;
 
   /** Creates the chart for runs that are all of a partitioned log. */
@@ -46,7 +46,7 @@ final class LogComparisonChart {
             RunAnnotations.ofLog(first, plots.scale(), names, List.of(), plots.scale().end()));
     List<ChartLayout.Panel> panels = new ArrayList<>();
     List<ChartLayout.Panel> bars = new ArrayList<>();
-    List<LogMeasure> shown = LogMeasure.worthShowing(values);
+    List<KafkaMetric> shown = KafkaMetric.worthShowing(values);
     for (int from = 0; from < shown.size(); from += COLUMNS) {
       bars.add(bars(shown.subList(from, Math.min(shown.size(), from + COLUMNS))));
     }
@@ -78,7 +78,7 @@ final class LogComparisonChart {
     return plots.lines(label, lines);
   }
 
-  private ChartLayout.Panel bars(List<LogMeasure> row) {
+  private ChartLayout.Panel bars(List<KafkaMetric> row) {
     XYPlot plot =
         PlotOverlayAnnotation.plot(
             1,
@@ -96,7 +96,7 @@ final class LogComparisonChart {
     return new ChartLayout.Panel(plot, (logs.size() + 2) * BAR_HEIGHT);
   }
 
-  private void draw(LogMeasure measure, Graphics2D g2, Rectangle2D cell) {
+  private void draw(KafkaMetric measure, Graphics2D g2, Rectangle2D cell) {
     g2.setFont(ChartStyle.SUBTITLE_FONT);
     g2.setPaint(ChartStyle.BLACK);
     g2.drawString(measure.description(), (float) cell.getX(), (float) cell.getY() + BAR_HEIGHT);
@@ -114,7 +114,7 @@ final class LogComparisonChart {
       double top = cell.getY() + (i + 1.5) * BAR_HEIGHT;
       g2.setPaint(ComparisonChart.style(i, runs.size()).color());
       g2.fill(new Rectangle2D.Double(cell.getX(), top, width, BAR_HEIGHT - 3));
-      String text = LogText.cell(measure, values.get(i));
+      String text = KafkaSummaryText.cell(measure, values.get(i));
       LogPlots.label(
           g2,
           new Rectangle2D.Double(cell.getX() + width, top, LABEL_WIDTH, BAR_HEIGHT - 3),

@@ -1,9 +1,9 @@
 package dev.faultline.reports;
 
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.reports.PartitionLane.Health;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +50,8 @@ public record LogSelection(LogAnalysis log) {
   /** Returns the groups with the highest lag, and the one with the longest stall. */
   public List<GroupFigures> groups() {
     return Stream.concat(
-            log.groupsBy(LogMeasure.STALL).stream().limit(1), log.groupsBy(LogMeasure.LAG).stream())
+            log.groupsBy(KafkaMetric.STALL).stream().limit(1),
+            log.groupsBy(KafkaMetric.LAG).stream())
         .distinct()
         .limit(MAX_GROUPS)
         .toList();

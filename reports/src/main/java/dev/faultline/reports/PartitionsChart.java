@@ -1,7 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.reports.PartitionLane.Health;
 import dev.faultline.reports.PartitionLane.Segment;
 import dev.faultline.simulation.RunResult;
@@ -51,11 +51,13 @@ record PartitionsChart(LogAnalysis log, LogPlots plots) {
 
   /** A loss comes first: an isolated leader loses records without any time being leaderless. */
   private String finding() {
-    long lost = log.amount(LogMeasure.LOST);
+    long lost = log.amount(KafkaMetric.LOST);
     return lost > 0
-        ? LogText.words(log, LogMeasure.LOST)
+        ? KafkaSummaryText.words(log, KafkaMetric.LOST)
             + (lost == 1 ? " acknowledged record lost" : " acknowledged records lost")
-        : LogMeasure.LEADERLESS.description() + " is " + LogText.words(log, LogMeasure.LEADERLESS);
+        : KafkaMetric.LEADERLESS.description()
+            + " is "
+            + KafkaSummaryText.words(log, KafkaMetric.LEADERLESS);
   }
 
   private XYPlot plot(List<PartitionLane> lanes) {

@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
@@ -99,7 +99,7 @@ final class SweepFigureCharts {
     List<SweepFigures.Case> cases = shown.cases();
     Stream<List<FigureSpread>> durations =
         shown.figures().stream()
-            .filter(figure -> figure.unit() == FigureUnit.NANOSECONDS)
+            .filter(figure -> figure.unit() == MetricUnit.NANOSECONDS)
             .map(shown::column);
     Stream<List<FigureSpread>> latency =
         IntStream.range(0, cases.getFirst().latency().size())

@@ -1,7 +1,7 @@
 package dev.faultline.reports;
 
-import dev.faultline.figures.Figure;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
 import dev.faultline.figures.Panel;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,7 +21,7 @@ public record SweepFigures(String varied, List<Case> cases) {
    * @param latency percentiles of all its operations
    */
   public record Case(String name, List<Measurements> seeds, List<FigureSpread> latency) {
-    public FigureSpread spread(Figure figure) {
+    public FigureSpread spread(Metric figure) {
       return FigureSpread.of(figure, seeds);
     }
 
@@ -35,12 +35,12 @@ public record SweepFigures(String varied, List<Case> cases) {
   }
 
   /** Returns the figures that any run measured, except those that are always zero. */
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return FigureSpread.worthShowing(runs());
   }
 
   /** Returns a figure in each case. */
-  public List<FigureSpread> column(Figure figure) {
+  public List<FigureSpread> column(Metric figure) {
     return cases.stream().map(each -> each.spread(figure)).toList();
   }
 

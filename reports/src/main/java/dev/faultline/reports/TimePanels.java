@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ record TimePanels(ChartLayout layout, TimeScale scale) {
   }
 
   /** Returns a plot of the same line in several runs. */
-  ChartLayout.Panel overlay(List<Steps> lines, FigureUnit unit) {
+  ChartLayout.Panel overlay(List<Steps> lines, MetricUnit unit) {
     Panel.TimeSeries all = new Panel.TimeSeries("", unit, lines.stream().map(Steps::line).toList());
     return plot(lines, FigureAxis.ofSeries(List.of(all)));
   }

@@ -2,9 +2,9 @@ package dev.faultline.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Panel.Point;
 import java.util.ArrayList;
@@ -14,23 +14,23 @@ import org.junit.jupiter.api.Test;
 
 /** The arithmetic behind the tables and charts of a system's own figures. */
 class FigureDataTest {
-  private static final Figure TIME = new Figure("time", "time", FigureUnit.NANOSECONDS);
+  private static final Metric TIME = new Metric("time", "time", MetricUnit.NANOSECONDS);
 
-  private static String mean(FigureValue... seeds) {
+  private static String mean(MetricValue... seeds) {
     return new FigureSpread(TIME, List.of(seeds)).text();
   }
 
   private static Panel.Curve curve(Point... points) {
-    return new Panel.Curve("fresh", "t", FigureUnit.NANOSECONDS, FigureUnit.SHARE, List.of(points));
+    return new Panel.Curve("fresh", "t", MetricUnit.NANOSECONDS, MetricUnit.SHARE, List.of(points));
   }
 
   @Test
   void aMeanIsExactOnlyIfAllSeedsAre() {
-    FigureValue exact = new FigureValue.Exact(TIME, 1e9);
-    FigureValue bound = new FigureValue.AtLeast(TIME, 2.999e9, "unfinished");
-    FigureValue none = new FigureValue.Unmeasured(TIME, "no move");
+    MetricValue exact = new MetricValue.Exact(TIME, 1e9);
+    MetricValue bound = new MetricValue.AtLeast(TIME, 2.999e9, "unfinished");
+    MetricValue none = new MetricValue.Unmeasured(TIME, "no move");
 
-    assertThat(mean(exact, new FigureValue.Exact(TIME, 2.999e9))).isEqualTo("2 s");
+    assertThat(mean(exact, new MetricValue.Exact(TIME, 2.999e9))).isEqualTo("2 s");
     assertThat(mean(exact, bound)).isEqualTo(">= 1.99 s");
     assertThat(mean(exact, none)).isEqualTo("1 s (1/2)");
     assertThat(mean(exact, bound, none)).isEqualTo(">= 1.99 s (2/3)");
@@ -71,7 +71,7 @@ class FigureDataTest {
     points.addAll(extremes);
     points.add(new Point(1006.5, Double.NaN));
     Panel series =
-        new Panel.TimeSeries("load", FigureUnit.COUNT, List.of(new Panel.Line("n1", points)));
+        new Panel.TimeSeries("load", MetricUnit.COUNT, List.of(new Panel.Line("n1", points)));
 
     assertThat(new Panels(List.of(series)).series().getFirst().lines().getFirst().points())
         .hasSizeLessThan(7_000)

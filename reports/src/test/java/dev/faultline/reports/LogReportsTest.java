@@ -98,7 +98,7 @@ class LogReportsTest {
   }
 
   private static List<String> text(RunResult result) {
-    return LogText.rows(result.log().orElseThrow()).stream()
+    return KafkaSummaryText.rows(result.log().orElseThrow()).stream()
         .map(row -> row.name() + ": " + String.join("; ", row.items()))
         .toList();
   }

@@ -7,7 +7,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.budget.NetworkOutlook;
+import dev.faultline.scenario.budget.TimeoutPrecheck;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +25,7 @@ class BadSettingsTest {
                 List.of("network.latency=30ms", "system.config." + setting + "=" + timeout))
             .prepare(protocols);
 
-    assertThat(NetworkOutlook.warnings(run.settings(), run.deployment()))
+    assertThat(TimeoutPrecheck.warnings(run.settings(), run.deployment()))
         .hasSize(warnings)
         .allMatch(warning -> warning.contains(setting));
   }

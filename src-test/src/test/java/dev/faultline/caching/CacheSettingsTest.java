@@ -3,7 +3,7 @@ package dev.faultline.caching;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -51,7 +51,7 @@ class CacheSettingsTest {
         .toList();
   }
 
-  private static List<FigureValue> figures(Scenario scenario) {
+  private static List<MetricValue> figures(Scenario scenario) {
     assertThat(warnings(scenario)).isEmpty();
     PreparedRun run = scenario.prepare(PROTOCOLS);
     RunResult result = new Simulation(run.deployment(), run.settings(), run.options()).run();
@@ -82,7 +82,7 @@ class CacheSettingsTest {
     assertThat(CacheConfig.class.getRecordComponents())
         .allMatch(
             setting -> changes.stream().anyMatch(each -> each.startsWith(setting.getName() + "=")));
-    List<FigureValue> baseline = figures(load());
+    List<MetricValue> baseline = figures(load());
     assertThat(figures(load())).isEqualTo(baseline);
     assertThat(changes).noneMatch(change -> figures(load(CACHE + change)).equals(baseline));
   }

@@ -8,8 +8,8 @@ import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Ending;
 import dev.faultline.check.ObservingValidation;
 import dev.faultline.check.Violation;
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.cache.CacheFact.DatabaseCalled;
@@ -60,7 +60,7 @@ class CachingTest {
   }
 
   private static double figure(RunResult result, String key) {
-    return ((FigureValue.Exact) result.measurements().value(key).orElseThrow()).amount();
+    return ((MetricValue.Exact) result.measurements().value(key).orElseThrow()).amount();
   }
 
   @ParameterizedTest
@@ -204,14 +204,14 @@ class CachingTest {
   @Test
   void summariesLeaveOutStalenessWithoutWritesAndStampedesWithoutExpiry() {
     assertThat(run("sharded-store/cache-stampede").measurements().inapplicable())
-        .map(Figure::key)
+        .map(Metric::key)
         .contains("staleSets", "staleHits")
         .doesNotContain("recomputationsPerExpiry");
     assertThat(
             run("sharded-store/cache-stale-set", "system.config.cache.ttl=1h")
                 .measurements()
                 .inapplicable())
-        .map(Figure::key)
+        .map(Metric::key)
         .contains("recomputationsPerExpiry")
         .doesNotContain("staleSets", "longestStaleHit");
   }

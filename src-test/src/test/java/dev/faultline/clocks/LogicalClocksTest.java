@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdict;
 import dev.faultline.clock.NodeClock;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.clocks.ClockFact.Stamped;
 import dev.faultline.protocols.clocks.HybridTime;
 import dev.faultline.protocols.clocks.Timestamps;
@@ -59,7 +59,7 @@ class LogicalClocksTest {
   }
 
   private static double figure(RunResult result, String key) {
-    return result.measurements().value(key).flatMap(FigureValue::knownAmount).orElseThrow();
+    return result.measurements().value(key).flatMap(MetricValue::knownAmount).orElseThrow();
   }
 
   private static Timestamps timestamps(Sighting seen) {

@@ -88,11 +88,11 @@ class DocumentedTypesTest {
         [b](../core/src/main/java/dev/faultline/reports/Charts.java)
         ```java
         record Story(Node node, Sentence own) {} // ReportPage in a comment
-        Storyteller teller;
+        ExplanationBuilder teller;
         ```
         """;
     assertThat(internalInPage(page, Set.of("Sentence")))
-        .containsExactly("dev.faultline.reports.Charts", "Storyteller");
+        .containsExactly("dev.faultline.reports.Charts", "ExplanationBuilder");
   }
 
   private static void assertNone(List<Path> files, Function<String, List<String>> internalIn)

@@ -10,10 +10,10 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.LanguageExtensions;
 import dev.faultline.scenario.PreparedRun;
@@ -49,12 +49,12 @@ import tools.jackson.databind.json.JsonMapper;
  * has grown. The test is in this package because {@link Effects} is not public.
  */
 class ExtensionsTest {
-  private static final Figure LATE_LEADERS =
-      new Figure("lateLeaders", "leaders of late terms", FigureUnit.COUNT);
+  private static final Metric LATE_LEADERS =
+      new Metric("lateLeaders", "leaders of late terms", MetricUnit.COUNT);
 
   @About("Defines the trigger LateLeader, and counts its occurrences.")
   public record LateTerms(@About("The first late term.") int from)
-      implements TriggerDefinitions, Meter.Provider {
+      implements TriggerDefinitions, MetricCollector.Provider {
     private boolean isLateLeader(Fact fact) {
       return fact instanceof Leadership leadership && leadership.term() >= from;
     }
@@ -65,12 +65,12 @@ class ExtensionsTest {
     }
 
     @Override
-    public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
       return List.of(new Counter(this::isLateLeader));
     }
   }
 
-  private static final class Counter implements Meter {
+  private static final class Counter implements MetricCollector {
     private final Predicate<Fact> counted;
     private int count;
 
@@ -79,7 +79,7 @@ class ExtensionsTest {
     }
 
     @Override
-    public List<Figure> figures() {
+    public List<Metric> figures() {
       return List.of(LATE_LEADERS);
     }
 

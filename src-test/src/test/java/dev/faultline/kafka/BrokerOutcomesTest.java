@@ -3,9 +3,9 @@ package dev.faultline.kafka;
 import static dev.faultline.kafka.LibraryRun.BROKER;
 import static dev.faultline.kafka.LibraryRun.PRODUCER;
 import static dev.faultline.kafka.LibraryRun.run;
-import static dev.faultline.partitioned.LogMeasure.DUPLICATED;
-import static dev.faultline.partitioned.LogMeasure.LEADERLESS;
-import static dev.faultline.partitioned.LogMeasure.LOST;
+import static dev.faultline.partitioned.KafkaMetric.DUPLICATED;
+import static dev.faultline.partitioned.KafkaMetric.LEADERLESS;
+import static dev.faultline.partitioned.KafkaMetric.LOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -2,8 +2,8 @@ package dev.faultline.kafka;
 
 import static dev.faultline.kafka.LibraryRun.CONSUMER;
 import static dev.faultline.kafka.LibraryRun.run;
-import static dev.faultline.partitioned.LogMeasure.REBALANCES;
-import static dev.faultline.partitioned.LogMeasure.REPROCESSED;
+import static dev.faultline.partitioned.KafkaMetric.REBALANCES;
+import static dev.faultline.partitioned.KafkaMetric.REPROCESSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package dev.faultline.kafka;
 
 import static dev.faultline.kafka.LibraryRun.CONSUMER;
 import static dev.faultline.kafka.LibraryRun.run;
-import static dev.faultline.partitioned.LogMeasure.LAG;
-import static dev.faultline.partitioned.LogMeasure.PAUSED;
-import static dev.faultline.partitioned.LogMeasure.REBALANCES;
-import static dev.faultline.partitioned.LogMeasure.REPROCESSED;
-import static dev.faultline.partitioned.LogMeasure.SKIPPED;
-import static dev.faultline.partitioned.LogMeasure.STALL;
+import static dev.faultline.partitioned.KafkaMetric.LAG;
+import static dev.faultline.partitioned.KafkaMetric.PAUSED;
+import static dev.faultline.partitioned.KafkaMetric.REBALANCES;
+import static dev.faultline.partitioned.KafkaMetric.REPROCESSED;
+import static dev.faultline.partitioned.KafkaMetric.SKIPPED;
+import static dev.faultline.partitioned.KafkaMetric.STALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 

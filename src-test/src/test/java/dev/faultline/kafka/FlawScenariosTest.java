@@ -1,7 +1,7 @@
 package dev.faultline.kafka;
 
 import static dev.faultline.kafka.LibraryRun.run;
-import static dev.faultline.partitioned.LogMeasure.LOST;
+import static dev.faultline.partitioned.KafkaMetric.LOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
@@ -53,11 +53,11 @@ record LibraryRun(RunResult result) {
     return result.log().orElseThrow();
   }
 
-  long count(LogMeasure measure) {
+  long count(KafkaMetric measure) {
     return log().value(measure).orElseThrow().amount();
   }
 
-  double seconds(LogMeasure measure) {
+  double seconds(KafkaMetric measure) {
     return count(measure) / 1e9;
   }
 

@@ -4,12 +4,12 @@ import static dev.faultline.kafka.LibraryRun.BROKER;
 import static dev.faultline.kafka.LibraryRun.CONSUMER;
 import static dev.faultline.kafka.LibraryRun.PRODUCER;
 import static dev.faultline.kafka.LibraryRun.run;
-import static dev.faultline.partitioned.LogMeasure.ABORTED_VISIBLE;
-import static dev.faultline.partitioned.LogMeasure.DUPLICATED;
-import static dev.faultline.partitioned.LogMeasure.LOST;
-import static dev.faultline.partitioned.LogMeasure.REORDERED;
-import static dev.faultline.partitioned.LogMeasure.REPROCESSED;
-import static dev.faultline.partitioned.LogMeasure.STALL;
+import static dev.faultline.partitioned.KafkaMetric.ABORTED_VISIBLE;
+import static dev.faultline.partitioned.KafkaMetric.DUPLICATED;
+import static dev.faultline.partitioned.KafkaMetric.LOST;
+import static dev.faultline.partitioned.KafkaMetric.REORDERED;
+import static dev.faultline.partitioned.KafkaMetric.REPROCESSED;
+import static dev.faultline.partitioned.KafkaMetric.STALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.faultline.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.KafkaMetric;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,10 +14,10 @@ class ZoneLossTest {
   void writesResumeBeforeTheZoneIsBack() {
     LibraryRun run = LibraryRun.run("zone-loss");
 
-    assertThat(run.count(LogMeasure.LOST)).isZero();
+    assertThat(run.count(KafkaMetric.LOST)).isZero();
     assertThat(run.log().leaderless()).hasSize(2);
     assertThat(run.log().belowMinInSync()).isEmpty();
-    assertThat(run.seconds(LogMeasure.LEADERLESS)).isBetween(7.0, 15.0);
+    assertThat(run.seconds(KafkaMetric.LEADERLESS)).isBetween(7.0, 15.0);
     assertThat(run.slowestSendSeconds()).isBetween(30.0, 35.0);
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.leaderless;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.scenario.PreparedRun;
@@ -49,7 +49,7 @@ record StoreRun(RunResult result) {
   }
 
   double figure(String key) {
-    FigureValue value = result.measurements().value(key).orElseThrow();
+    MetricValue value = result.measurements().value(key).orElseThrow();
     assertThat(value.caveat()).isEmpty();
     return value.knownAmount().orElseThrow();
   }

@@ -3,8 +3,8 @@ package dev.faultline.leaderless;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +59,7 @@ class StoreSummaryTest {
   void aMoveThatEndsInTheRecoveryPhaseHasALowerBound() {
     assertThat(calm("faults=[{at: 1997ms, remove: {target: n1}}]").value("moveTime").orElseThrow())
         .isInstanceOfSatisfying(
-            FigureValue.AtLeast.class, bound -> assertThat(bound.amount()).isBetween(0.0, 3e6));
+            MetricValue.AtLeast.class, bound -> assertThat(bound.amount()).isBetween(0.0, 3e6));
   }
 
   @Test

@@ -10,7 +10,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ScenarioWarnings;
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
@@ -172,7 +172,7 @@ class FaultGatesByProtocolTest {
     RunResult result = run.result();
     long lost =
         result.measurements().value(figure).orElseThrow().knownAmount().orElseThrow().longValue();
-    String count = FigureUnit.COUNT.format((double) lost);
+    String count = MetricUnit.COUNT.format((double) lost);
 
     assertThat(lost).isPositive();
     assertThat(gate(result, "writesLost").verdict()).isEqualTo(Verdict.VIOLATION);

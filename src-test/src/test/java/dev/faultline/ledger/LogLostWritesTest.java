@@ -6,7 +6,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.scenario.ScenarioLoader;
@@ -248,7 +248,7 @@ class LogLostWritesTest {
     return new Execution(scenario, Run.PROTOCOLS, true).run(Progress.NONE).result();
   }
 
-  private static FigureValue lost(RunResult result) {
+  private static MetricValue lost(RunResult result) {
     return result.measurements().value("lostWrites").orElseThrow();
   }
 

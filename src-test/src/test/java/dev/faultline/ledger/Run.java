@@ -11,8 +11,8 @@ import dev.faultline.execution.Execution.Witness;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRequest;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -132,7 +132,7 @@ record Run(CompletedRun completed, JsonNode json) {
         .figures()
         .flatMap(LazyMeasurements::lostWrites)
         .flatMap(figure -> result.measurements().value(figure.key()))
-        .flatMap(FigureValue::knownAmount);
+        .flatMap(MetricValue::knownAmount);
   }
 
   double availability() {

@@ -11,7 +11,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.budget.NetworkOutlook;
+import dev.faultline.scenario.budget.TimeoutPrecheck;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
@@ -244,7 +244,7 @@ class RecoveryBoundsTest {
   private static boolean canWork(Subject subject, List<String> overrides) {
     try {
       PreparedRun run = load(subject, overrides).prepare(PROTOCOLS);
-      return NetworkOutlook.warnings(run.settings(), run.deployment()).isEmpty();
+      return TimeoutPrecheck.warnings(run.settings(), run.deployment()).isEmpty();
     } catch (ScenarioException refused) {
       return false;
     }

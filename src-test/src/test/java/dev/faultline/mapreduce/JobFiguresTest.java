@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.InProcess;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
@@ -115,8 +115,8 @@ class JobFiguresTest {
   void anUnfinishedJobGivesLowerBounds() {
     JobRun run = run("duration=15s");
     assertThat(run.value("jobTime").text()).isEqualTo(">= 15 s");
-    assertThat(run.value("slotTime")).isInstanceOf(FigureValue.AtLeast.class);
-    assertThat(run.value("wastedSlotTime")).isInstanceOf(FigureValue.Unmeasured.class);
+    assertThat(run.value("slotTime")).isInstanceOf(MetricValue.AtLeast.class);
+    assertThat(run.value("wastedSlotTime")).isInstanceOf(MetricValue.Unmeasured.class);
   }
 
   @Test
@@ -125,7 +125,7 @@ class JobFiguresTest {
         run(
             "system.config.hadoop.mapreduce.am.max-attempts=1",
             "faults=[{ at: 5s, for: 1s, crash: { target: a1 } }]");
-    assertThat(run.value("jobTime")).isInstanceOf(FigureValue.Unmeasured.class);
+    assertThat(run.value("jobTime")).isInstanceOf(MetricValue.Unmeasured.class);
     assertThat(run.result().measurements().notes())
         .anyMatch(note -> note.startsWith("job 1 failed"));
     assertThat(run.figure("jobsFailed")).isOne();

@@ -2,7 +2,7 @@ package dev.faultline.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -33,12 +33,12 @@ record JobRun(RunResult result) {
     return new JobRun(new Simulation(run.deployment(), run.settings(), run.options()).run());
   }
 
-  FigureValue value(String key) {
+  MetricValue value(String key) {
     return result.measurements().value(key).orElseThrow();
   }
 
   double figure(String key) {
-    assertThat(value(key)).isInstanceOf(FigureValue.Exact.class);
+    assertThat(value(key)).isInstanceOf(MetricValue.Exact.class);
     return value(key).knownAmount().orElseThrow();
   }
 

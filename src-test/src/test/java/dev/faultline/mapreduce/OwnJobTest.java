@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.Shape;
 import dev.faultline.check.Verdict;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.mapreduce.job.KeyValue;
 import dev.faultline.protocols.mapreduce.job.MapReduceJob;
 import dev.faultline.scenario.Protocols;
@@ -116,7 +116,7 @@ public class OwnJobTest {
     RunResult result = run(job, 8);
     assertThat(result.violations().getFirst().message()).contains(message);
     assertThat(result.measurements().value("jobTime"))
-        .containsInstanceOf(FigureValue.AtLeast.class);
+        .containsInstanceOf(MetricValue.AtLeast.class);
   }
 
   @Test

@@ -5,7 +5,7 @@ import static dev.faultline.sharded.TableRuns.figure;
 import static dev.faultline.sharded.TableRuns.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Operation;
 import dev.faultline.protocols.sharded.table.TableOperation.Get;
 import dev.faultline.simulation.RunResult;
@@ -72,7 +72,7 @@ class TableOutcomesTest {
             CONFIG + "moves.throttle=1GB/s",
             "network.nodeBandwidth=400Mbit/s");
     assertThat(result.measurements().value("moveTime"))
-        .containsInstanceOf(FigureValue.AtLeast.class);
+        .containsInstanceOf(MetricValue.AtLeast.class);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.faultline.sharded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -44,6 +44,6 @@ final class TableRuns {
   }
 
   static double figure(RunResult result, String key) {
-    return ((FigureValue.Exact) result.measurements().value(key).orElseThrow()).amount();
+    return ((MetricValue.Exact) result.measurements().value(key).orElseThrow()).amount();
   }
 }

@@ -9,8 +9,8 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
-import dev.faultline.figures.FigureValue;
-import dev.faultline.figures.FigureValue.Exact;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.MetricValue.Exact;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -77,7 +77,7 @@ record JobRun(Scenario scenario, RunResult result, List<Sighting> facts) {
     return new SeedRun(scenario, result, new Census(List.of())).outcome();
   }
 
-  FigureValue value(String key) {
+  MetricValue value(String key) {
     return result.measurements().value(key).orElseThrow();
   }
 

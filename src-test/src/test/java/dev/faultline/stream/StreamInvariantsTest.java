@@ -2,7 +2,7 @@ package dev.faultline.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
@@ -116,8 +116,8 @@ class StreamInvariantsTest {
   }
 
   private List<Violation> violations() {
-    Judges judges =
-        new Judges(
+    InvariantRunner judges =
+        new InvariantRunner(
             RUN.scenario().prepare(JobRun.PROTOCOLS).invariants().stream()
                 .filter(SharedInvariant.class::isInstance)
                 .toList());

@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.check.Verdict;
-import dev.faultline.figures.FigureValue.AtLeast;
-import dev.faultline.figures.FigureValue.Unmeasured;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricValue.AtLeast;
+import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.protocols.kafka.KafkaFact.EndTxnRefused;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.RecordEmitted;

@@ -51,7 +51,7 @@ final class Connection {
   private final TcpStack stack;
   private final ByteQueue received = new ByteQueue();
   private final ByteQueue unsent = new ByteQueue();
-  private final Probes probes;
+  private final TcpKeepalive probes;
   private int receiveWindow;
   private @Nullable TcpSocket listener;
   private State state = State.SYN_SENT;
@@ -79,7 +79,7 @@ final class Connection {
     this.peer = peer;
     this.id = id;
     this.remote = remote;
-    this.probes = new Probes(kernel.timers(), this);
+    this.probes = new TcpKeepalive(kernel.timers(), this);
     this.receiveWindow = socket.bufferSize(TcpSocket.SO_RCVBUF);
   }
 

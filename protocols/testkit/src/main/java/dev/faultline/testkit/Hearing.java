@@ -3,7 +3,7 @@ package dev.faultline.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.trace.Emitted;
 import dev.faultline.trace.Fact;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * by class, and with timestamps.
  */
 public final class Hearing {
-  private final Judges judges;
+  private final InvariantRunner judges;
   private long time;
   private long events;
 
@@ -25,7 +25,7 @@ public final class Hearing {
   public Hearing(List<Invariant> rules, String name) {
     List<Invariant> named = rules.stream().filter(rule -> rule.name().equals(name)).toList();
     assertThat(named).hasSize(1);
-    judges = new Judges(named);
+    judges = new InvariantRunner(named);
   }
 
   public Hearing after(Duration duration) {

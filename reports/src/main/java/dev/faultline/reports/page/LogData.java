@@ -4,16 +4,16 @@ import static dev.faultline.reports.page.PageData.micros;
 
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.reports.KafkaSummaryText;
 import dev.faultline.reports.LogCurve;
 import dev.faultline.reports.LogSelection;
-import dev.faultline.reports.LogText;
 import dev.faultline.reports.PartitionLane;
 import java.util.List;
 
 /** The data of a partitioned log; {@code reports/page/src/log/data.ts} documents each field. */
 record LogData(
     List<String> promises,
-    List<LogText.Row> answers,
+    List<KafkaSummaryText.Row> answers,
     String aboutLanes,
     List<Lane> lanes,
     List<List<Long>> leaderless,
@@ -37,7 +37,7 @@ record LogData(
     List<GroupFigures> groups = selection.groups();
     return new LogData(
         log.figures().promises(),
-        LogText.rows(log),
+        KafkaSummaryText.rows(log),
         selection.aboutLanes(),
         selection.lanes().stream().map(LogData::lane).toList(),
         selection.omitsPartitions() ? changes(LogCurve.leaderless(log)) : List.of(),

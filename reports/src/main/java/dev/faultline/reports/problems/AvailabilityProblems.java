@@ -3,7 +3,7 @@ package dev.faultline.reports.problems;
 import static dev.faultline.figures.ProblemThresholds.BRIEF_NANOS;
 import static dev.faultline.figures.ProblemThresholds.NOTABLE_SHARE;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.figures.SuggestedLimit;
 import dev.faultline.metrics.Availability;
@@ -109,7 +109,7 @@ record AvailabilityProblems(RunResult result, GateCoverage gates) {
   }
 
   private static UncheckedProblem slowRecovery(FaultImpact impact, String summary, String cause) {
-    String limit = SuggestedLimit.below((double) impact.recover().nanos(), FigureUnit.NANOSECONDS);
+    String limit = SuggestedLimit.below((double) impact.recover().nanos(), MetricUnit.NANOSECONDS);
     return new UncheckedProblem(
         TIME_TO_RECOVER,
         summary,

@@ -10,7 +10,7 @@ import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.LogThreshold;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.KafkaMetric;
 import java.util.List;
 
 /**
@@ -33,7 +33,7 @@ record GateCoverage(List<Validation> gates, ClassCounts outcomes) {
   }
 
   /** Returns whether a gate limits this figure of a topic or group. */
-  boolean has(LogMeasure measure, String subject) {
+  boolean has(KafkaMetric measure, String subject) {
     return gates.stream()
         .anyMatch(gate ->
             gate instanceof LogThreshold log

@@ -2,14 +2,14 @@ package dev.faultline.reports.problems;
 
 import static dev.faultline.figures.ProblemThresholds.NOTABLE_SHARE;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.figures.SuggestedLimit;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.LagSample;
 import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.reports.Units;
 import dev.faultline.values.Durations;
 import java.time.Duration;
@@ -27,22 +27,23 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
 
   Stream<UncheckedProblem> all() {
     return Stream.of(
-            unlessGated(GateCoverage.WRITES_LOST, LogMeasure.LOST, "acknowledged record", "lost"),
-            count(LogMeasure.SKIPPED, "record", "skipped by consumers"),
+            unlessGated(GateCoverage.WRITES_LOST, KafkaMetric.LOST, "acknowledged record", "lost"),
+            count(KafkaMetric.SKIPPED, "record", "skipped by consumers"),
             log.figures().groups().stream().flatMap(group -> progress(group).stream()),
-            count(LogMeasure.ABORTED_VISIBLE, "aborted record", "visible as committed"),
-            unlessGated(GateCoverage.EXECUTED_TWICE, LogMeasure.DUPLICATED, "duplicate", "written"),
-            count(LogMeasure.REORDERED, "record", "written out of order"))
+            count(KafkaMetric.ABORTED_VISIBLE, "aborted record", "visible as committed"),
+            unlessGated(
+                GateCoverage.EXECUTED_TWICE, KafkaMetric.DUPLICATED, "duplicate", "written"),
+            count(KafkaMetric.REORDERED, "record", "written out of order"))
         .flatMap(Function.identity());
   }
 
   private Stream<UncheckedProblem> unlessGated(
-      String equivalent, LogMeasure measure, String noun, String fate) {
+      String equivalent, KafkaMetric measure, String noun, String fate) {
     return gates.has(equivalent) ? Stream.empty() : count(measure, noun, fate);
   }
 
   /** Adds up a figure over the topics or groups that have no gate on it. */
-  private Stream<UncheckedProblem> count(LogMeasure measure, String noun, String fate) {
+  private Stream<UncheckedProblem> count(KafkaMetric measure, String noun, String fate) {
     Stream<String> subjects =
         measure.isOfGroups()
             ? log.figures().groups().stream().map(GroupFigures::name)
@@ -65,7 +66,7 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
   }
 
   private Optional<UncheckedProblem> progress(GroupFigures group) {
-    return gates.has(LogMeasure.STALL, group.name()) || gates.has(LogMeasure.LAG, group.name())
+    return gates.has(KafkaMetric.STALL, group.name()) || gates.has(KafkaMetric.LAG, group.name())
         ? Optional.empty()
         : stalled(group).or(() -> fallsBehind(group)).or(() -> longStall(group));
   }
@@ -78,7 +79,7 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
         .map(stall ->
             ofGroup(
                 group,
-                LogMeasure.STALL,
+                KafkaMetric.STALL,
                 loadEnd() - stall.from(),
                 "stopped making progress",
                 "it did not advance in "
@@ -97,7 +98,7 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
         .map(stall ->
             ofGroup(
                 group,
-                LogMeasure.STALL,
+                KafkaMetric.STALL,
                 stall.length(),
                 "stalled for " + Durations.words(Duration.ofNanos(stall.length())),
                 "it did not advance in " + stall.partition()));
@@ -120,7 +121,7 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
     return Optional.of(
         ofGroup(
             group,
-            LogMeasure.LAG,
+            KafkaMetric.LAG,
             last,
             "kept falling behind",
             "its lag was " + Units.count(last, "record") + " and growing when the load ended"));
@@ -135,10 +136,10 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
   }
 
   private static UncheckedProblem ofGroup(
-      GroupFigures group, LogMeasure measure, long amount, String predicate, String evidence) {
+      GroupFigures group, KafkaMetric measure, long amount, String predicate, String evidence) {
     String limit =
         SuggestedLimit.below(
-            (double) amount, measure.isDuration() ? FigureUnit.NANOSECONDS : FigureUnit.COUNT);
+            (double) amount, measure.isDuration() ? MetricUnit.NANOSECONDS : MetricUnit.COUNT);
     return new UncheckedProblem(
         "log." + group.name() + "." + measure.key(),
         "group " + group.name() + " " + predicate,

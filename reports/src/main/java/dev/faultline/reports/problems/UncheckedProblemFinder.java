@@ -3,8 +3,8 @@ package dev.faultline.reports.problems;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.IdleFault;
-import dev.faultline.figures.Figure;
 import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.Metric;
 import dev.faultline.figures.Problem;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FigureThreshold;
@@ -58,7 +58,7 @@ public final class UncheckedProblemFinder {
   }
 
   private Stream<String> equivalentChecks(Problem problem) {
-    Optional<Figure> lostWrites = result.readings().figures().flatMap(LazyMeasurements::lostWrites);
+    Optional<Metric> lostWrites = result.readings().figures().flatMap(LazyMeasurements::lostWrites);
     return Stream.concat(
         problem.equivalentChecks().stream(),
         lostWrites

@@ -54,7 +54,9 @@ record ExceptionStory(Account account, Violation violation) {
     if (isDeterminismViolation()) {
       return ", and reaches out of the simulation";
     }
-    return violation.check().equals(Storyteller.HANG) ? ", and never returns" : ", and throws";
+    return violation.check().equals(ExplanationBuilder.HANG)
+        ? ", and never returns"
+        : ", and throws";
   }
 
   private void describe(Step step, StoryBuilder builder) {

@@ -4,7 +4,7 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.search.Strategy.Trial;
-import dev.faultline.execution.Reserve;
+import dev.faultline.execution.MemoryReserve;
 import dev.faultline.execution.Vigil;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -31,10 +31,10 @@ public final class Campaign {
   private final Strategy strategy;
   private final SeedRunner runner;
   private final CampaignWatcher watcher;
-  private final Crew crew;
+  private final CampaignThreadPool crew;
   private final int generationSize;
   private final Predicate<SeedRun> isLast;
-  private final Reserve reserve = new Reserve();
+  private final MemoryReserve reserve = new MemoryReserve();
   private final long began = System.nanoTime();
 
   private final FailureGrouper groups = new FailureGrouper();
@@ -76,7 +76,7 @@ public final class Campaign {
     this.watcher = watcher;
     this.generationSize = generationSize;
     this.isLast = isLast;
-    this.crew = new Crew(settings.jobs());
+    this.crew = new CampaignThreadPool(settings.jobs());
     this.tally = new SeedOutcomeCounter(facts);
   }
 
@@ -171,7 +171,7 @@ public final class Campaign {
 
   private Completed run(Vigil vigil, Trial trial) {
     SeedRun run = runner.alsoWatchedBy(vigil).run(trial.scenario(), trial.observer());
-    if (Reserve.isNeededAfter(run.result())) {
+    if (MemoryReserve.isNeededAfter(run.result())) {
       crew.dismiss();
     }
     return new Completed(trial, run);
@@ -180,7 +180,7 @@ public final class Campaign {
   private void awaitAndCount(long seed, Shift<Completed> shift) {
     switch (shift.await(settings.patience(), this::isInterrupted)) {
       case Shift.End.Done<Completed>(Completed(Trial trial, SeedRun run)) -> {
-        outOfMemory = Reserve.isNeededAfter(run.result());
+        outOfMemory = MemoryReserve.isNeededAfter(run.result());
         if (!outOfMemory) {
           count(seed, trial, run);
         }
@@ -213,7 +213,7 @@ public final class Campaign {
       Shift.End<Completed> last = next.shift().await(settings.patience(), watcher::interrupts);
       if (exhausted == null
           && last instanceof Shift.End.Done<Completed>(Completed completed)
-          && Reserve.isNeededAfter(completed.run().result())) {
+          && MemoryReserve.isNeededAfter(completed.run().result())) {
         first = next;
         exhausted = completed;
       }

@@ -1,6 +1,6 @@
 package dev.faultline.campaign;
 
-import dev.faultline.execution.Reserve;
+import dev.faultline.execution.MemoryReserve;
 import java.util.List;
 
 /**
@@ -49,7 +49,8 @@ public record CampaignResult(
   /** Returns whether a seed could not be run, other than because the system ran out of memory. */
   public boolean hasInternalError() {
     return end instanceof CampaignEnd.Broke
-        && groups.stream().noneMatch(group -> Reserve.isNeededAfter(group.smallest().result()));
+        && groups.stream()
+            .noneMatch(group -> MemoryReserve.isNeededAfter(group.smallest().result()));
   }
 
   /** Returns a copy with another wall-clock time. */

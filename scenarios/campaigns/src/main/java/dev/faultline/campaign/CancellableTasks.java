@@ -67,7 +67,7 @@ public final class CancellableTasks {
     List<R> outcomes = new ArrayList<>();
     BooleanSupplier abandoned = graceIsOver();
     int stuck = 0;
-    try (Crew crew = new Crew(jobs)) {
+    try (CampaignThreadPool crew = new CampaignThreadPool(jobs)) {
       List<Shift<T>> shifts = work.stream().map(task -> crew.submit(task, cancelled)).toList();
       for (Shift<T> shift : shifts) {
         Shift.End<T> end = shift.await(hangTimeout, abandoned);

@@ -7,7 +7,7 @@ import dev.faultline.execution.RunRecording;
 import dev.faultline.execution.RunSetup;
 import dev.faultline.execution.Vigil;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.story.Storyteller;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -58,7 +58,7 @@ public final class HungRunRecorder {
   private static RunResult withHangViolation(RunResult result, Hang hang) {
     Violation violation =
         new Violation(
-            Storyteller.HANG,
+            ExplanationBuilder.HANG,
             hang.describe(),
             hang.time().toNanos(),
             hang.event(),

@@ -3,7 +3,7 @@ package dev.faultline.campaign;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
-import dev.faultline.execution.Reserve;
+import dev.faultline.execution.MemoryReserve;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -25,7 +25,7 @@ public record ReplayCheck(Protocols protocols, Duration hangTimeout) {
   /** Checks that a file reproduces a run: its first violation, and the recorded fingerprint. */
   public Optional<String> problem(Path file, RunResult original) {
     // Whether memory runs out depends on the heap, and repeating it would endanger the report.
-    return Reserve.isNeededAfter(original)
+    return MemoryReserve.isNeededAfter(original)
         ? loadProblem(file)
         : problem(file, original.violations().stream().findFirst().map(Violation::check));
   }

@@ -12,7 +12,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The future of a task in a {@link Crew}. Waiting for it also detects a hang of the task. */
+/**
+ * The future of a task in a {@link CampaignThreadPool}. Waiting for it also detects a hang of the
+ * task.
+ */
 public final class Shift<T> {
   private final Future<Optional<T>> future;
   private volatile Watchdog.@Nullable ActiveRun latest;

@@ -16,7 +16,7 @@ public final class WatchdogTaskRunner {
    * @throws HangException when one of them never ends
    */
   public static <T> T call(Duration hangTimeout, Function<Vigil, T> work) {
-    try (Crew crew = new Crew(1)) {
+    try (CampaignThreadPool crew = new CampaignThreadPool(1)) {
       return result(crew.submit(work).await(hangTimeout, () -> false));
     }
   }

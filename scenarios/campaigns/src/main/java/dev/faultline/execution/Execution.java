@@ -170,7 +170,7 @@ public final class Execution {
       RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
     RunSetup setup = new RunSetup(scenario, protocols, vigil);
-    return Reserve.during(() -> simulate(setup, request, abandon, progress, began));
+    return MemoryReserve.during(() -> simulate(setup, request, abandon, progress, began));
   }
 
   private Optional<PreparedResult> simulate(

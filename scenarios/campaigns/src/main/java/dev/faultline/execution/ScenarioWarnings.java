@@ -8,11 +8,11 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SettingWarnings;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.budget.ArrivalsOutlook;
+import dev.faultline.scenario.budget.ArrivalsPrecheck;
 import dev.faultline.scenario.budget.Budgets;
-import dev.faultline.scenario.budget.FaultOutlook;
-import dev.faultline.scenario.budget.NetworkOutlook;
+import dev.faultline.scenario.budget.FaultBudgetPrecheck;
 import dev.faultline.scenario.budget.RestartTimingPrecheck;
+import dev.faultline.scenario.budget.TimeoutPrecheck;
 import dev.faultline.scenario.budget.TraitorBudget;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.Retention;
@@ -39,17 +39,17 @@ public final class ScenarioWarnings {
         members -> budgets(scenario.system(), members, protocols);
     List<String> faults =
         isSafetyCounterexample(scenario)
-            ? FaultOutlook.excuses(run.settings(), protocol, budgets)
-            : FaultOutlook.warnings(
+            ? FaultBudgetPrecheck.excuses(run.settings(), protocol, budgets)
+            : FaultBudgetPrecheck.warnings(
                 run.settings(), protocol, budgets, ReplicaSet.of(run.deployment()));
-    List<String> network = NetworkOutlook.warnings(run.settings(), run.deployment());
+    List<String> network = TimeoutPrecheck.warnings(run.settings(), run.deployment());
     Optional<WorkloadSettings> drawn =
         scenario
             .workload()
             .filter(load -> scenario.drawsOperations() && scenario.found().isEmpty());
     Optional<String> arrivals =
-        drawn.flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
-    Optional<String> resolution = drawn.flatMap(ArrivalsOutlook::resolutionWarning);
+        drawn.flatMap(load -> ArrivalsPrecheck.warning(load, scenario.duration()));
+    Optional<String> resolution = drawn.flatMap(ArrivalsPrecheck::resolutionWarning);
     List<String> settings = SettingWarnings.of(scenario, run.settings(), protocols);
     List<String> restarts =
         scenario.isStored()

@@ -2,7 +2,7 @@ package dev.faultline.sweep;
 
 import dev.faultline.check.WorstSpan;
 import dev.faultline.fault.IdleFault;
-import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.WorstSloGateMeasurement;
@@ -100,8 +100,8 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
   }
 
   /** Returns the highest value over all seeds of each figure of a partitioned log. */
-  public Map<LogMeasure, LogValue> log() {
-    Map<LogMeasure, LogValue> worst = new TreeMap<>();
+  public Map<KafkaMetric, LogValue> log() {
+    Map<KafkaMetric, LogValue> worst = new TreeMap<>();
     runs.forEach(
         run -> run.log().forEach((measure, value) -> worst.merge(measure, value, LogValue::max)));
     LogValue unknown = new LogValue(0, Optional.of("not measured on every seed"));

@@ -7,8 +7,8 @@ import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.problems.UncheckedProblem;
@@ -64,7 +64,7 @@ public record RunSummary(
     Harm harm,
     List<WorstSloGateMeasurement> judged,
     List<IdleFault> idleFaults,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<LogMeasure, LogValue> log,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<KafkaMetric, LogValue> log,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Staleness> staleness,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoredMeasurements> figures,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems) {

@@ -1,9 +1,9 @@
 package dev.faultline.sweep;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.reports.Panels;
 import dev.faultline.simulation.RunResult;
@@ -13,22 +13,22 @@ import java.util.function.Function;
 
 /** What a sweep keeps of a run's {@link Measurements}, in a form that its journal can store. */
 public record StoredMeasurements(List<Value> values, List<Panel.Curve> curves, List<String> notes) {
-  /** A {@link FigureValue}: an amount with a caveat is a lower bound. */
-  public record Value(Figure figure, Optional<Double> amount, Optional<String> caveat) {
-    private FigureValue restore() {
+  /** A {@link MetricValue}: an amount with a caveat is a lower bound. */
+  public record Value(Metric figure, Optional<Double> amount, Optional<String> caveat) {
+    private MetricValue restore() {
       if (amount.isEmpty()) {
-        return new FigureValue.Unmeasured(figure, caveat.orElseThrow());
+        return new MetricValue.Unmeasured(figure, caveat.orElseThrow());
       }
       return caveat.isPresent()
-          ? new FigureValue.AtLeast(figure, amount.get(), caveat.get())
-          : new FigureValue.Exact(figure, amount.get());
+          ? new MetricValue.AtLeast(figure, amount.get(), caveat.get())
+          : new MetricValue.Exact(figure, amount.get());
     }
   }
 
   /** Returns nothing for a system without meters. A run that stopped early is not comparable. */
   static Optional<StoredMeasurements> of(RunResult result) {
     boolean isComplete = result.end() >= result.duration();
-    Function<FigureValue, Value> store =
+    Function<MetricValue, Value> store =
         value ->
             isComplete
                 ? new Value(value.figure(), value.knownAmount(), value.caveat())

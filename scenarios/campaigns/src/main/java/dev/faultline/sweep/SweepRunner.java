@@ -7,8 +7,8 @@ import dev.faultline.campaign.Shift;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.MemoryReserve;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Reserve;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
 import java.io.IOException;
@@ -176,7 +176,7 @@ public final class SweepRunner {
   }
 
   private RunSummary keep(Sweep sweep, Sweep.Run run, CompletedRun completed) {
-    if (Reserve.isNeededAfter(completed.result())) {
+    if (MemoryReserve.isNeededAfter(completed.result())) {
       // This depends on the heap and the other jobs, so the result must not be stored.
       throw new OutOfMemoryError();
     }

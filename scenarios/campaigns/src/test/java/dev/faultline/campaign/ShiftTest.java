@@ -34,7 +34,7 @@ class ShiftTest {
               workload: { service: register, clients: 1, rate: 50/s, mix: { write: 100% } }
               """,
               "probe.yaml", List.of());
-  private final Crew crew = new Crew(1);
+  private final CampaignThreadPool crew = new CampaignThreadPool(1);
 
   @AfterEach
   void dismiss() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Violation;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.OfService;
@@ -276,7 +276,7 @@ class OutsidePaymentTest {
     Run run = run("saga", "recovery=false", "faults=[{ at: 4500ms, crash: { target: depot } }]");
 
     assertThat(run.result().measurements().value("halfDone"))
-        .containsInstanceOf(FigureValue.AtLeast.class);
+        .containsInstanceOf(MetricValue.AtLeast.class);
   }
 
   @ParameterizedTest

@@ -1,10 +1,10 @@
 package dev.faultline.cli;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Panel.Point;
 import dev.faultline.simulation.Deployment;
@@ -53,19 +53,19 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
   }
 
   private record Measuring<M>(Deployment<M> probe, int size)
-      implements ProbeWrapper<M>, Meter.Provider {
+      implements ProbeWrapper<M>, MetricCollector.Provider {
     @Override
-    public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
       return size == 0 ? List.of() : List.of(new MoveMeter(size));
     }
   }
 
-  private static final class MoveMeter implements Meter {
-    private static final Figure MOVED = new Figure("bytesMoved", "bytes moved", FigureUnit.BYTES);
-    private static final Figure TIME = new Figure("moveTime", "move time", FigureUnit.NANOSECONDS);
-    private static final Figure SKEW = new Figure("skew", "load skew", FigureUnit.RATIO);
-    private static final Figure SEEN = new Figure("seen", "operations seen", FigureUnit.COUNT);
-    private static final Figure WRITES = new Figure("writes", "writes", FigureUnit.COUNT);
+  private static final class MoveMeter implements MetricCollector {
+    private static final Metric MOVED = new Metric("bytesMoved", "bytes moved", MetricUnit.BYTES);
+    private static final Metric TIME = new Metric("moveTime", "move time", MetricUnit.NANOSECONDS);
+    private static final Metric SKEW = new Metric("skew", "load skew", MetricUnit.RATIO);
+    private static final Metric SEEN = new Metric("seen", "operations seen", MetricUnit.COUNT);
+    private static final Metric WRITES = new Metric("writes", "writes", MetricUnit.COUNT);
 
     private final int size;
     private int crashes;
@@ -77,7 +77,7 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
     }
 
     @Override
-    public List<Figure> figures() {
+    public List<Metric> figures() {
       return List.of(MOVED, TIME, SKEW, SEEN, WRITES);
     }
 
@@ -96,15 +96,15 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
     public Measurements measure(long end) {
       return new Measurements(
           List.of(
-              new FigureValue.Exact(MOVED, 1000.0 * size * crashes),
+              new MetricValue.Exact(MOVED, 1000.0 * size * crashes),
               size > 1
-                  ? new FigureValue.AtLeast(TIME, 2e9, "a move is unfinished")
-                  : new FigureValue.Exact(TIME, 1e9),
+                  ? new MetricValue.AtLeast(TIME, 2e9, "a move is unfinished")
+                  : new MetricValue.Exact(TIME, 1e9),
               size > 2
-                  ? new FigureValue.Exact(SKEW, 1.5)
-                  : new FigureValue.Unmeasured(SKEW, "too few shards"),
-              new FigureValue.Exact(SEEN, operations),
-              new FigureValue.Exact(WRITES, writes)),
+                  ? new MetricValue.Exact(SKEW, 1.5)
+                  : new MetricValue.Unmeasured(SKEW, "too few shards"),
+              new MetricValue.Exact(SEEN, operations),
+              new MetricValue.Exact(WRITES, writes)),
           panels(end),
           List.of("a crash moves <data>"));
     }
@@ -114,7 +114,7 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
       return List.of(
           new Panel.TimeSeries(
               "copy rate",
-              FigureUnit.BYTES_PER_SECOND,
+              MetricUnit.BYTES_PER_SECOND,
               listOf(
                   size,
                   line ->
@@ -138,19 +138,19 @@ public final class FiguresProtocol implements Protocol<FiguresProtocol.Config> {
                           (i + 1) * step))),
           new Panel.Bars(
               "requests <by> node",
-              FigureUnit.COUNT,
+              MetricUnit.COUNT,
               listOf(size, i -> new Panel.Bar("n" + i, 100 + i * i % 71))),
           new Panel.Curve(
               "fresh reads",
               "time since the write",
-              FigureUnit.NANOSECONDS,
-              FigureUnit.SHARE,
+              MetricUnit.NANOSECONDS,
+              MetricUnit.SHARE,
               listOf(
                   14,
                   i ->
                       new Point(
                           i == 0 ? 0 : 1e4 * (1 << i), 1 - 0.6 / size / (1 + (1 << i) / 8.0)))),
-          new Panel.Bars("nothing", FigureUnit.COUNT, List.of()));
+          new Panel.Bars("nothing", MetricUnit.COUNT, List.of()));
     }
 
     private static <T> List<T> listOf(int count, IntFunction<T> item) {

@@ -1,6 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.metrics.FigureLimit;
 import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.scenario.form.EnumForm;
@@ -23,7 +23,7 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
   }
 
   private void validate(FigureThreshold gate, Value written) {
-    SequencedMap<String, FigureUnit> units = new LinkedHashMap<>();
+    SequencedMap<String, MetricUnit> units = new LinkedHashMap<>();
     Meters.of(system, scenario.extensions(), 0, scenario.duration().toNanos())
         .ifPresent(
             meter -> meter.figures().forEach(figure -> units.put(figure.key(), figure.unit())));
@@ -33,7 +33,7 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
     if (units.isEmpty()) {
       throw written.error(scenario.system().protocol() + " measures no figures of its own");
     }
-    FigureUnit unit =
+    MetricUnit unit =
         new EnumForm<>(units).read(written.keys(new FigureThresholdCodec()).getFirst());
     Value limits = written.get(gate.key()).orElseThrow();
     for (FigureLimit limit : gate.limits()) {
@@ -45,7 +45,7 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
     requireSatisfiable(gate.limits(), unit, limits);
   }
 
-  private static void requireSatisfiable(List<FigureLimit> limits, FigureUnit unit, Value written) {
+  private static void requireSatisfiable(List<FigureLimit> limits, MetricUnit unit, Value written) {
     for (FigureLimit one : limits) {
       for (FigureLimit other : limits) {
         if (one.isUpper() != other.isUpper() && !one.admits(other.in(unit), unit)) {

@@ -7,7 +7,7 @@ import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
   /** Returns the codec of a property section whose keys campaigns draw. */
   private Optional<RecordForm<?>> properties(String name) {
     RecordForm<?> known = settings.orElseThrow();
-    return GeneratedConfig.class.isAssignableFrom(known.type()) && known.names().contains(name)
+    return RandomizableConfig.class.isAssignableFrom(known.type()) && known.names().contains(name)
         ? known.section(name).filter(RecordForm::isPropertySection)
         : Optional.empty();
   }

@@ -11,8 +11,8 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.TreePrinter;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -165,7 +165,7 @@ public final class Glossary {
 
   /** Returns some configurations of a campaign, for the invariants that need several settings. */
   private static Stream<Record> drawn(Record config, List<NodeId> servers) {
-    return config instanceof GeneratedConfig generator
+    return config instanceof RandomizableConfig generator
         ? IntStream.range(0, DRAWN_CONFIGS)
             .mapToObj(seed -> generator.draw(servers, Luck.of("glossary", seed)))
         : Stream.of();

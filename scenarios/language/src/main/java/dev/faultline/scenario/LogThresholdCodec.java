@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.metrics.LogThreshold;
-import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.Keys;
@@ -22,7 +22,7 @@ record LogThresholdCodec() implements Form<LogThreshold> {
   private static final String GROUP = "group";
 
   /** Returns the key that restricts a gate on this figure. */
-  static String subjectKey(LogMeasure measure) {
+  static String subjectKey(KafkaMetric measure) {
     return measure.isOfGroups() ? GROUP : TOPIC;
   }
 
@@ -38,7 +38,7 @@ record LogThresholdCodec() implements Form<LogThreshold> {
         Keys.of(
             value, Stream.concat(limits.keys().stream(), Stream.of(TOPIC, GROUP)).toList(), this);
     LogThreshold limit = limits.readOnly(keys);
-    LogMeasure measure = limit.measure();
+    KafkaMetric measure = limit.measure();
     String other = measure.isOfGroups() ? TOPIC : GROUP;
     keys.get(other)
         .ifPresent(name -> {
@@ -50,7 +50,7 @@ record LogThresholdCodec() implements Form<LogThreshold> {
 
   private OneOfForm<LogThreshold> limits() {
     OneOfForm<LogThreshold> limits = OneOfForm.of(what());
-    for (LogMeasure measure : LogMeasure.values()) {
+    for (KafkaMetric measure : KafkaMetric.values()) {
       limits =
           limits.or(
               measure.key(),

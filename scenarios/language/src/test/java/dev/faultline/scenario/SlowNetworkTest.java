@@ -6,7 +6,7 @@ import dev.faultline.protocols.consensus.ConsensusConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.paxos.PaxosConfig;
 import dev.faultline.protocols.raft.RaftConfig;
-import dev.faultline.scenario.budget.NetworkOutlook;
+import dev.faultline.scenario.budget.TimeoutPrecheck;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class SlowNetworkTest {
 
   private static List<String> warnings(Scenario scenario) {
     PreparedRun run = scenario.prepare(PROTOCOLS);
-    return NetworkOutlook.warnings(run.settings(), run.deployment());
+    return TimeoutPrecheck.warnings(run.settings(), run.deployment());
   }
 
   @Test

@@ -13,7 +13,7 @@ final class StackTraceFormatter {
   private static final Set<String> CALLERS =
       Set.of(
           "dev.faultline.node.Machine",
-          "dev.faultline.check.Judges",
+          "dev.faultline.check.InvariantRunner",
           "dev.faultline.simulation.ContractViolations",
           "dev.faultline.simulation.GuardedDeployment",
           "dev.faultline.simulation.GuardedProtocol");

@@ -5,18 +5,18 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** All meters of a system as one. */
-public record CombinedMeter(List<Meter> meters) implements Meter {
+public record CombinedMeter(List<MetricCollector> meters) implements MetricCollector {
   public CombinedMeter {
     meters = List.copyOf(meters);
     List<String> keys =
-        meters.stream().flatMap(meter -> meter.figures().stream()).map(Figure::key).toList();
+        meters.stream().flatMap(meter -> meter.figures().stream()).map(Metric::key).toList();
     if (keys.stream().distinct().count() < keys.size()) {
       throw new IllegalStateException("two figures have the same key: " + keys);
     }
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return meters.stream().flatMap(meter -> meter.figures().stream()).toList();
   }
 
@@ -45,9 +45,9 @@ public record CombinedMeter(List<Meter> meters) implements Meter {
         parts.stream().flatMap(part -> part.problems().stream()).toList());
   }
 
-  private static FigureValue finite(FigureValue value) {
+  private static MetricValue finite(MetricValue value) {
     return value.knownAmount().map(Double::isFinite).orElse(true)
         ? value
-        : new FigureValue.Unmeasured(value.figure(), "the result is not a finite number");
+        : new MetricValue.Unmeasured(value.figure(), "the result is not a finite number");
   }
 }

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /** Measurements that are computed on first use, since most runs of a campaign never read them. */
 public final class LazyMeasurements {
   private final long end;
-  private final Optional<Figure> lostWrites;
+  private final Optional<Metric> lostWrites;
   private final Optional<String> writeNoun;
-  private @Nullable Meter meter;
+  private @Nullable MetricCollector meter;
   private Measurements measurements = Measurements.NONE;
 
-  public LazyMeasurements(Meter meter, long end) {
+  public LazyMeasurements(MetricCollector meter, long end) {
     this.meter = meter;
     this.end = end;
     Optional<LostWritesMeter> losses = LostWritesMeter.in(meter);
@@ -20,7 +20,7 @@ public final class LazyMeasurements {
   }
 
   /** Returns the figure that counts lost acknowledged writes, if the system has one. */
-  public Optional<Figure> lostWrites() {
+  public Optional<Metric> lostWrites() {
     return lostWrites;
   }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
  * A meter with a figure that counts lost acknowledged writes. The gate {@code writesLost} limits
  * that figure, and summaries attribute the losses to faults.
  */
-public interface LostWritesMeter extends Meter {
+public interface LostWritesMeter extends MetricCollector {
   /** What a system loses, unless its meter says otherwise. */
   String ACKNOWLEDGED_WRITE = "acknowledged write";
 
@@ -21,8 +21,9 @@ public interface LostWritesMeter extends Meter {
   }
 
   /** Returns the part of a system's meter that counts lost writes, if any. */
-  static Optional<LostWritesMeter> in(Meter meter) {
-    List<Meter> parts = meter instanceof CombinedMeter all ? all.meters() : List.of(meter);
+  static Optional<LostWritesMeter> in(MetricCollector meter) {
+    List<MetricCollector> parts =
+        meter instanceof CombinedMeter all ? all.meters() : List.of(meter);
     return parts.stream()
         .filter(LostWritesMeter.class::isInstance)
         .map(LostWritesMeter.class::cast)
@@ -30,7 +31,7 @@ public interface LostWritesMeter extends Meter {
   }
 
   /** Returns the one of its {@link #figures} that counts them. */
-  Figure lostWrites();
+  Metric lostWrites();
 
   /** Returns what that figure counts, in the singular, such as "block". */
   default String writeNoun() {

@@ -11,10 +11,10 @@ import java.util.Optional;
  * @param problems the values that the verdict must not hide, the most serious first
  */
 public record Measurements(
-    List<FigureValue> values,
+    List<MetricValue> values,
     List<Panel> panels,
     List<String> notes,
-    List<Figure> inapplicable,
+    List<Metric> inapplicable,
     List<Problem> problems) {
   public static final Measurements NONE = new Measurements(List.of(), List.of(), List.of());
 
@@ -27,11 +27,11 @@ public record Measurements(
   }
 
   public Measurements(
-      List<FigureValue> values, List<Panel> panels, List<String> notes, List<Figure> inapplicable) {
+      List<MetricValue> values, List<Panel> panels, List<String> notes, List<Metric> inapplicable) {
     this(values, panels, notes, inapplicable, List.of());
   }
 
-  public Measurements(List<FigureValue> values, List<Panel> panels, List<String> notes) {
+  public Measurements(List<MetricValue> values, List<Panel> panels, List<String> notes) {
     this(values, panels, notes, List.of());
   }
 
@@ -49,7 +49,7 @@ public record Measurements(
   }
 
   /** Returns the value of the figure with this key; empty if the system has no such figure. */
-  public Optional<FigureValue> value(String key) {
+  public Optional<MetricValue> value(String key) {
     return values.stream().filter(value -> value.figure().key().equals(key)).findFirst();
   }
 }

@@ -7,7 +7,7 @@ public sealed interface Panel {
   String title();
 
   /** Values over the time of the run; each point holds until the next, and NaN is a gap. */
-  record TimeSeries(String title, FigureUnit unit, List<Line> lines) implements Panel {}
+  record TimeSeries(String title, MetricUnit unit, List<Line> lines) implements Panel {}
 
   /**
    * Intervals of the run in lanes, as a Gantt chart. Lanes are in the order of first mention.
@@ -21,10 +21,10 @@ public sealed interface Panel {
   }
 
   /** One value for each of several things, such as the requests of each node. */
-  record Bars(String title, FigureUnit unit, List<Bar> bars) implements Panel {}
+  record Bars(String title, MetricUnit unit, List<Bar> bars) implements Panel {}
 
   /** A function of something other than the run's time. Comparisons and sweeps overlay these. */
-  record Curve(String title, String xLabel, FigureUnit xUnit, FigureUnit unit, List<Point> points)
+  record Curve(String title, String xLabel, MetricUnit xUnit, MetricUnit unit, List<Point> points)
       implements Panel {
     public Curve withPoints(List<Point> others) {
       return new Curve(title, xLabel, xUnit, unit, others);

@@ -14,7 +14,7 @@ import java.util.Optional;
  *     Each covers this problem too, and this problem replaces the one that would suggest it
  */
 public record Problem(
-    Figure figure,
+    Metric figure,
     String summary,
     Optional<String> cause,
     String limit,

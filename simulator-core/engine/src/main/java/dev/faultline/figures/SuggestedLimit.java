@@ -7,7 +7,7 @@ public final class SuggestedLimit {
   private SuggestedLimit() {}
 
   /** Returns a comparison with at most half the amount, rounded down to 1, 2 or 5 and zeros. */
-  public static String below(double amount, FigureUnit unit) {
+  public static String below(double amount, MetricUnit unit) {
     long half = Math.max(1, (long) (amount / 2));
     long scale = 1;
     while (half / scale >= 10) {
@@ -15,6 +15,6 @@ public final class SuggestedLimit {
     }
     long digit = half / scale;
     long limit = scale * (digit >= 5 ? 5 : Math.min(digit, 2));
-    return "< " + (unit == FigureUnit.NANOSECONDS ? Durations.format(limit) : Long.toString(limit));
+    return "< " + (unit == MetricUnit.NANOSECONDS ? Durations.format(limit) : Long.toString(limit));
   }
 }

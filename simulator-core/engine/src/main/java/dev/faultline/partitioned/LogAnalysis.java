@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Derives each {@link LogMeasure} from the figures of a run, so that all reports and gates agree.
+ * Derives each {@link KafkaMetric} from the figures of a run, so that all reports and gates agree.
  * Times are virtual nanoseconds.
  *
  * @param faultsEnd the planned end of the fault phase
@@ -41,7 +41,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
   }
 
   /** Returns the value of a figure; empty if it is 0 only because there was nothing to measure. */
-  public Optional<LogValue> value(LogMeasure measure) {
+  public Optional<LogValue> value(KafkaMetric measure) {
     long amount = amount(measure);
     Optional<String> unmeasured = whyUnmeasured(measure);
     return amount == 0 && unmeasured.isPresent()
@@ -51,16 +51,16 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
   }
 
   /** Returns the figures that have a value. */
-  public SortedMap<LogMeasure, LogValue> values() {
-    SortedMap<LogMeasure, LogValue> values = new TreeMap<>();
-    for (LogMeasure measure : LogMeasure.values()) {
+  public SortedMap<KafkaMetric, LogValue> values() {
+    SortedMap<KafkaMetric, LogValue> values = new TreeMap<>();
+    for (KafkaMetric measure : KafkaMetric.values()) {
       value(measure).ifPresent(value -> values.put(measure, value));
     }
     return values;
   }
 
   /** Returns the amount of a figure, which is 0 if there was nothing to measure. */
-  public long amount(LogMeasure measure) {
+  public long amount(KafkaMetric measure) {
     return switch (measure) {
       case LOST -> sum(TopicFigures::lost);
       case DUPLICATED -> sum(TopicFigures::duplicated);
@@ -83,7 +83,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
   }
 
   /** Returns why the run did not test a figure; empty if it did. */
-  public Optional<String> whyUnmeasured(LogMeasure measure) {
+  public Optional<String> whyUnmeasured(KafkaMetric measure) {
     if (measure.isOfGroups() ? figures.groups().isEmpty() : figures.topics().isEmpty()) {
       return Optional.of(measure.isOfGroups() ? "no consumer group" : "no topic");
     }
@@ -95,12 +95,12 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
           ? Optional.of("no record was processed")
           : Optional.empty();
     }
-    return measure != LogMeasure.LEADERLESS && acknowledged() == 0
+    return measure != KafkaMetric.LEADERLESS && acknowledged() == 0
         ? Optional.of("no record was acknowledged")
         : Optional.empty();
   }
 
-  private Optional<String> caveat(LogMeasure measure) {
+  private Optional<String> caveat(KafkaMetric measure) {
     return switch (measure) {
       // The next leader decides which records survive.
       case LOST, DUPLICATED, REORDERED, ABORTED_VISIBLE ->
@@ -203,7 +203,7 @@ public record LogAnalysis(LogFigures figures, long warmUp, long faultsEnd, long 
   }
 
   /** Returns the groups in descending order of a figure. */
-  public List<GroupFigures> groupsBy(LogMeasure measure) {
+  public List<GroupFigures> groupsBy(KafkaMetric measure) {
     return groups()
         .sorted(
             Comparator.comparingLong(

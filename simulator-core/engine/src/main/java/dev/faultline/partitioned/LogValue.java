@@ -3,7 +3,7 @@ package dev.faultline.partitioned;
 import java.util.Optional;
 
 /**
- * The value of a {@link LogMeasure}.
+ * The value of a {@link KafkaMetric}.
  *
  * @param amount a count, or virtual nanoseconds
  * @param caveat why the amount is only a lower bound; empty if it is final

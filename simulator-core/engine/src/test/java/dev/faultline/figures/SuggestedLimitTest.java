@@ -14,7 +14,7 @@ class SuggestedLimitTest {
     "2e10, NANOSECONDS, < 10s",
     "8.8e11, NANOSECONDS, < 200s"
   })
-  void isRoundAndViolatedByTheAmount(double amount, FigureUnit unit, String limit) {
+  void isRoundAndViolatedByTheAmount(double amount, MetricUnit unit, String limit) {
     assertThat(SuggestedLimit.below(amount, unit)).isEqualTo(limit);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.metrics;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.network.Bandwidth;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.Durations;
@@ -25,7 +25,7 @@ public record FigureLimit(Threshold.Comparison comparison, String amount) {
    *
    * @throws IllegalArgumentException if the amount is not one of this unit
    */
-  public double in(FigureUnit unit) {
+  public double in(MetricUnit unit) {
     if (amount.equals("0")) {
       return 0;
     }
@@ -49,7 +49,7 @@ public record FigureLimit(Threshold.Comparison comparison, String amount) {
     return Double.parseDouble(text);
   }
 
-  public boolean admits(double measured, FigureUnit unit) {
+  public boolean admits(double measured, MetricUnit unit) {
     return comparison.holds(measured, in(unit));
   }
 

@@ -3,8 +3,8 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Validation.Judgement;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.values.About;
 import java.math.MathContext;
 import java.util.Comparator;
@@ -49,12 +49,12 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
         .orElseGet(() -> ThresholdResults.undecided("the system does not measure " + key));
   }
 
-  private Judgement evaluate(String check, FigureValue value, Ending ending) {
-    if (value instanceof FigureValue.Unmeasured none) {
+  private Judgement evaluate(String check, MetricValue value, Ending ending) {
+    if (value instanceof MetricValue.Unmeasured none) {
       return ThresholdResults.undecided(none.reason());
     }
     double amount = value.knownAmount().orElseThrow();
-    FigureUnit unit = value.figure().unit();
+    MetricUnit unit = value.figure().unit();
     List<FigureLimit> missed =
         limits.stream().filter(limit -> !limit.admits(amount, unit)).toList();
     String text = text(amount, unit);
@@ -62,7 +62,7 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
         value.figure().description()
             + ": "
             + value.caveat().map(why -> "at least " + text + " (" + why + ")").orElse(text);
-    if (value instanceof FigureValue.AtLeast && !holdsForLargerValues(missed)) {
+    if (value instanceof MetricValue.AtLeast && !holdsForLargerValues(missed)) {
       return ThresholdResults.undecided(words);
     }
     String expected =
@@ -70,23 +70,23 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
     return PassVerdictDowngrader.downgradeIf(
         ThresholdResults.judgement(check, missed.isEmpty(), 1, words, expected, ending),
         () ->
-            value instanceof FigureValue.Exact exact
+            value instanceof MetricValue.Exact exact
                 ? exact.sample().flatMap(sample -> shortfall(sample, ending))
                 : Optional.empty());
   }
 
-  private Optional<String> shortfall(FigureValue.Sample sample, Ending ending) {
+  private Optional<String> shortfall(MetricValue.Sample sample, Ending ending) {
     return limits.stream()
         .map(limit -> SampleSize.tolerating(tolerated(limit, sample)))
         .max(Comparator.comparingLong(SampleSize::required))
         .flatMap(size -> size.shortfall(sample.size(), "samples", ending));
   }
 
-  private static double tolerated(FigureLimit limit, FigureValue.Sample sample) {
+  private static double tolerated(FigureLimit limit, MetricValue.Sample sample) {
     if (sample.percentile().isPresent()) {
       return 1 - sample.percentile().getAsInt() / 100.0;
     }
-    double share = limit.in(FigureUnit.SHARE);
+    double share = limit.in(MetricUnit.SHARE);
     return limit.isUpper() ? share : 1 - share;
   }
 
@@ -100,7 +100,7 @@ public record FigureThreshold(String key, List<FigureLimit> limits) implements V
   }
 
   /** Formats the amount, with all its digits if it would otherwise read the same as a limit. */
-  private String text(double amount, FigureUnit unit) {
+  private String text(double amount, MetricUnit unit) {
     String text = unit.format(amount, SHORT);
     boolean isClose =
         limits.stream().anyMatch(limit -> unit.format(limit.in(unit), SHORT).equals(text));

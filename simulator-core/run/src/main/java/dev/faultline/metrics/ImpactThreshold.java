@@ -7,10 +7,10 @@ import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.figures.Figure;
 import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.Metric;
 import dev.faultline.history.Symptoms;
-import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.values.About;
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -207,7 +207,7 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       if (ending.readings().log().isPresent()) {
-        return new LogThreshold(LogMeasure.DUPLICATED, Optional.empty(), threshold)
+        return new LogThreshold(KafkaMetric.DUPLICATED, Optional.empty(), threshold)
             .judgeAs(name(), ending);
       }
       return downgradeIf(
@@ -243,10 +243,10 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       if (ending.readings().log().isPresent()) {
-        return new LogThreshold(LogMeasure.LOST, Optional.empty(), threshold)
+        return new LogThreshold(KafkaMetric.LOST, Optional.empty(), threshold)
             .judgeAs(name(), ending);
       }
-      Optional<Figure> own = ending.readings().figures().flatMap(LazyMeasurements::lostWrites);
+      Optional<Metric> own = ending.readings().figures().flatMap(LazyMeasurements::lostWrites);
       if (own.isPresent()) {
         String amount = BigDecimal.valueOf(threshold.limit()).stripTrailingZeros().toPlainString();
         return new FigureThreshold(

@@ -3,8 +3,8 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.Threshold.Unit;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.partitioned.LogValue;
 import dev.faultline.values.About;
 import java.util.Optional;
@@ -15,13 +15,13 @@ import java.util.Optional;
  * @param subject the topic or the group, whichever the measure is about; empty for all
  */
 @About("A limit on a figure of a partitioned log, such as lost records or consumer lag.")
-public record LogThreshold(LogMeasure measure, Optional<String> subject, Threshold threshold)
+public record LogThreshold(KafkaMetric measure, Optional<String> subject, Threshold threshold)
     implements Validation {
   public LogThreshold {
     threshold.require(unitOf(measure));
   }
 
-  public static Unit unitOf(LogMeasure measure) {
+  public static Unit unitOf(KafkaMetric measure) {
     return measure.isDuration() ? Unit.DURATION : Unit.NUMBER;
   }
 

@@ -4,7 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -39,7 +39,7 @@ final class ThresholdResults {
   }
 
   static String count(long count) {
-    return FigureUnit.COUNT.format((double) count);
+    return MetricUnit.COUNT.format((double) count);
   }
 
   /** Returns a pass or a violation with the description of the measured value. */

@@ -1,6 +1,6 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.Cluster;
 import dev.faultline.node.Machine;
@@ -31,7 +31,7 @@ final class ContractChecker {
   }
 
   /** Reports the contract violations found before the first event. */
-  void checkSetUp(Judges judges) {
+  void checkSetUp(InvariantRunner judges) {
     List<Violation> violations = GuardedDeployment.violations(system);
     violations.forEach(judges::add);
     setUpFailed = !violations.isEmpty();
@@ -43,7 +43,7 @@ final class ContractChecker {
   }
 
   /** Reports the contract violations that are found only at the end of the run. */
-  void checkEnd(Cluster cluster, Judges judges, long now) {
+  void checkEnd(Cluster cluster, InvariantRunner judges, long now) {
     if (!GuardedDeployment.isGuarded(system) || setUpFailed) {
       return;
     }

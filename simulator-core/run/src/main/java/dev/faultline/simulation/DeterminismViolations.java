@@ -1,6 +1,6 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.node.OwnThread;
 import dev.faultline.node.World;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeterminismViolations implements OwnThread.Witness {
   private final World world;
-  private final Judges judges;
+  private final InvariantRunner judges;
   private final Set<String> reported = new HashSet<>();
 
-  DeterminismViolations(World world, Judges judges) {
+  DeterminismViolations(World world, InvariantRunner judges) {
     this.world = world;
     this.judges = judges;
   }

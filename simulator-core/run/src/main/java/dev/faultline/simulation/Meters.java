@@ -3,7 +3,7 @@ package dev.faultline.simulation;
 import dev.faultline.check.Validation;
 import dev.faultline.figures.CombinedMeter;
 import dev.faultline.figures.LostWritesMeter;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.values.Extensions;
 import java.util.List;
@@ -15,35 +15,35 @@ public final class Meters {
   private Meters() {}
 
   public static boolean isMetered(Deployment<?> system) {
-    return GuardedDeployment.as(Meter.Provider.class, system).isPresent();
+    return GuardedDeployment.as(MetricCollector.Provider.class, system).isPresent();
   }
 
   /**
    * Returns a new meter of the system's figures, and of those that scenario sections add. With an
    * upgrade, the system's are those of the first version.
    */
-  public static Optional<Meter> of(
+  public static Optional<MetricCollector> of(
       Deployment<?> system, Extensions sections, long warmUpNanos, long durationNanos) {
     return of(system, sections, warmUpNanos, durationNanos, List.of());
   }
 
   /** Like {@link #of}, and includes the meters that run only if one of these gates needs them. */
-  public static Optional<Meter> of(
+  public static Optional<MetricCollector> of(
       Deployment<?> system,
       Extensions sections,
       long warmUpNanos,
       long durationNanos,
       List<Validation> gates) {
-    Stream<Meter> always =
+    Stream<MetricCollector> always =
         Stream.concat(
-                GuardedDeployment.as(Meter.Provider.class, system).stream(),
-                sections.all(Meter.Provider.class).stream())
+                GuardedDeployment.as(MetricCollector.Provider.class, system).stream(),
+                sections.all(MetricCollector.Provider.class).stream())
             .flatMap(provider -> provider.meters(warmUpNanos, durationNanos).stream());
-    Stream<Meter> onDemand =
+    Stream<MetricCollector> onDemand =
         GuardedDeployment.as(LostWritesMeter.OnDemand.class, system).stream()
             .filter(provider -> gates.stream().anyMatch(WritesLost.class::isInstance))
             .map(LostWritesMeter.OnDemand::lostWritesMeter);
-    List<Meter> meters = Stream.concat(always, onDemand).toList();
+    List<MetricCollector> meters = Stream.concat(always, onDemand).toList();
     return meters.isEmpty() ? Optional.empty() : Optional.of(new CombinedMeter(meters));
   }
 }

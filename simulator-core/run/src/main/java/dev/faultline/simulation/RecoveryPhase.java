@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.node.Machine;
@@ -21,7 +21,7 @@ final class RecoveryPhase {
   private static final long MIN_POLL_NANOS = 100_000_000;
 
   private final Simulation simulation;
-  private final Judges judges;
+  private final InvariantRunner judges;
   private final RecoveryBounds bounds;
   private final List<CheckResult> checks = new ArrayList<>();
 

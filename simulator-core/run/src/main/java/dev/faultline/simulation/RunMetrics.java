@@ -7,7 +7,7 @@ import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LostWritesMeter;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
@@ -15,9 +15,9 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Saturation;
 import dev.faultline.metrics.CallGraphMeter;
+import dev.faultline.metrics.FaultObserver;
 import dev.faultline.metrics.OperationStatsAccumulator;
-import dev.faultline.metrics.SymptomWatch;
-import dev.faultline.metrics.Tallier;
+import dev.faultline.metrics.StreamingOperationStats;
 import dev.faultline.metrics.Windows;
 import dev.faultline.network.Network;
 import dev.faultline.node.World;
@@ -44,16 +44,16 @@ import java.util.function.LongFunction;
 final class RunMetrics {
   private final Period period;
   private final boolean severalOpen;
-  private final Optional<Tallier> tallier;
+  private final Optional<StreamingOperationStats> tallier;
   private final OperationStatsAccumulator totals;
   private final BatchingOperationCounter counter;
   private final int closedLoops;
   private final Ledger ledger;
-  private final SymptomWatch watch;
+  private final FaultObserver watch;
   private final Deployment<?> system;
   private final Optional<String> service;
   private final Optional<LogMeter> log;
-  private final Optional<Meter> figures;
+  private final Optional<MetricCollector> figures;
 
   /** Reads the figures of the call graph at the end of a run, if the system has one. */
   private Optional<LongFunction<CallGraphFigures>> callGraph = Optional.empty();
@@ -70,7 +70,7 @@ final class RunMetrics {
             || !settings.rules().isEmpty()
             || settings.network().isLossy();
     this.watch =
-        new SymptomWatch(
+        new FaultObserver(
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
     this.log = LogMeters.of(system, period.from(), end);
@@ -89,7 +89,8 @@ final class RunMetrics {
         && GuardedDeployment.service(service.get(), system) instanceof LongRunningService) {
       totals.ignoreOutages();
     }
-    this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
+    this.tallier =
+        keepsHistory ? Optional.empty() : Optional.of(new StreamingOperationStats(period, totals));
     Consumer<LedgerEntry> count = tallier.isPresent() ? tallier.get()::add : totals::add;
     this.counter =
         new BatchingOperationCounter(
@@ -122,11 +123,11 @@ final class RunMetrics {
     return log;
   }
 
-  Optional<Meter> figures() {
+  Optional<MetricCollector> figures() {
     return figures;
   }
 
-  SymptomWatch watch() {
+  FaultObserver watch() {
     return watch;
   }
 

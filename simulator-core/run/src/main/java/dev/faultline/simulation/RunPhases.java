@@ -2,7 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Takes a run through its phases: faults, recovery and final checks. */
 final class RunPhases {
   private final Simulation simulation;
-  private final Judges judges;
+  private final InvariantRunner judges;
   private final List<CheckResult> checks = new ArrayList<>();
   private final List<String> undecided = new ArrayList<>();
 

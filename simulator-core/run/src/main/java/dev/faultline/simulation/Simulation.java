@@ -1,6 +1,6 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
@@ -44,7 +44,7 @@ public final class Simulation {
   private final SimulationAssembler wiring;
   private final Engine engine;
   private final Recorder recorder;
-  private final Judges judges;
+  private final InvariantRunner judges;
   private final ContractChecker contract;
   private final List<FactWatch> watches = new ArrayList<>();
   private @Nullable LongConsumer beforeEach;
@@ -431,7 +431,7 @@ public final class Simulation {
     return wiring.gauges;
   }
 
-  Judges judges() {
+  InvariantRunner judges() {
     return judges;
   }
 

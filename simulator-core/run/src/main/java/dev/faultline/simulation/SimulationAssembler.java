@@ -4,7 +4,7 @@ import dev.faultline.callgraph.AlertChange;
 import dev.faultline.callgraph.CallAttempt;
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.check.FactObserver;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.ObservingValidation;
 import dev.faultline.check.Violation;
 import dev.faultline.engine.Engine;
@@ -12,7 +12,7 @@ import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.RuleExpander;
 import dev.faultline.fault.Traitors;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.metrics.CallGraphMeter;
 import dev.faultline.network.FifoLinks;
 import dev.faultline.network.LinkClass;
@@ -67,7 +67,7 @@ final class SimulationAssembler {
   final Recorder recorder;
   final Network network;
   final FaultInjector faults;
-  final Judges judges;
+  final InvariantRunner judges;
   final ContractChecker contract;
   final RunMetrics metrics;
   final @Nullable Workload workload;
@@ -78,7 +78,7 @@ final class SimulationAssembler {
   private final Runnable onSetUpStep;
   private final @Nullable CallGraphMeter calls;
   private final @Nullable LogMeter log;
-  private final @Nullable Meter figures;
+  private final @Nullable MetricCollector figures;
 
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
@@ -99,7 +99,7 @@ final class SimulationAssembler {
     this.settings = settings;
     this.listener = listener;
     this.onSetUpStep = onSetUpStep;
-    this.judges = new Judges(options.invariants().orElseGet(deployment::invariants));
+    this.judges = new InvariantRunner(options.invariants().orElseGet(deployment::invariants));
     if (LogMeters.isPartitionedLog(deployment) || Meters.isMetered(deployment)) {
       // Figures such as losses are only known once retries, consumers and repairs have finished.
       judges.detectQuiescenceWith(deployment::invariants);

@@ -360,8 +360,8 @@ class FaultImpactTest {
             return 3;
           }
         };
-    SymptomWatch watch =
-        new SymptomWatch(new Period(0, 1000, 100), true, false, Optional.of(threeAtEachElection));
+    FaultObserver watch =
+        new FaultObserver(new Period(0, 1000, 100), true, false, Optional.of(threeAtEachElection));
     watch.on(new Stood(), N1, 10, 1);
     watch.on(new Stage.Led(1), N1, 20, 2);
     watch.on(new Stood(), NodeId.of("n2"), 30, 3);

@@ -2,7 +2,7 @@ package dev.faultline.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +25,7 @@ class FigureLimitTest {
           BYTES_PER_SECOND, 8Mbit/s,  1000000,  1 MB/s
           """)
   void eachUnitIsReadAndShownAsPeopleWriteIt(
-      FigureUnit unit, String written, double amount, String shown) {
+      MetricUnit unit, String written, double amount, String shown) {
     assertThat(new FigureLimit(Threshold.Comparison.AT_MOST, written).in(unit)).isEqualTo(amount);
     assertThat(unit.format(amount)).isEqualTo(shown);
   }

@@ -9,6 +9,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Symptoms;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogFigures;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.LagSample;
@@ -17,7 +18,6 @@ import dev.faultline.partitioned.LogFigures.PartitionTimeline;
 import dev.faultline.partitioned.LogFigures.Rebalance;
 import dev.faultline.partitioned.LogFigures.ReplicationState;
 import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import java.util.List;
@@ -142,7 +142,7 @@ class LogThresholdTest {
           absent    | LAG         | < 99  | UNDECIDED | no consumer group
           """)
   void judgesOneFigure(
-      @Nullable String subject, LogMeasure measure, String limit, Verdict verdict, String why) {
+      @Nullable String subject, KafkaMetric measure, String limit, Verdict verdict, String why) {
     Validation.Judgement judgement =
         new LogThreshold(measure, Optional.ofNullable(subject), Threshold.parse(limit))
             .judge(ending(Optional.of(FIGURES), 70));
@@ -178,7 +178,7 @@ class LogThresholdTest {
             Optional.empty());
     LogFigures figures = new LogFigures(List.of(), List.of(), List.of(), List.of(group));
     LogThreshold gate =
-        new LogThreshold(LogMeasure.STALL, Optional.empty(), Threshold.parse("< 5s"));
+        new LogThreshold(KafkaMetric.STALL, Optional.empty(), Threshold.parse("< 5s"));
 
     assertThat(gate.judge(ending(Optional.of(figures), 70)).verdict()).isEqualTo(verdict);
   }
@@ -186,7 +186,7 @@ class LogThresholdTest {
   @Test
   void neverPassesForAnotherSystemOrARunThatStopped() {
     LogThreshold gate =
-        new LogThreshold(LogMeasure.REORDERED, Optional.of("orders"), Threshold.parse("<= 0"));
+        new LogThreshold(KafkaMetric.REORDERED, Optional.of("orders"), Threshold.parse("<= 0"));
 
     assertThat(gate.judge(ending(Optional.empty(), 70)).verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(gate.judge(ending(Optional.of(FIGURES), 4)).why())

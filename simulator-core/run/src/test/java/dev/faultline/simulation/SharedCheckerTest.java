@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.SameRule;
 import dev.faultline.check.SharedChecker;
 import dev.faultline.check.SharedInvariant;
@@ -132,7 +132,7 @@ class SharedCheckerTest {
   }
 
   private static List<CheckResult> resultsAfterOneFact(Invariant invariant, boolean mayBeIdle) {
-    Judges judges = new Judges(List.of(new SameRule(invariant, mayBeIdle)));
+    InvariantRunner judges = new InvariantRunner(List.of(new SameRule(invariant, mayBeIdle)));
     judges.on(new Stage.Seen("done"), NodeId.of("n1"), 0, 0);
     judges.atRest(1, 1);
     return judges.results();
@@ -148,7 +148,7 @@ class SharedCheckerTest {
 
   @Test
   void aViolationIsReportedEvenWithoutEvaluations() {
-    Judges judges = new Judges(List.of(new SameRule(new WorkFinishes(), true)));
+    InvariantRunner judges = new InvariantRunner(List.of(new SameRule(new WorkFinishes(), true)));
     judges.atRest(1, 1);
     assertThat(judges.results())
         .extracting(CheckResult::verdict)

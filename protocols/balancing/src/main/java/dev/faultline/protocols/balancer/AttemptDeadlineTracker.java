@@ -2,7 +2,7 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class AttemptDeadlineTracker {
   private final Timer timer;
 
   /** Holds deadlines that belong far from the list's end, such as those of late retries. */
-  private final Alarms<RequestAttempt> outOfOrder;
+  private final TimerQueue<RequestAttempt> outOfOrder;
 
   private long firesNanos;
   private @Nullable RequestAttempt first;
@@ -29,7 +29,7 @@ final class AttemptDeadlineTracker {
     this.context = context;
     this.expired = expired;
     this.timer = context.timer("deadline", this::expire);
-    this.outOfOrder = new Alarms<>(context, "early deadline", expired);
+    this.outOfOrder = new TimerQueue<>(context, "early deadline", expired);
   }
 
   void add(RequestAttempt attempt) {

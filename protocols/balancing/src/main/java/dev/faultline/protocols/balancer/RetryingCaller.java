@@ -8,7 +8,7 @@ import dev.faultline.protocols.balancer.calls.RetryBudget;
 import dev.faultline.protocols.balancer.calls.RetryPolicy;
 import dev.faultline.protocols.balancer.calls.RetryThrottle;
 import dev.faultline.protocols.balancer.policy.Status;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class RetryingCaller<R> {
   private final @Nullable RetryBudget budget;
   private final @Nullable RetryThrottle throttle;
   private final @Nullable CircuitBreaker breaker;
-  private final Alarms<Exchange> nextAttempts;
+  private final TimerQueue<Exchange> nextAttempts;
 
   /** The number of requests that are backing off or have a retry in flight. */
   private int retrying;
@@ -42,7 +42,7 @@ public final class RetryingCaller<R> {
     this.breaker =
         settings.breaker().map(config -> new CircuitBreaker(context, config)).orElse(null);
     this.nextAttempts =
-        new Alarms<>(context, hedging == null ? "backoff" : "hedge", Exchange::onAttemptTimer);
+        new TimerQueue<>(context, hedging == null ? "backoff" : "hedge", Exchange::onAttemptTimer);
   }
 
   /** Creates a request. Unless it is cancelled, {@code done} runs once, by the deadline. */

@@ -2,7 +2,7 @@ package dev.faultline.protocols.paxos;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Asking;
+import dev.faultline.protocols.client.FailoverRetryLoop;
 import dev.faultline.protocols.paxos.PaxosMessage.Answer;
 import dev.faultline.protocols.paxos.PaxosMessage.ClientRequest;
 import dev.faultline.service.DecisionOperation;
@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * response.
  */
 public final class PaxosClient implements Client<PaxosMessage, DecisionOperation, DecisionResult> {
-  private final Asking<PaxosMessage> asking;
+  private final FailoverRetryLoop<PaxosMessage> asking;
   private @Nullable ClientRequest open;
   private Consumer<Outcome<DecisionResult>> done = outcome -> {};
 
   public PaxosClient(Context<PaxosMessage> context, List<NodeId> proposers, Duration timeout) {
-    this.asking = new Asking<>(context, proposers, timeout);
+    this.asking = new FailoverRetryLoop<>(context, proposers, timeout);
   }
 
   @Override

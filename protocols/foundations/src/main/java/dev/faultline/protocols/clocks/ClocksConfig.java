@@ -2,7 +2,7 @@ package dev.faultline.protocols.clocks;
 
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -21,7 +21,7 @@ public record ClocksConfig(
         Optional<Duration> maxOffset,
     @About("How long a client waits for a reply before it tries the next server; from 1ms to 24h.")
         Duration clientRetry)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   private static final Duration MICROSECOND = Duration.ofNanos(1_000);
   private static final Duration MILLISECOND = Duration.ofMillis(1);
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.coap;
 
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -33,7 +33,7 @@ public record CoapConfig(
     @About(
             "Whether a server's deduplication cache is lost in a restart (volatile) or recovered from its disk (durable).")
         Deduplication deduplication)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   public static final CoapConfig DEFAULT =
       new CoapConfig(
           Duration.ofSeconds(2), 1.5, 4, 1, Duration.ofSeconds(100), 16, Deduplication.VOLATILE);

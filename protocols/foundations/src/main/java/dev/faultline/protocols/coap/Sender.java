@@ -3,7 +3,7 @@ package dev.faultline.protocols.coap;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
 import dev.faultline.protocols.coap.CoapFact.GaveUp;
 import dev.faultline.protocols.coap.CoapFact.OutOfMessageIds;
@@ -33,7 +33,7 @@ final class Sender {
   private final Map<Long, Exchange> outstanding = new HashMap<>();
 
   /** The retransmission timeouts by token. */
-  private final Alarms<Long> timeouts;
+  private final TimerQueue<Long> timeouts;
 
   private long nextToken;
 
@@ -60,7 +60,7 @@ final class Sender {
     this.messageIds =
         new MessageIds(messageIdBits, rules.messageIdLifetimeNanos(), context.random());
     this.messageIdTimer = context.timer("message ID expiry", this::startQueued);
-    this.timeouts = new Alarms<>(context, "retransmission timeout", this::onTimeout);
+    this.timeouts = new TimerQueue<>(context, "retransmission timeout", this::onTimeout);
     // Random, so that no response to an earlier incarnation matches.
     this.nextToken = context.random().nextLong(1L << 62);
   }

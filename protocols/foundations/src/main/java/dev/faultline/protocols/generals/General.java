@@ -2,7 +2,7 @@ package dev.faultline.protocols.generals;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsFact.Joined;
 import dev.faultline.protocols.generals.GeneralsFact.Received;
@@ -29,7 +29,7 @@ public final class General implements Node<GeneralsMessage> {
   private final List<NodeId> generals;
   private final GeneralsRules rules;
   private final Signatures signatures;
-  private final Alarms<Agreement> roundEnds;
+  private final TimerQueue<Agreement> roundEnds;
 
   /** Never iterated. */
   private final Map<AgreementId, Agreement> open = new HashMap<>();
@@ -64,7 +64,7 @@ public final class General implements Node<GeneralsMessage> {
     this.generals = generals;
     this.rules = rules;
     this.signatures = new Signatures(rules);
-    this.roundEnds = new Alarms<>(context, "end of round", this::endRound);
+    this.roundEnds = new TimerQueue<>(context, "end of round", this::endRound);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.generals;
 
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -19,7 +19,7 @@ public record GeneralsConfig(
     @About(
             "The length of a round, from 1ms to 1m. Messages must arrive within 40% of it. On a slow network the default is four round trips.")
         Duration round)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   public static final int MAX_GENERALS = 16;
   public static final Duration MAX_ROUND = Duration.ofMinutes(1);
   public static final GeneralsConfig DEFAULT =

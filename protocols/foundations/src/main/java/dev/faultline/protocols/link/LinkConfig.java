@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.link.checksum.Checksum;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -42,7 +42,7 @@ public record LinkConfig(
     @About(
             "A text of 1 to 32 bytes, in which the errors of one to three bits that each checksum misses are counted exactly.")
         Optional<String> errorSample)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   public static final int DEFAULT_WINDOW = 128;
 
   public enum Scheme {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The receiving end of the links from any number of senders. */
-public final class Receiver extends Station {
+public final class Receiver extends LinkEndpoint {
   private final NodeTable<Peer> peers = new NodeTable<>();
   private final int window;
 

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The sending end of a link. It transmits one frame at a time, retransmissions first. */
-public final class Sender extends Station implements Client<LinkMessage, Send, Delivered> {
+public final class Sender extends LinkEndpoint implements Client<LinkMessage, Send, Delivered> {
   private static final Outcome<Delivered> DELIVERED = new Outcome.Ok<>(new Delivered());
 
   private final NodeId receiver;

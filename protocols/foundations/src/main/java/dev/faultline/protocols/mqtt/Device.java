@@ -2,7 +2,7 @@ package dev.faultline.protocols.mqtt;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.mqtt.MqttFact.PublishCompleted;
 import dev.faultline.protocols.mqtt.MqttFact.Published;
 import dev.faultline.protocols.mqtt.TelemetryService.Completion;
@@ -29,12 +29,12 @@ public final class Device extends MqttClient
   /** Messages of QoS 0 wait here, because they are no part of the session. */
   private final Deque<ApplicationMessage> unsent = new ArrayDeque<>();
 
-  private final Alarms<Long> writes;
+  private final TimerQueue<Long> writes;
   private long nextId;
 
   public Device(Context<MqttMessage> context, MqttSetup setup) {
     super(context, setup);
-    this.writes = new Alarms<>(context, "written", id -> end(id, OK));
+    this.writes = new TimerQueue<>(context, "written", id -> end(id, OK));
   }
 
   @Override

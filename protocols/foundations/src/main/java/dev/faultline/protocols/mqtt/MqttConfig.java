@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mqtt;
 
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
@@ -39,7 +39,7 @@ public record MqttConfig(
     @About(
             "How many connections may wait for their handshake; 0 to 1000000. The broker refuses further ones.")
         int backlog)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   /** The largest packet identifier, and the longest keep-alive in seconds. */
   private static final int MAX_16_BITS = 65_535;
 

@@ -28,7 +28,7 @@ public final class Retries<K> {
   private final Context<?> context;
   private final DurationRange backoffRange;
   private final Consumer<K> ask;
-  private final Alarms<K> alarms;
+  private final TimerQueue<K> alarms;
 
   /** Allows one retry at growing intervals while the retry budget is empty. */
   private final Timer freeRetryTimer;
@@ -55,7 +55,7 @@ public final class Retries<K> {
     this.context = context;
     this.backoffRange = backoffRange;
     this.ask = ask;
-    this.alarms = new Alarms<>(context, name, this::queueRetry);
+    this.alarms = new TimerQueue<>(context, name, this::queueRetry);
     this.freeRetryTimer = context.timer(name + " allowance", this::sendQueuedRetries);
     this.freeRetryInterval = backoffRange.min().toNanos();
     this.lastRetry = context.nanoTime();

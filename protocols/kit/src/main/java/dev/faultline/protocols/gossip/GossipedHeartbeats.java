@@ -1,7 +1,7 @@
 package dev.faultline.protocols.gossip;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.detector.PhiAccrual;
 import dev.faultline.protocols.detector.Suspicion;
 import dev.faultline.protocols.gossip.GossipFact.MemberSuspected;
@@ -33,7 +33,7 @@ final class GossipedHeartbeats implements MembershipProtocol {
   private final MembershipView view;
   private final GossipSettings settings;
   private final List<NodeId> members;
-  private final Alarms<NodeId> overdue;
+  private final TimerQueue<NodeId> overdue;
 
   /** The highest known heartbeat counter of each member; never iterated. */
   private final Map<NodeId, Long> counts = new HashMap<>();
@@ -58,7 +58,7 @@ final class GossipedHeartbeats implements MembershipProtocol {
     this.view = view;
     this.settings = settings;
     this.members = members;
-    this.overdue = new Alarms<>(context, "suspicion", this::suspect);
+    this.overdue = new TimerQueue<>(context, "suspicion", this::suspect);
   }
 
   @Override

@@ -2,7 +2,7 @@ package dev.faultline.protocols.gossip;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.gossip.GossipFact.MemberSuspected;
 import dev.faultline.protocols.gossip.GossipMessage.Ack;
 import dev.faultline.protocols.gossip.GossipMessage.Beats;
@@ -41,7 +41,7 @@ final class Swim implements MembershipProtocol {
   private final Duration round;
   private final Duration suspicion;
   private final Timer pingTimer;
-  private final Alarms<NodeId> suspects;
+  private final TimerQueue<NodeId> suspects;
 
   /** The status of each member that was ever suspected; all others are alive in incarnation 0. */
   private final SortedMap<NodeId, Status> statuses = new TreeMap<>();
@@ -60,7 +60,7 @@ final class Swim implements MembershipProtocol {
     this.round = round;
     this.suspicion = round.multipliedBy(MARGIN_ROUNDS + 2L * GossipSettings.doublings(members));
     this.pingTimer = context.timer("ping", this::probeIndirectly);
-    this.suspects = new Alarms<>(context, "suspicion", member -> declare(member, State.DEAD));
+    this.suspects = new TimerQueue<>(context, "suspicion", member -> declare(member, State.DEAD));
   }
 
   /**

@@ -2,7 +2,7 @@ package dev.faultline.protocols.kit;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Asking;
+import dev.faultline.protocols.client.FailoverRetryLoop;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public final class RpcClient<M, O, R> implements Client<M, O, R> {
   private final Context<M> context;
-  private final Asking<M> asking;
+  private final FailoverRetryLoop<M> asking;
   private final BiFunction<RequestId, O, M> request;
   private final List<BiConsumer<NodeId, M>> handlers = new ArrayList<>();
   private BiConsumer<RequestId, R> listener = (id, result) -> {};
@@ -66,7 +66,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
       Function<A, R> result) {
     Require.positive("timeout", timeout);
     this.context = context;
-    this.asking = new Asking<>(context, servers, timeout);
+    this.asking = new FailoverRetryLoop<>(context, servers, timeout);
     this.request = request;
     this.latest = new RequestId(new Session(context.self(), 0), 0);
     handle(

@@ -4,8 +4,8 @@ import static dev.faultline.protocols.cache.TextStore.id;
 import static dev.faultline.protocols.cache.TextStore.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.FigureValue;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
 import dev.faultline.protocols.cache.CacheFact.CallFinished;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class StaleEntryMeterTest {
   private final TextStore store = new TextStore();
-  private final Meter meter = new StaleEntryMeter(store, new MeasuredPeriod(0, 100));
+  private final MetricCollector meter = new StaleEntryMeter(store, new MeasuredPeriod(0, 100));
   private long time;
 
   /** Reports a fact in each nanosecond, and returns stale sets, stale hits and the longest time. */
@@ -40,7 +40,7 @@ class StaleEntryMeterTest {
     }
     return meter.measure(time).values().stream()
         .map(value ->
-            value instanceof FigureValue.Exact exact ? "" + (long) exact.amount() : "bound")
+            value instanceof MetricValue.Exact exact ? "" + (long) exact.amount() : "bound")
         .toList();
   }
 

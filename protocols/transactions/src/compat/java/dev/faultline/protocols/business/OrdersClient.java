@@ -2,7 +2,7 @@ package dev.faultline.protocols.business;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Asking;
+import dev.faultline.protocols.client.FailoverRetryLoop;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.replicated.Session;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersResult> {
   private final Context<M> context;
   private final OrdersWire<M> wire;
-  private final Asking<M> asking;
+  private final FailoverRetryLoop<M> asking;
 
   private long life;
   private long number;
@@ -34,7 +34,7 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
   public OrdersClient(Context<M> context, NodeId server, OrdersWire<M> wire, Duration patience) {
     this.context = context;
     this.wire = wire;
-    this.asking = new Asking<>(context, List.of(server), patience);
+    this.asking = new FailoverRetryLoop<>(context, List.of(server), patience);
   }
 
   @Override

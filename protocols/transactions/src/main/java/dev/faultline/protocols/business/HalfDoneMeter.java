@@ -3,11 +3,11 @@ package dev.faultline.protocols.business;
 import static dev.faultline.protocols.business.StepEffects.number;
 import static dev.faultline.protocols.business.StepEffects.plural;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
@@ -38,22 +38,22 @@ import java.util.TreeMap;
  * makes the figures lower bounds. The probes of the recovery phase are no customers' orders, and
  * are not counted either.
  */
-public final class HalfDoneMeter implements Meter {
-  public static final Figure HALF_DONE =
-      new Figure("halfDone", "orders left half done", FigureUnit.COUNT);
-  private static final Figure CUSTOMERS =
-      new Figure("customersCharged", "customers charged without an order", FigureUnit.COUNT);
-  private static final Figure DUPLICATES =
-      new Figure("duplicatesKept", "duplicate steps of completed orders", FigureUnit.COUNT);
-  private static final Figure REFUND_DELAY =
-      new Figure("refundDelay", "longest wait for a refund", FigureUnit.NANOSECONDS);
+public final class HalfDoneMeter implements MetricCollector {
+  public static final Metric HALF_DONE =
+      new Metric("halfDone", "orders left half done", MetricUnit.COUNT);
+  private static final Metric CUSTOMERS =
+      new Metric("customersCharged", "customers charged without an order", MetricUnit.COUNT);
+  private static final Metric DUPLICATES =
+      new Metric("duplicatesKept", "duplicate steps of completed orders", MetricUnit.COUNT);
+  private static final Metric REFUND_DELAY =
+      new Metric("refundDelay", "longest wait for a refund", MetricUnit.NANOSECONDS);
 
   private final Plan plan;
   private final RecoveryProbes probes;
   private final LedgerPositions reported = new LedgerPositions();
 
   /** The amount that customers paid for failed orders; empty unless all pay in one resource. */
-  private final Optional<Figure> amount;
+  private final Optional<Metric> amount;
 
   /** The effects that are neither compensated nor the due part of a completed order. */
   private final SortedMap<Txid, List<Effect>> effects = new TreeMap<>();
@@ -81,16 +81,16 @@ public final class HalfDoneMeter implements Meter {
     this.amount =
         currencies.size() == 1
             ? Optional.of(
-                new Figure(
+                new Metric(
                     "amountCharged",
                     currencies.getFirst() + " charged without an order",
-                    FigureUnit.COUNT))
+                    MetricUnit.COUNT))
             : Optional.empty();
   }
 
   @Override
-  public List<Figure> figures() {
-    List<Figure> figures = new ArrayList<>(List.of(HALF_DONE, CUSTOMERS));
+  public List<Metric> figures() {
+    List<Metric> figures = new ArrayList<>(List.of(HALF_DONE, CUSTOMERS));
     amount.ifPresent(figures::add);
     figures.addAll(List.of(DUPLICATES, REFUND_DELAY));
     return figures;
@@ -153,7 +153,7 @@ public final class HalfDoneMeter implements Meter {
     StepEffects charged = kept.charges();
     StepEffects duplicates = effectsOf(completed);
 
-    List<FigureValue> values = new ArrayList<>();
+    List<MetricValue> values = new ArrayList<>();
     values.add(count(HALF_DONE, failed.size(), anyRunning));
     values.add(count(CUSTOMERS, charged.owners(), anyRunning));
     amount.ifPresent(figure -> values.add(count(figure, charged.total(), anyRunning)));
@@ -216,14 +216,14 @@ public final class HalfDoneMeter implements Meter {
   }
 
   /** Summaries leave out the details of a run in which there is nothing to detail. */
-  private List<Figure> inapplicable(List<FigureValue> values) {
+  private List<Metric> inapplicable(List<MetricValue> values) {
     return values.stream()
         .filter(value ->
             value.figure().equals(REFUND_DELAY)
                 ? plan.steps().stream()
                     .allMatch(step -> step.isCancellable() && step.hasIdempotencyKey())
                 : !value.figure().equals(HALF_DONE) && value.knownAmount().equals(Optional.of(0.0)))
-        .map(FigureValue::figure)
+        .map(MetricValue::figure)
         .toList();
   }
 
@@ -232,7 +232,7 @@ public final class HalfDoneMeter implements Meter {
         orders.stream().flatMap(id -> effects.getOrDefault(id, List.of()).stream()).toList());
   }
 
-  private static FigureValue count(Figure figure, long count, boolean anyRunning) {
+  private static MetricValue count(Metric figure, long count, boolean anyRunning) {
     return anyRunning
         ? figure.atLeast(count, "orders were still running at the end")
         : figure.exactly(count);

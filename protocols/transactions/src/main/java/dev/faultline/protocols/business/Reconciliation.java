@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.Books.State;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class Reconciliation {
   private final long start;
 
   /** Null until a step has to be reconciled. */
-  private @Nullable Alarms<Step> jobs;
+  private @Nullable TimerQueue<Step> jobs;
 
   Reconciliation(Context<?> context, Books books, Consumer<Entry> write, Runnable onRefund) {
     this.context = context;
@@ -38,7 +38,7 @@ final class Reconciliation {
   void schedule(Step step) {
     if (step.reconcileEvery().isPresent()) {
       if (jobs == null) {
-        jobs = new Alarms<>(context, "reconciliation", this::reconcile);
+        jobs = new TimerQueue<>(context, "reconciliation", this::reconcile);
       }
       if (!jobs.isSet(step)) {
         long interval = step.reconcileEvery().get().toNanos();
@@ -51,7 +51,7 @@ final class Reconciliation {
     for (Entry effect : List.copyOf(books.toReconcile())) {
       if (effect.step().equals(step.name())) {
         write.accept(
-            Desk.happensWith(step.sticks(), context)
+            StepExecutor.happensWith(step.sticks(), context)
                 ? books.next(effect.id(), step.name(), State.UNRECONCILED, Optional.empty())
                 : books.next(
                     effect.id(), step.name(), State.RECONCILED, effect.shift().map(this::refund)));

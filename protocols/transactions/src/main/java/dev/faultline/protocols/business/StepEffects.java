@@ -1,6 +1,6 @@
 package dev.faultline.protocols.business;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,6 +71,6 @@ record StepEffects(List<Effect> all) {
   }
 
   static String number(long count) {
-    return FigureUnit.COUNT.format((double) count);
+    return MetricUnit.COUNT.format((double) count);
   }
 }

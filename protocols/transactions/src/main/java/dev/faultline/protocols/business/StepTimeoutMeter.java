@@ -1,8 +1,8 @@
 package dev.faultline.protocols.business;
 
-import dev.faultline.figures.Figure;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** States what a run assumes about the steps that timed out in it. It has no figures. */
-public final class StepTimeoutMeter implements Meter {
+public final class StepTimeoutMeter implements MetricCollector {
   private final Plan plan;
   private final boolean runsLateSteps;
 
@@ -27,7 +27,7 @@ public final class StepTimeoutMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of();
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.protocols.business;
 
 import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param <C> its configuration
  */
 public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends ShopDeployment<M>
-    implements Meter.Provider {
+    implements MetricCollector.Provider {
   /** The time that a new order may wait until slow services have cleared their backlog. */
   protected static final Duration BACKLOG = Duration.ofSeconds(10);
 
@@ -111,7 +111,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
   }
 
   @Override
-  public final List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public final List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(
         new HalfDoneMeter(plan, durationNanos), new StepTimeoutMeter(plan, runsLateSteps()));
   }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.choreography;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,7 +28,7 @@ final class EventSender {
   private final ChoreographyConfig config;
   private final Function<List<Event>, ChoreographyMessage> wrap;
   private final SortedMap<NodeId, Channel> channels = new TreeMap<>();
-  private final Alarms<NodeId> alarms;
+  private final TimerQueue<NodeId> alarms;
 
   private final class Channel {
     /** The unacknowledged events, each with the time of its {@link #deliver} call. */
@@ -54,7 +54,7 @@ final class EventSender {
     this.context = context;
     this.config = config;
     this.wrap = wrap;
-    this.alarms = new Alarms<>(context, name, this::retransmit);
+    this.alarms = new TimerQueue<>(context, name, this::retransmit);
   }
 
   private Channel channel(NodeId to) {

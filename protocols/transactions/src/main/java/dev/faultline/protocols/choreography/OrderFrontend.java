@@ -17,7 +17,7 @@ import dev.faultline.protocols.choreography.Event.Late;
 import dev.faultline.protocols.choreography.Event.Placed;
 import dev.faultline.protocols.choreography.Event.Resumed;
 import dev.faultline.protocols.choreography.Event.Stuck;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
@@ -40,7 +40,7 @@ final class OrderFrontend {
   private final ServiceState service;
   private final ServiceLog log;
   private final Progress progress;
-  private final Alarms<Late> timeouts;
+  private final TimerQueue<Late> timeouts;
 
   OrderFrontend(
       Context<ChoreographyMessage> context,
@@ -54,7 +54,7 @@ final class OrderFrontend {
     this.service = service;
     this.log = log;
     this.progress = new Progress(context, plan);
-    this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
+    this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 
   void start() {

@@ -6,11 +6,11 @@ import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
-import dev.faultline.protocols.business.Desk;
 import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepExecutor;
 import dev.faultline.protocols.choreography.Change.ClientRequest;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Deliver;
@@ -44,7 +44,7 @@ final class Participant implements Role<ChoreographyMessage> {
   private final ChoreographyRules rules;
   private final ServiceState service;
   private final ServiceLog log;
-  private final Desk desk;
+  private final StepExecutor desk;
   private final OrderGauges gauges;
 
   /** The message relay, which publishes the outbox to the broker. */
@@ -88,7 +88,7 @@ final class Participant implements Role<ChoreographyMessage> {
             rules,
             this::advance,
             this::announce);
-    this.desk = new Desk(context, service.books(), rules, config.isolation(), this::enter);
+    this.desk = new StepExecutor(context, service.books(), rules, config.isolation(), this::enter);
     this.gauges = new OrderGauges(context);
     this.relay = new EventSender(context, config, "outbox", Publish::new);
     this.undoing = new Retries<>(context, "undo", config.retry(), this::tryToUndo);

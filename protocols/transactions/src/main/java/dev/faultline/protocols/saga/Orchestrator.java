@@ -13,8 +13,8 @@ import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Progress;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
-import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.RequestId;
@@ -62,7 +62,7 @@ final class Orchestrator implements Role<SagaMessage> {
   private final SagaLog log;
   private final Progress progress;
   private final Retries<Call> calls;
-  private final Alarms<Call> timeouts;
+  private final TimerQueue<Call> timeouts;
 
   /** The failed attempts at each compensation; never iterated. */
   private final Map<Call, Integer> failures = new HashMap<>();
@@ -91,7 +91,7 @@ final class Orchestrator implements Role<SagaMessage> {
     this.log = new SagaLog(context.disk(), config.compactEvery().orElse(0));
     this.progress = new Progress(context, plan);
     this.calls = new Retries<>(context, "retry", config.retry(), this::ask);
-    this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
+    this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 
   @Override

@@ -6,9 +6,9 @@ import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
-import dev.faultline.protocols.business.Desk;
 import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.StepExecutor;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.DurableState;
@@ -35,7 +35,7 @@ final class Participant implements Role<SagaMessage> {
   private final Plan plan;
   private final DurableState<Books.Change> wal;
   private final Books books;
-  private final Desk desk;
+  private final StepExecutor desk;
   private final OrderGauges gauges;
 
   /** The number of the last ledger entry that was reported. */
@@ -56,7 +56,8 @@ final class Participant implements Role<SagaMessage> {
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
-    this.desk = new Desk(context, books, rules, config.isolation(), this::write, this::reportGauge);
+    this.desk =
+        new StepExecutor(context, books, rules, config.isolation(), this::write, this::reportGauge);
     this.gauges = new OrderGauges(context);
   }
 

@@ -12,8 +12,8 @@ import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
-import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.RequestId;
@@ -54,7 +54,7 @@ final class Coordinator implements Role<TccMessage> {
   private final TccLog log;
   private final OrderGauges gauges;
   private final Retries<Call> calls;
-  private final Alarms<Call> timeouts;
+  private final TimerQueue<Call> timeouts;
 
   /**
    * Orders in the try or cancel phase. They are not logged, so a crash cancels them (presumed
@@ -89,7 +89,7 @@ final class Coordinator implements Role<TccMessage> {
     this.log = new TccLog(context.disk(), config.compactEvery().orElse(0));
     this.gauges = new OrderGauges(context);
     this.calls = new Retries<>(context, "retry", config.retry(), this::sendCall);
-    this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
+    this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 
   /**

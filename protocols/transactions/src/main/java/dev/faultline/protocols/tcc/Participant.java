@@ -7,10 +7,10 @@ import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
-import dev.faultline.protocols.business.Desk;
 import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Plan;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.business.StepExecutor;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.DurableState;
@@ -39,9 +39,9 @@ final class Participant implements Role<TccMessage> {
   private final TccRules rules;
   private final DurableState<Books.Change> wal;
   private final Books books;
-  private final Desk desk;
+  private final StepExecutor desk;
   private final OrderGauges gauges;
-  private final Alarms<Txid> expiries;
+  private final TimerQueue<Txid> expiries;
 
   /**
    * The coordinator's low-water mark, as received in this incarnation: earlier orders have ended.
@@ -68,9 +68,9 @@ final class Participant implements Role<TccMessage> {
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
-    this.desk = new Desk(context, books, rules, Business.ISOLATION, this::write);
+    this.desk = new StepExecutor(context, books, rules, Business.ISOLATION, this::write);
     this.gauges = new OrderGauges(context);
-    this.expiries = new Alarms<>(context, "reservations", this::expire);
+    this.expiries = new TimerQueue<>(context, "reservations", this::expire);
   }
 
   @Override

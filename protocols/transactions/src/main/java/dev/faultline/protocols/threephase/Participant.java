@@ -22,8 +22,8 @@ import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
-import dev.faultline.protocols.transactions.commitment.LevelsTold;
-import dev.faultline.protocols.transactions.commitment.Turns;
+import dev.faultline.protocols.transactions.commitment.LockWaitQueue;
+import dev.faultline.protocols.transactions.commitment.ParticipantGauges;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -35,9 +35,9 @@ final class Participant {
   private final ThreePhaseRules rules;
   private final ServerLog log;
   private final FailureDetector detector;
-  private final Turns<Request> lockQueue;
+  private final LockWaitQueue<Request> lockQueue;
   private final TerminationProtocol termination;
-  private final LevelsTold gauges;
+  private final ParticipantGauges gauges;
 
   private record Request(NodeId coordinator, Prepare prepare) {}
 
@@ -46,9 +46,9 @@ final class Participant {
     this.rules = server.rules();
     this.log = server.log();
     this.detector = server.detector();
-    this.lockQueue = new Turns<>(server.config().locks(), this::execute, this::conflict);
+    this.lockQueue = new LockWaitQueue<>(server.config().locks(), this::execute, this::conflict);
     this.termination = new TerminationProtocol(server, this::finish);
-    this.gauges = new LevelsTold(context);
+    this.gauges = new ParticipantGauges(context);
   }
 
   /** Reacquires the locks of the transactions that are in doubt after a crash. */

@@ -8,7 +8,7 @@ import dev.faultline.protocols.kit.ReplyCache;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
-import dev.faultline.protocols.transactions.commitment.Holdings;
+import dev.faultline.protocols.transactions.commitment.ParticipantState;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -26,7 +26,7 @@ import java.util.TreeSet;
  */
 final class ServerLog {
   private final DurableState<Change> state;
-  private final Holdings holdings = new Holdings();
+  private final ParticipantState holdings = new ParticipantState();
   private final SortedMap<Txid, Vote> votes = new TreeMap<>();
   private final SortedSet<Txid> preCommitted = new TreeSet<>();
 
@@ -54,7 +54,8 @@ final class ServerLog {
 
     record Finished(Txid id, boolean commit) implements Change {}
 
-    record Snapshot(Holdings.Snapshot holdings, LowWaterMarks forgotten) implements Change {}
+    record Snapshot(ParticipantState.Snapshot holdings, LowWaterMarks forgotten)
+        implements Change {}
   }
 
   /** A prepared branch, with the client request that it belongs to. */

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.commitment.Branch;
-import dev.faultline.protocols.transactions.commitment.Holdings;
-import dev.faultline.protocols.transactions.commitment.Turns;
+import dev.faultline.protocols.transactions.commitment.LockWaitQueue;
+import dev.faultline.protocols.transactions.commitment.ParticipantState;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.About;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
@@ -33,10 +33,10 @@ import java.util.function.Consumer;
 final class ActiveBranches {
   private final Context<TwoPhaseMessage> context;
   private final Workflow workflow;
-  private final Holdings holdings;
-  private final Turns<About> locks;
-  private final Alarms<Work> work;
-  private final Alarms<Txid> expiries;
+  private final ParticipantState holdings;
+  private final LockWaitQueue<About> locks;
+  private final TimerQueue<Work> work;
+  private final TimerQueue<Txid> expiries;
 
   /** Never iterated. */
   private final Map<Txid, Active> active = new HashMap<>();
@@ -74,15 +74,15 @@ final class ActiveBranches {
   ActiveBranches(
       Context<TwoPhaseMessage> context,
       Workflow workflow,
-      Holdings holdings,
-      Turns<About> locks,
+      ParticipantState holdings,
+      LockWaitQueue<About> locks,
       Consumer<Txid> onExpiry) {
     this.context = context;
     this.workflow = workflow;
     this.holdings = holdings;
     this.locks = locks;
-    this.work = new Alarms<>(context, "step", this::finish);
-    this.expiries = new Alarms<>(context, "transaction timeout", onExpiry);
+    this.work = new TimerQueue<>(context, "step", this::finish);
+    this.expiries = new TimerQueue<>(context, "transaction timeout", onExpiry);
   }
 
   /** Executes a step once its transaction has the locks. A retry gets the same response. */

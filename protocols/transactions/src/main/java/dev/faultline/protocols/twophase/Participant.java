@@ -8,10 +8,10 @@ import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
-import dev.faultline.protocols.transactions.commitment.Holdings;
-import dev.faultline.protocols.transactions.commitment.LevelsTold;
+import dev.faultline.protocols.transactions.commitment.LockWaitQueue;
+import dev.faultline.protocols.transactions.commitment.ParticipantGauges;
+import dev.faultline.protocols.transactions.commitment.ParticipantState;
 import dev.faultline.protocols.transactions.commitment.Reminders;
-import dev.faultline.protocols.transactions.commitment.Turns;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.About;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Acknowledgement;
@@ -37,15 +37,15 @@ final class Participant implements Role<TwoPhaseMessage> {
   private final TwoPhaseRules rules;
   private final ConcurrencyControl control;
   private final ParticipantLog log;
-  private final Holdings holdings;
-  private final Turns<About> lockQueue;
+  private final ParticipantState holdings;
+  private final LockWaitQueue<About> lockQueue;
 
   /** Present if the scenario has its own steps. */
   private final Optional<ActiveBranches> steps;
 
   private final ReadQueue reads;
   private final Reminders inquiries;
-  private final LevelsTold gauges;
+  private final ParticipantGauges gauges;
 
   /** The coordinator with the highest term seen; earlier ones can no longer decide. */
   private NodeId coordinator;
@@ -73,12 +73,12 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.control = config.isolation().concurrencyControl(rules);
     this.log = new ParticipantLog(context.disk(), config.compactEvery().orElse(0));
     this.holdings = log.holdings();
-    this.lockQueue = new Turns<>(config.locks(), this::onLocked, this::conflict);
+    this.lockQueue = new LockWaitQueue<>(config.locks(), this::onLocked, this::conflict);
     this.steps =
         workflow.map(own -> new ActiveBranches(context, own, holdings, lockQueue, this::expire));
     this.reads = new ReadQueue(context, control, log);
     this.inquiries = new Reminders(context, "in doubt", config.inquiry(), this::resolve);
-    this.gauges = new LevelsTold(context);
+    this.gauges = new ParticipantGauges(context);
   }
 
   /**

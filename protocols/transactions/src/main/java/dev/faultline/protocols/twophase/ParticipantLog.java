@@ -3,7 +3,7 @@ package dev.faultline.protocols.twophase;
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.transactions.commitment.Branch;
-import dev.faultline.protocols.transactions.commitment.Holdings;
+import dev.faultline.protocols.transactions.commitment.ParticipantState;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** A participant's durable state: its values and its prepared transactions. */
 final class ParticipantLog {
   private final DurableState<Change> wal;
-  private final Holdings holdings = new Holdings();
+  private final ParticipantState holdings = new ParticipantState();
   private final VersionStore versions = new VersionStore(holdings);
 
   private sealed interface Change {
@@ -22,7 +22,7 @@ final class ParticipantLog {
 
     record CommittedAt(Txid id, Txid timestamp) implements Change {}
 
-    record Snapshot(Holdings.Snapshot state) implements Change {}
+    record Snapshot(ParticipantState.Snapshot state) implements Change {}
 
     /** Earlier versions, in a snapshot. */
     record Retained(VersionStore.UndoRecord undo) implements Change {}
@@ -51,7 +51,7 @@ final class ParticipantLog {
         holdings.prepared(id).ifPresent(branch -> versions.beforeCommit(branch, timestamp));
         holdings.finish(id, true);
       }
-      case Change.Snapshot(Holdings.Snapshot state) -> holdings.restore(state);
+      case Change.Snapshot(ParticipantState.Snapshot state) -> holdings.restore(state);
       case Change.Retained(VersionStore.UndoRecord undo) -> versions.add(undo);
     }
   }
@@ -60,7 +60,7 @@ final class ParticipantLog {
     return wal;
   }
 
-  Holdings holdings() {
+  ParticipantState holdings() {
     return holdings;
   }
 

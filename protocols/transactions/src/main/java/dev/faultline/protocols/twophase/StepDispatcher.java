@@ -3,8 +3,8 @@ package dev.faultline.protocols.twophase;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
-import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
@@ -31,7 +31,7 @@ final class StepDispatcher {
   private final Workflow workflow;
   private final Listener listener;
   private final Retries<Call> calls;
-  private final Alarms<Call> timeouts;
+  private final TimerQueue<Call> timeouts;
 
   /** The transactions in this phase; never iterated. */
   private final Map<Txid, Execution> running = new HashMap<>();
@@ -60,7 +60,7 @@ final class StepDispatcher {
     this.listener = listener;
     this.calls =
         new Retries<>(context, "step retry", new DurationRange(resend, resend), this::send);
-    this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
+    this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
   }
 
   /** Starts the first steps of a transaction, and returns the steps of each participant. */

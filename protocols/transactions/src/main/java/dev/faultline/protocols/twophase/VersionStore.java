@@ -2,7 +2,7 @@ package dev.faultline.protocols.twophase;
 
 import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
-import dev.faultline.protocols.transactions.commitment.Holdings;
+import dev.faultline.protocols.transactions.commitment.ParticipantState;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * records, which only commits with a timestamp leave.
  */
 final class VersionStore {
-  private final Holdings holdings;
+  private final ParticipantState holdings;
 
   /** The undo records by commit timestamp. */
   private final SortedMap<Txid, UndoRecord> undoLog = new TreeMap<>();
@@ -31,7 +31,7 @@ final class VersionStore {
   /** The values that a committed transaction replaced. */
   record UndoRecord(Txid id, Txid commitTimestamp, List<Seen> replaced) {}
 
-  VersionStore(Holdings holdings) {
+  VersionStore(ParticipantState holdings) {
     this.holdings = holdings;
   }
 

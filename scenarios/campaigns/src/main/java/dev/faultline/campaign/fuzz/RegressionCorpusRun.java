@@ -1,7 +1,7 @@
 package dev.faultline.campaign.fuzz;
 
 import dev.faultline.campaign.CampaignSettings;
-import dev.faultline.campaign.Crew;
+import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.Shift;
 import dev.faultline.campaign.run.SeedOutcome;
@@ -33,7 +33,7 @@ final class RegressionCorpusRun {
   void run(List<Path> files, CampaignSettings settings) {
     long began = System.nanoTime();
     ScenarioLoader loader = new ScenarioLoader(runner.protocols());
-    try (Crew crew = new Crew(settings.jobs())) {
+    try (CampaignThreadPool crew = new CampaignThreadPool(settings.jobs())) {
       List<Shift<SeedRun>> shifts = new ArrayList<>();
       for (Path file : files) {
         shifts.add(crew.submit(vigil -> runner.watchedBy(vigil).run(loader.load(file, List.of()))));
@@ -56,7 +56,7 @@ final class RegressionCorpusRun {
   }
 
   /** Returns whether to abandon runs in progress. After the time limit, no further run starts. */
-  private boolean isInterrupted(Crew crew, CampaignSettings settings, long began) {
+  private boolean isInterrupted(CampaignThreadPool crew, CampaignSettings settings, long began) {
     if (settings.isUp(began)) {
       crew.dismiss();
     }

@@ -1,6 +1,6 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.run.OrchestratedSystem;
+import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -37,7 +37,7 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
   /** Shrinks to a short list of operations if possible, and otherwise to a lighter workload. */
   ScenarioWithResult reduce(ScenarioWithResult failing) {
     Scenario defaults = new ScenarioWriter(runner.protocols()).defaults(failing.scenario());
-    if (OrchestratedSystem.isIn(failing.scenario(), runner.protocols())) {
+    if (ContainerSystemDetector.isIn(failing.scenario(), runner.protocols())) {
       return reduce(failing, ReduceLoadPass.faultPasses(new ScenarioCostFunction(defaults)));
     }
     return listed(failing)

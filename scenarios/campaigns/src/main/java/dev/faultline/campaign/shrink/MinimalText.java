@@ -1,6 +1,6 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.run.OrchestratedSystem;
+import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioWriter;
@@ -63,7 +63,7 @@ public final class MinimalText {
     text.append('\n');
     if (minimal.keepsLoad()) {
       comment(
-          OrchestratedSystem.isIn(minimal.scenario(), protocols)
+          ContainerSystemDetector.isIn(minimal.scenario(), protocols)
               ? "Only the faults and the duration were shrunk; the system and its load stay."
               : "No short list of operations was found that fails, so the workload stays.",
           0);

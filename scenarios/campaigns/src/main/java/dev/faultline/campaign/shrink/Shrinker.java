@@ -1,6 +1,6 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.run.OrchestratedSystem;
+import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.execution.Progress;
@@ -12,10 +12,10 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.budget.VariantTolerance;
-import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Retention;
 import dev.faultline.values.Hash;
 import java.util.List;
@@ -225,22 +225,22 @@ public final class Shrinker {
 
   /**
    * Permits the candidates that keep to the fault budget as far as the failing scenario does. An
-   * {@link OrchestratedSystem} or a program must stay as it is instead.
+   * {@link ContainerSystemDetector} or a program must stay as it is instead.
    */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (OrchestratedSystem.isIn(failing, protocols) || ProgramScenarios.includes(failing)) {
+    if (ContainerSystemDetector.isIn(failing, protocols) || ProgramScenarios.includes(failing)) {
       return scenario -> scenario.system().equals(failing.system());
     }
     return withoutNewMisfits(failing).and(VariantTolerance.forShrinking(failing, protocols));
   }
 
   /**
-   * Keeps the interdependent settings of a {@link GeneratedConfig} consistent. Otherwise a reset,
-   * such as that of a heartbeat interval to more than its timeout, would replace the faults as the
-   * cause.
+   * Keeps the interdependent settings of a {@link RandomizableConfig} consistent. Otherwise a
+   * reset, such as that of a heartbeat interval to more than its timeout, would replace the faults
+   * as the cause.
    */
   private Predicate<Scenario> withoutNewMisfits(Scenario failing) {
-    if (!(failing.system().config() instanceof GeneratedConfig)) {
+    if (!(failing.system().config() instanceof RandomizableConfig)) {
       return scenario -> true;
     }
     List<String> known = misfitSettings(failing);

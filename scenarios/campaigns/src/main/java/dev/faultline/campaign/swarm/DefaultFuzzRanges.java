@@ -4,7 +4,7 @@ import dev.faultline.random.Luck;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Possible.OneOf;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
@@ -63,7 +63,7 @@ record DefaultFuzzRanges(double timeScaleNanos, boolean highContention, boolean 
 
   /** Returns the default ranges, scaled to the longest timeout in a protocol configuration. */
   static DefaultFuzzRanges of(Record config) {
-    if (config instanceof GeneratedConfig generated) {
+    if (config instanceof RandomizableConfig generated) {
       return new DefaultFuzzRanges(
           (double)
               Math.clamp(

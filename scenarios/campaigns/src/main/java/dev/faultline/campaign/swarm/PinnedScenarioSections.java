@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.campaign.run.OrchestratedSystem;
+import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * that they refer to. For example, kept faults, links and operations refer to servers, clients and
  * times.
  *
- * @param isOrchestrated whether they include those that an {@link OrchestratedSystem} keeps
+ * @param isOrchestrated whether they include those that an {@link ContainerSystemDetector} keeps
  */
 record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrchestrated) {
   PinnedScenarioSections {
@@ -34,7 +34,7 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrches
     if (ProgramScenarios.includes(base)) {
       return ofPrograms(base);
     }
-    if (!OrchestratedSystem.isIn(base, protocols)) {
+    if (!ContainerSystemDetector.isIn(base, protocols)) {
       return of(base);
     }
     PinnedScenarioSections pinned =

@@ -3,7 +3,7 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.ScenarioDraft;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.RecordShape;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class RunLengthLimiter {
   /** Returns the length of a run with this system and workload, which is at most the drawn one. */
   static Duration limit(ScenarioDraft draft, FuzzSection fuzz, Luck luck) {
     Duration usual = usualLength(draft, fuzz, luck);
-    if (draft.system.config() instanceof GeneratedConfig config && config.runLengthShare() < 1) {
+    if (draft.system.config() instanceof RandomizableConfig config && config.runLengthShare() < 1) {
       double length =
           Math.max(
               config.runLengthShare() * usual.toNanos(),
@@ -65,7 +65,7 @@ final class RunLengthLimiter {
         fuzz.timeout().isPresent()
             ? longestNanos(draft.workload.map(WorkloadSettings::timeout))
             : 0;
-    double settings = config instanceof GeneratedConfig ? timeout : longestNanos(config);
+    double settings = config instanceof RandomizableConfig ? timeout : longestNanos(config);
     double longest = Math.max(timeout, Math.max(settings, clients));
     double length = Math.max(affordable, MIN_TIMEOUTS * longest);
     return length < draft.duration.toNanos()

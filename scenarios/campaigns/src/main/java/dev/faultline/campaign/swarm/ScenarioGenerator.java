@@ -28,10 +28,10 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.GuaranteedModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
@@ -136,7 +136,7 @@ final class ScenarioGenerator {
    */
   private DefaultFuzzRanges loadRanges(ScenarioDraft draft) {
     Record drawn = draft.system.config();
-    return ranges(drawn instanceof GeneratedConfig ? drawn : base.system().config());
+    return ranges(drawn instanceof RandomizableConfig ? drawn : base.system().config());
   }
 
   private DefaultFuzzRanges ranges(Record config) {
@@ -144,7 +144,8 @@ final class ScenarioGenerator {
         .withHighContention(hasHighContention())
         .withLongOperations(
             service().filter(LongRunningService.class::isInstance).isPresent()
-                || (config instanceof GeneratedConfig generated && generated.hasLongOperations()));
+                || (config instanceof RandomizableConfig generated
+                    && generated.hasLongOperations()));
   }
 
   /** Such a seed has no service time, with which its many clients would overload the servers. */
@@ -208,7 +209,7 @@ final class ScenarioGenerator {
   }
 
   private static List<String> regions(SystemSection system) {
-    return system.config() instanceof GeneratedConfig config ? config.regions() : List.of();
+    return system.config() instanceof RandomizableConfig config ? config.regions() : List.of();
   }
 
   /** A kept check would raise false alarms in a drawn mode that promises less. */
@@ -331,7 +332,7 @@ final class ScenarioGenerator {
     }
     kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();
     faults.addAll(drawn(draw, kinds, scene));
-    if (draft.system.config() instanceof GeneratedConfig config) {
+    if (draft.system.config() instanceof RandomizableConfig config) {
       Luck own = luck.at("longFaults");
       faults.addAll(draw.longFaults(config.drawLongFaults(scene.servers(), own), kinds, own));
     }

@@ -8,7 +8,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DrawnEvenly;
 import dev.faultline.values.DurationRange;
@@ -52,7 +52,7 @@ record SystemConfigGenerator(
   }
 
   SystemSection draw(SystemSection base, boolean keepsNodes, Luck luck) {
-    if (base.config() instanceof GeneratedConfig generator) {
+    if (base.config() instanceof RandomizableConfig generator) {
       return withServiceTime(drawWhole(base, generator, keepsNodes, luck), luck.at("serviceTime"));
     }
     SystemSection sized = keepsNodes ? base : withNodes(base, luck.at("nodes"));
@@ -67,7 +67,7 @@ record SystemConfigGenerator(
    * values are tried on the scenario's own configuration.
    */
   private SystemSection drawWhole(
-      SystemSection base, GeneratedConfig generator, boolean keepsNodes, Luck luck) {
+      SystemSection base, RandomizableConfig generator, boolean keepsNodes, Luck luck) {
     SortedMap<String, Object> stated = new TreeMap<>();
     fuzz.config()
         .orElseGet(TreeMap::new)
@@ -195,7 +195,7 @@ record SystemConfigGenerator(
     Possible<Duration> possible =
         fuzz.serviceTime()
             .orElseGet(() ->
-                base.config() instanceof GeneratedConfig generated
+                base.config() instanceof RandomizableConfig generated
                     ? new Possible.Between<>(Duration.ZERO, generated.maxServiceTime())
                     : usual.serviceTime(clientTimeout(base)));
     Duration time = ValueRangeSampler.draw(possible, luck);

@@ -4,7 +4,7 @@ import dev.faultline.random.Luck;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.service.Service;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
@@ -94,7 +94,7 @@ record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
    */
   private int keys(Service service, Record config, double operations, Luck luck) {
     if (fuzz.keys().isEmpty()
-        && config instanceof GeneratedConfig generated
+        && config instanceof RandomizableConfig generated
         && !generated.keyCounts().isEmpty()) {
       return luck.pick(generated.keyCounts());
     }

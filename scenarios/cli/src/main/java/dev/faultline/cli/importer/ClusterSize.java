@@ -20,7 +20,7 @@ record ClusterSize(int zones, long hosts, long hostCpu, long hostGibibytes) {
     long largestLimit =
         services.stream()
             .mapToLong(service -> service.cpuLimit)
-            .filter(limit -> limit < 1000L * UnitSlips.SUSPICIOUS_CORES)
+            .filter(limit -> limit < 1000L * SuspiciousUnits.SUSPICIOUS_CORES)
             .max()
             .orElse(0);
     long cores =

@@ -61,7 +61,7 @@ final class PodSettings {
     }
     KnownImages.guessRole(main.get("image").text(), service);
     resources(containers);
-    containers.forEach(container -> UnitSlips.warn(container, service));
+    containers.forEach(container -> SuspiciousUnits.warn(container, service));
     probes(main);
     preStop(main.get("lifecycle", "preStop"));
     pod.get("terminationGracePeriodSeconds")

@@ -1,6 +1,6 @@
 package dev.faultline.cli.shard;
 
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ final class PartFile {
   private PartFile() {}
 
   static void write(Path folder, Part part) throws IOException {
-    WholeFile.write(
+    AtomicFileWriter.write(
         folder.resolve(NAME),
         RangeJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(part) + "\n");
   }

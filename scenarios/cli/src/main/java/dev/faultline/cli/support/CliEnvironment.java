@@ -3,8 +3,8 @@ package dev.faultline.cli.support;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.cli.terminal.ControlCharacters;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import java.io.BufferedWriter;
@@ -83,8 +83,8 @@ public record CliEnvironment(
   }
 
   @Override
-  public LateBar startTask(String name) {
-    return new LateBar(name, ink, interactive);
+  public DelayedProgressBar startTask(String name) {
+    return new DelayedProgressBar(name, ink, interactive);
   }
 
   @Override
@@ -109,7 +109,7 @@ public record CliEnvironment(
 
   /** Executes a run with a progress bar, under a watchdog that throws if the run hangs. */
   public CompletedRun runWatched(String task, Execution execution, Duration hangTimeout) {
-    try (LateBar bar = startTask(task)) {
+    try (DelayedProgressBar bar = startTask(task)) {
       return WatchdogTaskRunner.call(hangTimeout, vigil -> execution.watchedBy(vigil).run(bar));
     }
   }

@@ -2,8 +2,8 @@ package dev.faultline.cli.debug;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
-import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.StepText;
 import dev.faultline.network.Envelope;
@@ -77,7 +77,7 @@ final class EventPrinter {
   void printLost(DebuggerStep step) {
     for (Lost lost : step.all(Lost.class)) {
       if (!isOfStep(lost, step)) {
-        println("", Figures.moment(lost.time()) + "  " + StepText.of(lost), ink::faint);
+        println("", NumberFormats.moment(lost.time()) + "  " + StepText.of(lost), ink::faint);
       }
     }
   }
@@ -117,7 +117,7 @@ final class EventPrinter {
             "",
             event.cause(),
             event.message());
-    return "#" + event.id() + "  " + Figures.moment(event.time()) + "  " + StepText.of(bare);
+    return "#" + event.id() + "  " + NumberFormats.moment(event.time()) + "  " + StepText.of(bare);
   }
 
   /** Returns a line for each type of message that an event sent. */
@@ -146,9 +146,9 @@ final class EventPrinter {
     println("");
     String end =
         " after "
-            + Figures.count(result.events(), "event")
+            + NumberFormats.count(result.events(), "event")
             + ", at "
-            + Figures.moment(result.end());
+            + NumberFormats.moment(result.end());
     switch (result.verdict()) {
       case PASS -> println("", "PASS" + end, ink::good);
       case UNDECIDED -> println("", "UNDECIDED" + end, ink::doubtful);
@@ -170,7 +170,7 @@ final class EventPrinter {
       printDetail(violation.message());
     }
     for (Sighting fact : violation.evidence()) {
-      String place = "#" + fact.event() + "  " + Figures.moment(fact.time());
+      String place = "#" + fact.event() + "  " + NumberFormats.moment(fact.time());
       printDetail(place + "  " + fact.node() + " " + fact.fact().inWords());
     }
   }

@@ -1,6 +1,6 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.simulation.Flight;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.trace.TraceEntry.Lost;
@@ -37,7 +37,7 @@ record InterventionCommands(
       printer.println("no message is in flight");
     }
     for (Flight flight : flights) {
-      String arrives = Figures.moment(flight.arrives());
+      String arrives = NumberFormats.moment(flight.arrives());
       printer.println(flight.sent() + "  " + EventPrinter.text(flight) + ", arrives at " + arrives);
     }
   }

@@ -1,7 +1,7 @@
 package dev.faultline.cli.debug;
 
 import dev.faultline.check.Violation;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class NavigationCommands {
     List<DebuggerStep> steps = debugged.here().steps();
     long shown = steps.stream().mapToLong(step -> step.events().size()).sum();
     if (shown < count && debugged.here().result().isEmpty()) {
-      printer.printFaint(Figures.count(count - shown, "event") + " before these");
+      printer.printFaint(NumberFormats.count(count - shown, "event") + " before these");
     }
     steps.forEach(step -> {
       printer.printLost(step);

@@ -1,6 +1,6 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.campaign.Crew;
+import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.Shift;
 import dev.faultline.campaign.WatchdogTaskRunner;
@@ -38,7 +38,7 @@ final class PausableRun implements AutoCloseable {
   private final Scenario scenario;
   private final Protocols protocols;
   private final Duration hangTimeout;
-  private final Crew pool = new Crew(1);
+  private final CampaignThreadPool pool = new CampaignThreadPool(1);
   private final Shift<RunResult> task;
   private final BlockingQueue<Runnable> requests = new LinkedBlockingQueue<>();
   private final StepLog log = new StepLog();

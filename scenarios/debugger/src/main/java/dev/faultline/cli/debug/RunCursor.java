@@ -1,6 +1,6 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
@@ -119,9 +119,9 @@ final class RunCursor implements AutoCloseable {
       goTo(before);
       throw new CommandException(
           "there is nothing at "
-              + Figures.moment(nanos)
+              + NumberFormats.moment(nanos)
               + "; the run ends at "
-              + Figures.moment(end));
+              + NumberFormats.moment(end));
     }
     if (here.steps().isEmpty()) {
       // The last event was so long ago that it was not traced.

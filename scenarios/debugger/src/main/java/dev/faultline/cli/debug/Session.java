@@ -1,6 +1,6 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class Session implements AutoCloseable {
 
   private String place() {
     PausableRun here = debugged.here();
-    return "#" + here.events() + " " + Figures.moment(here.time());
+    return "#" + here.events() + " " + NumberFormats.moment(here.time());
   }
 
   private void execute(String line) {

@@ -58,7 +58,7 @@ public final class Tolerance {
     List<String> excess = new ArrayList<>();
     Tolerance tolerance = new Tolerance(run.settings(), budgets);
     if (!tolerance.isSafe()) {
-      excess.addAll(FaultOutlook.excuses(run.settings(), protocol, members -> budgets));
+      excess.addAll(FaultBudgetPrecheck.excuses(run.settings(), protocol, members -> budgets));
       if (excess.isEmpty()) {
         excess.add(tolerance.describeDataLoss(protocol));
       }
@@ -67,7 +67,7 @@ public final class Tolerance {
     return excess;
   }
 
-  /** Describes the excess of which {@link FaultOutlook} does not warn. */
+  /** Describes the excess of which {@link FaultBudgetPrecheck} does not warn. */
   private String describeDataLoss(String protocol) {
     return scopes.stream().anyMatch(scope -> wiped(scope) > scope.budget().wiped())
         ? "the faults wipe or remove more servers in all than "

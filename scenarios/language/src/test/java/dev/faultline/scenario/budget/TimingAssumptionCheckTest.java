@@ -31,7 +31,8 @@ class TimingAssumptionCheckTest {
     Scenario scenario = new ScenarioLoader(protocols).parse(text, "world.yaml", List.of());
     PreparedRun run = scenario.prepare(protocols);
     List<String> warnings =
-        FaultOutlook.excuses(run.settings(), "grouped", members -> Budgets.of(run.deployment()));
+        FaultBudgetPrecheck.excuses(
+            run.settings(), "grouped", members -> Budgets.of(run.deployment()));
     assertThat(Tolerance.permits(scenario, protocols)).isEqualTo(warnings.isEmpty());
     return warnings;
   }

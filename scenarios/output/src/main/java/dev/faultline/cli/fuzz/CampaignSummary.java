@@ -6,9 +6,9 @@ import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.terminal.Clients;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.RecoveryText;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.reports.page.ReportPage;
@@ -46,7 +46,8 @@ public final class CampaignSummary {
     findings();
     rows.gap();
     rows.row("seeds", seeds());
-    Clients.inAll(report.result().clientBusy()).ifPresent(busy -> rows.row("clients", busy));
+    ClientLoadWarnings.inAll(report.result().clientBusy())
+        .ifPresent(busy -> rows.row("clients", busy));
     rows.row("doubts", report.verdict().doubts());
     // Coverage shows how much a pass proves; it is noise after a stop at a failure.
     if (report.result().counts().total() > 0
@@ -75,15 +76,15 @@ public final class CampaignSummary {
     long recovery = report.result().recoveryNanos();
     long simulated = report.result().simulatedNanos() - recovery;
     double seconds = report.result().wallNanos() / NANOS_PER_SECOND;
-    return Figures.count(seeds, "seed")
+    return NumberFormats.count(seeds, "seed")
         + " in "
-        + Figures.span(report.result().wallNanos())
+        + NumberFormats.span(report.result().wallNanos())
         + " · "
-        + Figures.rate(seeds / seconds)
+        + NumberFormats.rate(seeds / seconds)
         + " · "
-        + Figures.span(simulated)
+        + NumberFormats.span(simulated)
         + " simulated"
-        + RecoveryText.ifLong(simulated, recovery, Figures::span);
+        + RecoveryText.ifLong(simulated, recovery, NumberFormats::span);
   }
 
   /** Prints the first findings in full and summarizes the rest. */
@@ -104,7 +105,7 @@ public final class CampaignSummary {
       others.stream().limit(SHOWN_BRIEFLY).forEach(this::brief);
     }
     if (others.size() > SHOWN_BRIEFLY) {
-      rows.row("", "and " + Figures.count(others.size() - SHOWN_BRIEFLY) + " more");
+      rows.row("", "and " + NumberFormats.count(others.size() - SHOWN_BRIEFLY) + " more");
     }
   }
 
@@ -141,13 +142,13 @@ public final class CampaignSummary {
   private String seeds() {
     SeedCounts counts = report.result().counts();
     List<String> parts = new ArrayList<>();
-    parts.add(Figures.count(counts.passed()) + " passed");
-    parts.add(Figures.count(counts.failed()) + " failed");
+    parts.add(NumberFormats.count(counts.passed()) + " passed");
+    parts.add(NumberFormats.count(counts.failed()) + " failed");
     if (counts.undecided() > 0) {
-      parts.add(Figures.count(counts.undecided()) + " undecided");
+      parts.add(NumberFormats.count(counts.undecided()) + " undecided");
     }
     if (counts.idle() > 0) {
-      parts.add(Figures.count(counts.idle()) + " without a successful operation");
+      parts.add(NumberFormats.count(counts.idle()) + " without a successful operation");
     }
     return String.join(" · ", parts) + end();
   }
@@ -191,7 +192,7 @@ public final class CampaignSummary {
     rarer.sort(Map.Entry.comparingByValue());
     List<String> items = new ArrayList<>();
     rarer.forEach(entry ->
-        items.add(entry.getKey() + " " + Figures.percent((double) entry.getValue() / total)));
+        items.add(entry.getKey() + " " + NumberFormats.percent((double) entry.getValue() / total)));
     if (!always.isEmpty()) {
       always.set(0, "in every seed " + always.getFirst());
       items.addAll(always);

@@ -4,8 +4,8 @@ import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.fuzz.BudgetExcess;
 import dev.faultline.check.Violation;
-import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.Violations;
 import java.util.List;
@@ -67,6 +67,6 @@ public final class FailureText {
     String shown =
         first.stream().map(seed -> Long.toString(seed)).collect(Collectors.joining(", "));
     long more = count - first.size();
-    return shown + (more > 0 ? " and " + Figures.count(more) + " more" : "");
+    return shown + (more > 0 ? " and " + NumberFormats.count(more) + " more" : "");
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.cli.fuzz;
 
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.WholeFolder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
@@ -109,7 +109,7 @@ public final class Graveyard {
     for (String name : List.of(CampaignFolder.TEXT, CampaignFolder.MINIMAL)) {
       Path file = to.resolve(name);
       if (Files.exists(file)) {
-        WholeFile.write(file, Files.readString(file).replace(tail(from, 2), tail(to, 3)));
+        AtomicFileWriter.write(file, Files.readString(file).replace(tail(from, 2), tail(to, 3)));
       }
     }
   }

@@ -1,11 +1,11 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.LagSample;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.partitioned.LogValue;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
@@ -53,7 +53,7 @@ record LogJson(JsonGenerator json, LogAnalysis log) {
     json.writeStringProperty("protocol", group.protocol());
     json.writeNumberProperty("partitions", group.partitions());
     json.writeNumberProperty("processed", group.processed());
-    values(own, LogMeasure::isOfGroups);
+    values(own, KafkaMetric::isOfGroups);
     JsonText.millis(
         json,
         "peakLagAtMillis",
@@ -70,9 +70,9 @@ record LogJson(JsonGenerator json, LogAnalysis log) {
         });
   }
 
-  private void values(LogAnalysis part, Predicate<LogMeasure> isWanted) {
+  private void values(LogAnalysis part, Predicate<KafkaMetric> isWanted) {
     Map<String, String> lowerBounds = new LinkedHashMap<>();
-    for (LogMeasure measure : Stream.of(LogMeasure.values()).filter(isWanted).toList()) {
+    for (KafkaMetric measure : Stream.of(KafkaMetric.values()).filter(isWanted).toList()) {
       String name = measure.key() + (measure.isDuration() ? "Millis" : "");
       Optional<LogValue> value = part.value(measure);
       json.writeName(name);

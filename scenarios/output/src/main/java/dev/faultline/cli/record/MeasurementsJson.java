@@ -1,9 +1,9 @@
 package dev.faultline.cli.record;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.reports.Panels;
 import java.math.BigDecimal;
@@ -33,12 +33,12 @@ public final class MeasurementsJson {
     json.writeEndObject();
   }
 
-  private void value(FigureValue value) {
-    Figure figure = value.figure();
+  private void value(MetricValue value) {
+    Metric figure = value.figure();
     json.writeObjectPropertyStart(figure.key());
     json.writeStringProperty("description", figure.description());
     json.writeStringProperty("unit", name(figure.unit()));
-    if (value instanceof FigureValue.Exact exact) {
+    if (value instanceof MetricValue.Exact exact) {
       json.writeNumberProperty("value", number(exact.amount(), figure.unit()));
     } else {
       json.writeNullProperty("value");
@@ -57,7 +57,7 @@ public final class MeasurementsJson {
     coordinates("y", curve.unit(), curve.points().stream().map(Panel.Point::y));
   }
 
-  private void coordinates(String axis, FigureUnit unit, Stream<Double> amounts) {
+  private void coordinates(String axis, MetricUnit unit, Stream<Double> amounts) {
     json.writeStringProperty(axis + "Unit", name(unit));
     json.writeArrayPropertyStart(axis);
     amounts.forEach(amount -> json.writeNumber(number(amount, unit)));
@@ -65,13 +65,13 @@ public final class MeasurementsJson {
   }
 
   /** Converts an amount for files, where durations are milliseconds. */
-  public static BigDecimal number(double amount, FigureUnit unit) {
+  public static BigDecimal number(double amount, MetricUnit unit) {
     return BigDecimal.valueOf(amount)
-        .movePointLeft(unit == FigureUnit.NANOSECONDS ? 6 : 0)
+        .movePointLeft(unit == MetricUnit.NANOSECONDS ? 6 : 0)
         .stripTrailingZeros();
   }
 
-  private static String name(FigureUnit unit) {
+  private static String name(MetricUnit unit) {
     return switch (unit) {
       case COUNT -> "count";
       case BYTES -> "bytes";

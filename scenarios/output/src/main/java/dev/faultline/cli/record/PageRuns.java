@@ -8,7 +8,7 @@ import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.reports.story.Account;
-import dev.faultline.reports.story.Storyteller;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -42,7 +42,7 @@ public final class PageRuns {
         LongListTruncator.abbreviated(
             new ScenarioWriter(protocols).print(scenario, Optional.empty())),
         account,
-        Storyteller.of(account),
+        ExplanationBuilder.of(account),
         ChartThresholds.of(scenario.thresholds()),
         run.names(),
         tiers(recorded.prepared().deployment().groups()),

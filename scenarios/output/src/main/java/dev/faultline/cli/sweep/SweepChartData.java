@@ -1,6 +1,6 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Flow;
@@ -124,7 +124,7 @@ final class SweepChartData {
             .map(axis -> ", " + sweep.grid().name(axis) + " " + point.point().values().getLast())
             .orElse("")
         + ", "
-        + Figures.percent(point.availability().middle())
+        + NumberFormats.percent(point.availability().middle())
         + " available; checks "
         + point.checks();
   }
@@ -271,29 +271,29 @@ final class SweepChartData {
     }
     long untested = result.points().filter(PointResult::holdsUntested).count();
     if (untested > 0) {
-      caption.add("a fault never acted at " + Figures.count(untested, "point"));
+      caption.add("a fault never acted at " + NumberFormats.count(untested, "point"));
     }
     if (shown.size() < result.lines().size()) {
       String best =
           (result.worstFaults().isEmpty() ? "the best " : "the worst ")
               + shown.size()
               + " of "
-              + Figures.count(result.lines().size());
+              + NumberFormats.count(result.lines().size());
       caption.add(sweep.grid().hasFaultCases() ? "charts of lines show " + best : best);
     }
     common(result.points().flatMap(SweepChartData::servers).map(RunSummary.Servers::count))
         .or(() -> common(scenarios().map(scenario -> scenario.system().nodes().size())))
-        .ifPresent(count -> caption.add(Figures.count(count, nodeNoun())));
+        .ifPresent(count -> caption.add(NumberFormats.count(count, nodeNoun())));
 
     common(scenarios().map(Scenario::duration))
-        .ifPresent(length -> caption.add("runs of " + Figures.duration(length.toNanos())));
+        .ifPresent(length -> caption.add("runs of " + NumberFormats.duration(length.toNanos())));
     caption.add(
-        Figures.count(result.rows().mapToLong(row -> row.run().due()).sum(), "operation")
+        NumberFormats.count(result.rows().mapToLong(row -> row.run().due()).sum(), "operation")
             + " measured in "
-            + Figures.count(result.rows().count(), "run"));
+            + NumberFormats.count(result.rows().count(), "run"));
     long neverStarted = result.rows().mapToLong(row -> row.run().neverStarted()).sum();
     if (neverStarted > 0) {
-      caption.add(Figures.count(neverStarted) + " of them never started");
+      caption.add(NumberFormats.count(neverStarted) + " of them never started");
     }
     sweep.points().getFirst().overrides().stream()
         .filter(override -> sweep.points().getLast().overrides().contains(override))

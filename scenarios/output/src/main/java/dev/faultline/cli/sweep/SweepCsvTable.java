@@ -4,11 +4,11 @@ import dev.faultline.check.WorstSpan;
 import dev.faultline.cli.record.MeasurementsJson;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.execution.Fingerprints;
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.TimeTo;
-import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.reports.FigureSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.sweep.Axis;
@@ -80,7 +80,7 @@ final class SweepCsvTable {
   }
 
   /** Lower bounds get a column of their own, so that no formula takes them for exact values. */
-  private void figure(Figure figure) {
+  private void figure(Metric figure) {
     String heading =
         "figure_"
             + figure.key()
@@ -92,21 +92,21 @@ final class SweepCsvTable {
               case PER_SECOND -> "_per_s";
               case BYTES_PER_SECOND -> "_bytes_per_s";
             };
-    columns.put(heading, row -> amount(row, figure, FigureValue.Exact.class));
-    if (result.rows().anyMatch(row -> amount(row, figure, FigureValue.AtLeast.class).isPresent())) {
-      columns.put(heading + "_at_least", row -> amount(row, figure, FigureValue.AtLeast.class));
+    columns.put(heading, row -> amount(row, figure, MetricValue.Exact.class));
+    if (result.rows().anyMatch(row -> amount(row, figure, MetricValue.AtLeast.class).isPresent())) {
+      columns.put(heading + "_at_least", row -> amount(row, figure, MetricValue.AtLeast.class));
     }
   }
 
   private static Optional<BigDecimal> amount(
-      Row row, Figure figure, Class<? extends FigureValue> kind) {
+      Row row, Metric figure, Class<? extends MetricValue> kind) {
     return row.run()
         .measurements()
         .value(figure.key())
         .filter(value -> kind.isInstance(value) && value.figure().unit() == figure.unit())
-        .flatMap(FigureValue::knownAmount)
+        .flatMap(MetricValue::knownAmount)
         .map(amount -> MeasurementsJson.number(amount, figure.unit()))
-        .map(number -> figure.unit() == FigureUnit.SHARE ? number.movePointRight(2) : number);
+        .map(number -> figure.unit() == MetricUnit.SHARE ? number.movePointRight(2) : number);
   }
 
   private void staleness(String heading, ToDoubleFunction<Staleness> measure) {
@@ -114,7 +114,7 @@ final class SweepCsvTable {
   }
 
   private void log() {
-    for (LogMeasure measure : LogMeasure.values()) {
+    for (KafkaMetric measure : KafkaMetric.values()) {
       columns.put(
           heading(measure),
           row ->
@@ -130,7 +130,7 @@ final class SweepCsvTable {
                 .collect(Collectors.joining(" ")));
   }
 
-  private static String heading(LogMeasure measure) {
+  private static String heading(KafkaMetric measure) {
     return "log_" + measure.name().toLowerCase(Locale.ROOT) + (measure.isDuration() ? "_ms" : "");
   }
 

@@ -1,10 +1,10 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.Figures;
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.reports.FigureSpread;
 import dev.faultline.reports.SweepFigures;
 import dev.faultline.sweep.Grid;
@@ -52,22 +52,22 @@ record SweepFigureTables(SweepFigures data) {
   }
 
   private static FigureSpread latency(PointResult point, int percent) {
-    Figure figure =
-        new Figure("p" + percent, "p" + percent + " of all operations", FigureUnit.NANOSECONDS);
+    Metric figure =
+        new Metric("p" + percent, "p" + percent + " of all operations", MetricUnit.NANOSECONDS);
     return new FigureSpread(
         figure,
         point.runs().stream()
             .map(run -> run.percentile(percent))
-            .<FigureValue>map(nanos ->
+            .<MetricValue>map(nanos ->
                 Double.isFinite(nanos)
-                    ? new FigureValue.Exact(figure, nanos)
-                    : new FigureValue.Unmeasured(figure, "too few operations succeeded"))
+                    ? new MetricValue.Exact(figure, nanos)
+                    : new MetricValue.Unmeasured(figure, "too few operations succeeded"))
             .toList());
   }
 
   /** Returns the figures that differ between the points, in as many tables as a terminal needs. */
   List<SweepSummaryTable> tables() {
-    List<Figure> left = data.figures().stream().filter(figure -> !isConstant(figure)).toList();
+    List<Metric> left = data.figures().stream().filter(figure -> !isConstant(figure)).toList();
     List<SweepSummaryTable> tables = new ArrayList<>();
     while (!left.isEmpty()) {
       int count = left.size();
@@ -81,10 +81,10 @@ record SweepFigureTables(SweepFigures data) {
     return tables;
   }
 
-  private SweepSummaryTable table(List<Figure> figures) {
+  private SweepSummaryTable table(List<Metric> figures) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(
-        SweepSummaryTable.row("mean of seeds", figures.stream().map(Figure::key).toList(), ""));
+        SweepSummaryTable.row("mean of seeds", figures.stream().map(Metric::key).toList(), ""));
     for (SweepFigures.Case point : data.cases()) {
       rows.add(
           SweepSummaryTable.row(
@@ -95,7 +95,7 @@ record SweepFigureTables(SweepFigures data) {
     return new SweepSummaryTable(rows);
   }
 
-  private boolean isConstant(Figure figure) {
+  private boolean isConstant(Metric figure) {
     return data.cases().size() > 1
         && data.column(figure).stream().map(FigureSpread::text).distinct().count() == 1;
   }
@@ -103,7 +103,7 @@ record SweepFigureTables(SweepFigures data) {
   /** Returns sentences with what the tables leave out, and with the meaning of their marks. */
   List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    List<Figure> figures = data.figures();
+    List<Metric> figures = data.figures();
     if (data.varied().contains(",")
         && data.varied().length() > SHORT_NAMES
         && !tables().isEmpty()) {
@@ -140,7 +140,7 @@ record SweepFigureTables(SweepFigures data) {
     List<String> sentences = new ArrayList<>();
     if (zeros > 0) {
       sentences.add(
-          "zero in all runs: " + Figures.count(zeros, "figure") + ", listed in sweep.csv");
+          "zero in all runs: " + NumberFormats.count(zeros, "figure") + ", listed in sweep.csv");
     }
     if (!unmeasured.isEmpty()) {
       sentences.add("never measured (sweep.json says why): " + String.join(", ", unmeasured));

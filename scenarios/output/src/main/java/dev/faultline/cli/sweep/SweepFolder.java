@@ -1,8 +1,8 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.record.WholeFile;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.SweepCharts;
 import dev.faultline.simulation.RunResult;
@@ -89,7 +89,7 @@ public final class SweepFolder implements SweepStore {
   @Override
   public Map<String, RunSummary> open(Sweep sweep) throws IOException {
     Files.createDirectories(path);
-    WholeFile.tryOut(path.resolve("sweep.csv"));
+    AtomicFileWriter.tryOut(path.resolve("sweep.csv"));
     return runs.read(keys(sweep.runs().stream()), RunSummary.class);
   }
 
@@ -150,10 +150,10 @@ public final class SweepFolder implements SweepStore {
    * @return the main chart, if there is one
    */
   public Optional<Path> write(SweepReport report, Consumer<String> complaints) throws IOException {
-    WholeFile.write(path.resolve("sweep.csv"), new SweepCsvTable(report.result()).csv());
-    WholeFile.write(path.resolve("sweep.json"), SweepJson.of(report));
+    AtomicFileWriter.write(path.resolve("sweep.csv"), new SweepCsvTable(report.result()).csv());
+    AtomicFileWriter.write(path.resolve("sweep.json"), SweepJson.of(report));
     List<String> charts = draw(report, complaints);
-    WholeFile.write(path.resolve("sweep.md"), SweepMarkdown.of(report, charts));
+    AtomicFileWriter.write(path.resolve("sweep.md"), SweepMarkdown.of(report, charts));
     return charts.stream().findFirst().map(name -> path.resolve(name + ".png"));
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.Clients;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.ClientLoadWarnings;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.Check;
 import dev.faultline.sweep.Axis;
@@ -37,16 +37,16 @@ public record SweepReport(
   /** Returns the size of the sweep, such as {@code 45 points × 3 seeds}. */
   String extent() {
     Sweep sweep = result.sweep();
-    return Figures.count(sweep.points().size(), "point")
+    return NumberFormats.count(sweep.points().size(), "point")
         + " × "
-        + Figures.count(sweep.seeds().count(), "seed")
+        + NumberFormats.count(sweep.seeds().count(), "seed")
         + (result.isComplete() ? "" : " · " + progress());
   }
 
   String progress() {
-    return Figures.count(result.rows().count())
+    return NumberFormats.count(result.rows().count())
         + " of "
-        + Figures.count(result.sweep().size(), "run")
+        + NumberFormats.count(result.sweep().size(), "run")
         + " done";
   }
 
@@ -76,14 +76,15 @@ public record SweepReport(
         .flatMap(
             point -> point.idleFaults().stream().map(it -> it.label() + ": " + it.why()).distinct())
         .forEach(fault -> points.merge(fault, 1, Integer::sum));
-    String all = Figures.count(result.sweep().points().size(), "point");
+    String all = NumberFormats.count(result.sweep().points().size(), "point");
     List<String> lines = new ArrayList<>();
     points.entrySet().stream()
         .limit(MAX_IDLE_FAULTS)
         .forEach(each ->
-            lines.add(each.getKey() + " (" + Figures.count(each.getValue()) + " of " + all + ")"));
+            lines.add(
+                each.getKey() + " (" + NumberFormats.count(each.getValue()) + " of " + all + ")"));
     if (points.size() > MAX_IDLE_FAULTS) {
-      lines.add("and " + Figures.count(points.size() - MAX_IDLE_FAULTS) + " more");
+      lines.add("and " + NumberFormats.count(points.size() - MAX_IDLE_FAULTS) + " more");
     }
     return lines;
   }
@@ -95,7 +96,7 @@ public record SweepReport(
 
   /** Describes each kind of unchecked problem by its number of runs and its first occurrence. */
   List<String> problemSentences() {
-    String all = Figures.count(result.rows().count(), "run");
+    String all = NumberFormats.count(result.rows().count(), "run");
     return problems().stream()
         .collect(
             Collectors.groupingBy(UncheckedProblem::kind, LinkedHashMap::new, Collectors.toList()))
@@ -103,7 +104,7 @@ public record SweepReport(
         .stream()
         .map(same ->
             "in "
-                + Figures.count(same.size())
+                + NumberFormats.count(same.size())
                 + " of "
                 + all
                 + (same.size() > 1 ? ", such as: " : ": ")
@@ -122,7 +123,7 @@ public record SweepReport(
     if (!hasThreshold && sweep.grid().along().filter(Axis::isLoad).isPresent()) {
       notes.add("no check limits latency or availability, so checks may hold under any overload");
     }
-    Clients.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
+    ClientLoadWarnings.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
         .ifPresent(busy ->
             notes.add(
                 busy

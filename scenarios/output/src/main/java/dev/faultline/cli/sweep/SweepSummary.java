@@ -1,7 +1,7 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.ProblemRows;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.sweep.PointResult;
@@ -71,9 +71,9 @@ public final class SweepSummary {
     if (failsOnMiss && result.failures() > 0) {
       rows.row(
           "fail on miss",
-          Figures.count(result.failures())
+          NumberFormats.count(result.failures())
               + " of "
-              + Figures.count(result.sweep().size(), "run")
+              + NumberFormats.count(result.sweep().size(), "run")
               + " did not end as expected");
     }
     ProblemRows.write(rows, report.problemSentences(), report.problems());
@@ -90,7 +90,7 @@ public final class SweepSummary {
     rows.line(2, ink.faint(lines.getFirst()));
     lines.stream().skip(1).limit(MAX_ROWS).forEach(line -> rows.line(2, line));
     if (lines.size() > MAX_ROWS + 1) {
-      rows.line(2, "and " + Figures.count(lines.size() - 1L - MAX_ROWS) + " more");
+      rows.line(2, "and " + NumberFormats.count(lines.size() - 1L - MAX_ROWS) + " more");
     }
     rows.gap();
   }

@@ -1,10 +1,10 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.consistency.Staleness;
-import dev.faultline.partitioned.LogMeasure;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogValue;
-import dev.faultline.reports.LogText;
+import dev.faultline.reports.KafkaSummaryText;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.reports.WorstSloGateMeasurement;
@@ -47,11 +47,12 @@ record SweepSummaryTable(List<List<String>> rows) {
 
   private static final List<Column> IMPACT =
       List.of(
-          new Column("served", harm -> harm.share().map(Figures::percent)),
-          new Column("lost", harm -> harm.lost().map(Figures::count)),
-          new Column("twice", harm -> harm.executedTwice().map(Figures::count)),
-          new Column("writes lost", harm -> harm.writesLost().map(Figures::count)),
-          new Column("detect", harm -> Optional.of(harm.detect().inWords(Figures::duration))));
+          new Column("served", harm -> harm.share().map(NumberFormats::percent)),
+          new Column("lost", harm -> harm.lost().map(NumberFormats::count)),
+          new Column("twice", harm -> harm.executedTwice().map(NumberFormats::count)),
+          new Column("writes lost", harm -> harm.writesLost().map(NumberFormats::count)),
+          new Column(
+              "detect", harm -> Optional.of(harm.detect().inWords(NumberFormats::duration))));
 
   private record Column(String heading, Function<Harm, Optional<String>> cell) {
     String of(PointResult point) {
@@ -85,7 +86,7 @@ record SweepSummaryTable(List<List<String>> rows) {
   private static String cell(PointResult point) {
     return (point.standing() == Standing.HOLD ? "" : MARK + " ")
         + (point.holdsUntested() ? UNTESTED + " " : "")
-        + (point.hasTraffic() ? Figures.percent(point.availability().middle()) : NONE);
+        + (point.hasTraffic() ? NumberFormats.percent(point.availability().middle()) : NONE);
   }
 
   /**
@@ -142,10 +143,11 @@ record SweepSummaryTable(List<List<String>> rows) {
 
   private static List<String> worstStaleness(List<Staleness> seeds) {
     return List.of(
-        Figures.percent(seeds.stream().mapToDouble(Staleness::staleShare).max().orElseThrow()),
-        Figures.duration(
+        NumberFormats.percent(
+            seeds.stream().mapToDouble(Staleness::staleShare).max().orElseThrow()),
+        NumberFormats.duration(
             seeds.stream().mapToLong(each -> each.ageNanos().p99()).max().orElseThrow()),
-        Figures.duration(
+        NumberFormats.duration(
             seeds.stream().mapToLong(each -> each.ageNanos().max()).max().orElseThrow()));
   }
 
@@ -171,7 +173,7 @@ record SweepSummaryTable(List<List<String>> rows) {
             row(
                 name,
                 columns.stream().map(column -> column.of(point)).toList(),
-                point.harm().recover().inWords(Figures::duration))));
+                point.harm().recover().inWords(NumberFormats::duration))));
     return Optional.of(new SweepSummaryTable(rows));
   }
 
@@ -201,7 +203,7 @@ record SweepSummaryTable(List<List<String>> rows) {
 
   /** Returns the figures of a partitioned log: a table for its topics, and one for its groups. */
   static List<SweepSummaryTable> log(SweepResult result) {
-    SequencedMap<String, Map<LogMeasure, LogValue>> points = new LinkedHashMap<>();
+    SequencedMap<String, Map<KafkaMetric, LogValue>> points = new LinkedHashMap<>();
     if (result.sweep().grid().hasFaultCases() && !result.sweep().isOneLine()) {
       // The worst case of the overview need not be the one that loses the most records.
       result
@@ -212,7 +214,7 @@ record SweepSummaryTable(List<List<String>> rows) {
     } else {
       overviewPoints(result).forEach((name, point) -> points.put(name, point.log()));
     }
-    List<LogMeasure> shown = LogMeasure.worthShowing(List.copyOf(points.values()));
+    List<KafkaMetric> shown = KafkaMetric.worthShowing(List.copyOf(points.values()));
     return Stream.of(false, true)
         .map(ofGroups -> shown.stream().filter(each -> each.isOfGroups() == ofGroups).toList())
         .filter(measures -> !measures.isEmpty())
@@ -221,13 +223,16 @@ record SweepSummaryTable(List<List<String>> rows) {
   }
 
   private static SweepSummaryTable log(
-      List<LogMeasure> measures, SequencedMap<String, Map<LogMeasure, LogValue>> points) {
+      List<KafkaMetric> measures, SequencedMap<String, Map<KafkaMetric, LogValue>> points) {
     List<List<String>> rows = new ArrayList<>();
     String subject = measures.getFirst().isOfGroups() ? "groups" : "topics";
-    rows.add(row(subject + ", worst seed", measures.stream().map(LogMeasure::key).toList(), ""));
+    rows.add(row(subject + ", worst seed", measures.stream().map(KafkaMetric::key).toList(), ""));
     points.forEach((name, values) ->
         rows.add(
-            row(name, measures.stream().map(each -> LogText.cell(each, values)).toList(), "")));
+            row(
+                name,
+                measures.stream().map(each -> KafkaSummaryText.cell(each, values)).toList(),
+                "")));
     return new SweepSummaryTable(rows);
   }
 
@@ -274,12 +279,14 @@ record SweepSummaryTable(List<List<String>> rows) {
         time(point.latency(50)),
         time(point.latency(99)),
         time(point.latency(99.9)),
-        Figures.percent(point.availability().middle()),
+        NumberFormats.percent(point.availability().middle()),
         point.outage().high() == 0 ? NONE : time(point.outage()));
   }
 
   private static String time(SeedSpread nanos) {
-    return Double.isFinite(nanos.middle()) ? Figures.duration(Math.round(nanos.middle())) : FAILED;
+    return Double.isFinite(nanos.middle())
+        ? NumberFormats.duration(Math.round(nanos.middle()))
+        : FAILED;
   }
 
   /** Formats the rows for a terminal, with the figures right-aligned. */

@@ -38,11 +38,11 @@ final class CallGraphTables {
 
   private static void services(Rows rows, List<ServiceFigures> all, Ink ink) {
     new FigureTable<>(worst(all, SERVICE_SEVERITY))
-        .column("calls", service -> Figures.count(service.calls().calls()))
+        .column("calls", service -> NumberFormats.count(service.calls().calls()))
         .column("availability", service -> availability(service.calls()))
         .column("p99", service -> p99(service.calls()))
         .column("ready pods", CallGraphTables::readyPods)
-        .column("restarts", service -> Figures.count(service.restarts()))
+        .column("restarts", service -> NumberFormats.count(service.restarts()))
         .column("cores", service -> small(service.meanCores()))
         .column("throttled", service -> small(100 * service.throttledShare()) + " %")
         .write(rows, ink, "services", service -> GAP + service.name());
@@ -54,8 +54,8 @@ final class CallGraphTables {
       return;
     }
     new FigureTable<>(worst(all, Comparator.comparing(EdgeFigures::calls, EDGE_SEVERITY)))
-        .column("calls", edge -> Figures.count(edge.calls().calls()))
-        .column("failed", edge -> Figures.count(edge.calls().failed()))
+        .column("calls", edge -> NumberFormats.count(edge.calls().calls()))
+        .column("failed", edge -> NumberFormats.count(edge.calls().failed()))
         .column("attempts per call", edge -> attemptsPerCall(edge.calls()))
         .column("p99", edge -> p99(edge.calls()))
         .write(rows, ink, "edges", edge -> GAP + edge.edge());
@@ -72,7 +72,13 @@ final class CallGraphTables {
     if (count > SHOWN) {
       rows.row(
           "",
-          "the worst " + SHOWN + " of " + Figures.count(count) + " " + things + "; --json has all");
+          "the worst "
+              + SHOWN
+              + " of "
+              + NumberFormats.count(count)
+              + " "
+              + things
+              + "; --json has all");
     }
   }
 
@@ -81,7 +87,7 @@ final class CallGraphTables {
   }
 
   private static String availability(CallStats calls) {
-    return calls.calls() == 0 ? NONE : Figures.percent(perCall(calls.succeeded(), calls));
+    return calls.calls() == 0 ? NONE : NumberFormats.percent(perCall(calls.succeeded(), calls));
   }
 
   /** Rounds down, as the gate on this figure does in its message. */
@@ -94,13 +100,13 @@ final class CallGraphTables {
   }
 
   private static String p99(CallStats calls) {
-    return calls.succeeded() == 0 ? NONE : Figures.duration(calls.p99());
+    return calls.succeeded() == 0 ? NONE : NumberFormats.duration(calls.p99());
   }
 
   private static String readyPods(ServiceFigures service) {
     return service.minReady() == service.maxReady()
-        ? Figures.count(service.minReady())
-        : Figures.count(service.minReady()) + "–" + Figures.count(service.maxReady());
+        ? NumberFormats.count(service.minReady())
+        : NumberFormats.count(service.minReady()) + "–" + NumberFormats.count(service.maxReady());
   }
 
   /** Formats a figure with two decimals, so that only zero reads as zero. */

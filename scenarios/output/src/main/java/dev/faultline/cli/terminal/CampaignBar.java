@@ -39,7 +39,7 @@ public final class CampaignBar implements AutoCloseable {
   /** Updates the bar after a seed has finished. */
   public void at(SeedCounts counts, int groups, long simulatedNanos) {
     latest = new State(counts.total(), counts.failed(), groups, simulatedNanos);
-    if (shown && bar == null && System.nanoTime() - began > LateBar.DELAY_NANOS) {
+    if (shown && bar == null && System.nanoTime() - began > DelayedProgressBar.DELAY_NANOS) {
       bar =
           new ProgressBarBuilder()
               .setRenderer((progress, width) -> line(latest, System.nanoTime() - began, width))
@@ -55,13 +55,13 @@ public final class CampaignBar implements AutoCloseable {
   String line(State state, long elapsed, int width) {
     OptionalLong left = left(state, elapsed);
     List<String> parts = new ArrayList<>();
-    parts.add(Figures.count(state.seeds(), "seed"));
+    parts.add(NumberFormats.count(state.seeds(), "seed"));
     parts.add(failures(state));
-    left.ifPresent(nanos -> parts.add(Figures.span(nanos) + " left"));
+    left.ifPresent(nanos -> parts.add(NumberFormats.span(nanos) + " left"));
     if (state.seeds() > 0) {
-      parts.add(Figures.rate(state.seeds() / (elapsed / 1e9)));
+      parts.add(NumberFormats.rate(state.seeds() / (elapsed / 1e9)));
     }
-    parts.add(Figures.span(state.simulatedNanos()) + " simulated");
+    parts.add(NumberFormats.span(state.simulatedNanos()) + " simulated");
     StringBuilder line = new StringBuilder(left.isEmpty() ? "" : done(elapsed, left, width));
     for (String part : parts) {
       String next = line.isEmpty() ? part : (ink.unicode() ? " · " : " | ") + part;
@@ -88,7 +88,7 @@ public final class CampaignBar implements AutoCloseable {
     if (state.failed() == 0) {
       return "no failure";
     }
-    return Figures.count(state.failed(), "failure")
+    return NumberFormats.count(state.failed(), "failure")
         + (state.groups() > 1 ? " of " + state.groups() + " kinds" : "");
   }
 

@@ -49,7 +49,9 @@ record ClusterRows(Rows rows, ClusterLog log) {
     String names =
         pods.stream().limit(SHOWN_PODS).map(Binding::label).collect(Collectors.joining(", "));
     String more =
-        pods.size() > SHOWN_PODS ? " and " + Figures.count(pods.size() - SHOWN_PODS) + " more" : "";
+        pods.size() > SHOWN_PODS
+            ? " and " + NumberFormats.count(pods.size() - SHOWN_PODS) + " more"
+            : "";
     return Optional.of(new Line(fault.from(), FaultRows.labelled(fault) + ": " + names + more));
   }
 
@@ -62,17 +64,21 @@ record ClusterRows(Rows rows, ClusterLog log) {
 
   private static Line line(ClusterEvent event) {
     String repeats =
-        ", " + Figures.count(event.count()) + " times until " + Figures.since(event.last());
+        ", "
+            + NumberFormats.count(event.count())
+            + " times until "
+            + NumberFormats.since(event.last());
     return new Line(event.first(), event.text() + (event.count() > 1 ? repeats : ""));
   }
 
   private void write(String name, Stream<Line> selected, int total) {
     List<Line> shown = selected.toList();
     int width =
-        shown.stream().mapToInt(line -> Figures.since(line.time()).length()).max().orElse(0) + 2;
+        shown.stream().mapToInt(line -> NumberFormats.since(line.time()).length()).max().orElse(0)
+            + 2;
     List<String> lines = new ArrayList<>();
     for (Line line : shown) {
-      String prefix = Figures.since(line.time());
+      String prefix = NumberFormats.since(line.time());
       for (String part : Rows.wrap(line.text(), Rows.VALUE_WIDTH - width)) {
         lines.add(Rows.pad(prefix, width) + part);
         prefix = "";

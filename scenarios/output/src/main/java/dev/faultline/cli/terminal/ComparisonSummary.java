@@ -28,9 +28,9 @@ public final class ComparisonSummary {
             + " · "
             + operations(sides)
             + " · "
-            + Figures.count(first.actions().size(), "fault")
+            + NumberFormats.count(first.actions().size(), "fault")
             + " · "
-            + Figures.duration(first.duration()));
+            + NumberFormats.duration(first.duration()));
     WarmUpText.of(first).ifPresent(words -> rows.row("warm-up", words));
     Stream<String> work =
         DifferentWorkText.of(sides).stream()
@@ -55,18 +55,20 @@ public final class ComparisonSummary {
   private static String operations(List<Side> sides) {
     CompletedRun first = sides.getFirst().run();
     if (first.scenario().retention() == Retention.FULL) {
-      return Figures.count(first.result().operations().size(), "operation");
+      return NumberFormats.count(first.result().operations().size(), "operation");
     }
     List<Long> counts =
         sides.stream()
             .map(side -> side.run().result().traffic().outcomes().total())
             .distinct()
             .toList();
-    return counts.size() == 1 ? Figures.count(counts.getFirst(), "operation") : "the workload";
+    return counts.size() == 1
+        ? NumberFormats.count(counts.getFirst(), "operation")
+        : "the workload";
   }
 
   private static List<String> saturation(Side side) {
-    return Clients.saturation(side.run())
+    return ClientLoadWarnings.saturation(side.run())
         .map(words -> Rows.wrap(side.name() + ": " + words, Rows.VALUE_WIDTH))
         .orElse(List.of());
   }
@@ -80,7 +82,7 @@ public final class ComparisonSummary {
   }
 
   private static Optional<String> clients(Side side) {
-    return Clients.briefly(side.run().result()).map(busy -> side.name() + ": " + busy);
+    return ClientLoadWarnings.briefly(side.run().result()).map(busy -> side.name() + ": " + busy);
   }
 
   /** Lists the checks that a run violated, if any. */

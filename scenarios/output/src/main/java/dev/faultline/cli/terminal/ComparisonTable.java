@@ -76,7 +76,7 @@ public final class ComparisonTable {
     cells.get(0).add(column, "writes");
     cells.get(1).add(column, "lost");
     for (int i = 0; i < sides.size(); i++) {
-      cells.get(i + 2).add(column, writesLost(sides.get(i)).map(Figures::count).orElse(NONE));
+      cells.get(i + 2).add(column, writesLost(sides.get(i)).map(NumberFormats::count).orElse(NONE));
     }
   }
 
@@ -104,7 +104,7 @@ public final class ComparisonTable {
         latency(measures, Latency::p99),
         latency(measures, Latency::max),
         availability(measures),
-        measures.longestOutage() == 0 ? NONE : Figures.duration(measures.longestOutage()),
+        measures.longestOutage() == 0 ? NONE : NumberFormats.duration(measures.longestOutage()),
         number(measures.messagesPerOperation()),
         number(measures.syncsPerOperation()));
   }
@@ -115,7 +115,7 @@ public final class ComparisonTable {
         .filter(level -> level.heading().equals(heading))
         .flatMap(level -> level.nanosPerOperation().stream())
         .findFirst()
-        .map(nanos -> nanos == 0 ? "0 s" : Figures.duration(nanos))
+        .map(nanos -> nanos == 0 ? "0 s" : NumberFormats.duration(nanos))
         .orElse(NONE);
   }
 
@@ -125,14 +125,14 @@ public final class ComparisonTable {
 
   /** Formats a duration, or a dash if nothing was measured. */
   static String duration(Optional<Long> nanos) {
-    return nanos.map(Figures::duration).orElse(NONE);
+    return nanos.map(NumberFormats::duration).orElse(NONE);
   }
 
   /** Formats the availability, or a dash if no operation was scheduled. */
   static String availability(Measures measures) {
     return measures.availability().due() == 0
         ? NONE
-        : Figures.percent(measures.availability().share());
+        : NumberFormats.percent(measures.availability().share());
   }
 
   /** Formats a number with one decimal place. */
@@ -145,7 +145,7 @@ public final class ComparisonTable {
     String word = run.result().verdict().name();
     if (run.result().verdict() == Verdict.PASS) {
       int problems = run.uncheckedProblems().all().size();
-      return problems == 0 ? word : word + ", " + Figures.count(problems, "problem");
+      return problems == 0 ? word : word + ", " + NumberFormats.count(problems, "problem");
     }
     return run.asExpected() ? word + ", as expected" : word;
   }

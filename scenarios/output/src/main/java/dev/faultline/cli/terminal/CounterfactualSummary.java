@@ -96,9 +96,9 @@ public final class CounterfactualSummary {
     long more = after.availability().succeeded() - before.availability().succeeded();
     line(
         "succeeded",
-        Figures.count(before.availability().succeeded()),
-        Figures.count(after.availability().succeeded()),
-        more == 0 ? NO_CHANGE : sign(more > 0) + Figures.count(Math.abs(more)));
+        NumberFormats.count(before.availability().succeeded()),
+        NumberFormats.count(after.availability().succeeded()),
+        more == 0 ? NO_CHANGE : sign(more > 0) + NumberFormats.count(Math.abs(more)));
   }
 
   private void latency(String name, ToLongFunction<Latency> quantile) {
@@ -133,11 +133,13 @@ public final class CounterfactualSummary {
   }
 
   private static String outage(Measures measures) {
-    return measures.longestOutage() == 0 ? "none" : Figures.duration(measures.longestOutage());
+    return measures.longestOutage() == 0
+        ? "none"
+        : NumberFormats.duration(measures.longestOutage());
   }
 
   private static String span(long nanos) {
-    return nanos == 0 ? NO_CHANGE : sign(nanos > 0) + Figures.duration(Math.abs(nanos));
+    return nanos == 0 ? NO_CHANGE : sign(nanos > 0) + NumberFormats.duration(Math.abs(nanos));
   }
 
   private static String sign(boolean more) {
@@ -173,7 +175,10 @@ public final class CounterfactualSummary {
     rows.row(
         "first differs",
         List.of(
-            "in event " + Figures.count(found.event()) + " at " + Figures.moment(found.time()),
+            "in event "
+                + NumberFormats.count(found.event())
+                + " at "
+                + NumberFormats.moment(found.time()),
             Rows.pad(RECORDED, LABEL_WIDTH) + found.first(),
             Rows.pad(MODIFIED, LABEL_WIDTH) + found.second()));
   }

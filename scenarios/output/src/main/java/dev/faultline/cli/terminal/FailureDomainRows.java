@@ -28,7 +28,7 @@ final class FailureDomainRows {
     List<String> lines = new ArrayList<>();
     named.stream().limit(SHOWN).map(FailureDomainRows::line).forEach(lines::add);
     if (named.size() > SHOWN) {
-      lines.add("and " + Figures.count(named.size() - SHOWN) + " more");
+      lines.add("and " + NumberFormats.count(named.size() - SHOWN) + " more");
     }
     return lines;
   }
@@ -53,6 +53,11 @@ final class FailureDomainRows {
   private static String names(List<NodeId> tier) {
     return tier.size() <= SHOWN
         ? tier.stream().map(NodeId::name).collect(Collectors.joining(" "))
-        : tier.get(0) + " " + tier.get(1) + " and " + Figures.count(tier.size() - 2) + " more";
+        : tier.get(0)
+            + " "
+            + tier.get(1)
+            + " and "
+            + NumberFormats.count(tier.size() - 2)
+            + " more";
   }
 }

@@ -34,7 +34,7 @@ record FaultRows(Rows rows, RunResult result, NodeNames names) {
         .limit(SHOWN)
         .forEach(fault -> lines.add(names.in(fault.label() + ": " + fault.why())));
     if (faults.size() > SHOWN) {
-      lines.add("and " + Figures.count(faults.size() - SHOWN) + " more");
+      lines.add("and " + NumberFormats.count(faults.size() - SHOWN) + " more");
     }
     rows.row("never acted", lines);
   }
@@ -43,7 +43,7 @@ record FaultRows(Rows rows, RunResult result, NodeNames names) {
     int left = Math.max(0, faults.size() - SHOWN);
     List<String> lines = new ArrayList<>();
     if (left > 0) {
-      lines.add(Figures.count(left, "earlier one") + ", then");
+      lines.add(NumberFormats.count(left, "earlier one") + ", then");
     }
     List<FaultSpan> shown = faults.subList(left, faults.size());
     int width = shown.stream().mapToInt(fault -> when(fault).length()).max().orElse(0) + 2;
@@ -57,11 +57,11 @@ record FaultRows(Rows rows, RunResult result, NodeNames names) {
    */
   private String when(FaultSpan fault) {
     if (!fault.skipped().isEmpty()) {
-      return "at " + Figures.since(fault.from());
+      return "at " + NumberFormats.since(fault.from());
     }
     return fault.to() > result.end() || (fault.isOrder() && fault.to() >= result.duration())
-        ? "from " + Figures.since(fault.from())
-        : Figures.stretch(fault.from(), fault.to());
+        ? "from " + NumberFormats.since(fault.from())
+        : NumberFormats.stretch(fault.from(), fault.to());
   }
 
   private static String what(FaultSpan fault) {

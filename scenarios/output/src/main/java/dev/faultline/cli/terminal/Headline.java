@@ -36,7 +36,7 @@ record Headline(CompletedRun run, UncheckedProblems problems, Ink ink) {
   private void identify(Rows rows, String prefix, int prefixWidth) {
     String name = run.scenario().name();
     String seed = GAP + "seed " + run.result().seed();
-    String statistics = statistics(Figures.duration(run.wallNanos()));
+    String statistics = statistics(NumberFormats.duration(run.wallNanos()));
     int width = prefixWidth + (name + seed + WIDE_GAP + statistics(USUAL_WALL_TIME)).length();
     String first = prefix + ink.strong(name) + seed;
     if (width <= Rows.WIDTH) {
@@ -60,16 +60,16 @@ record Headline(CompletedRun run, UncheckedProblems problems, Ink ink) {
     String length =
         result.end() < planned
             ? "stopped at "
-                + Figures.moment(result.end())
+                + NumberFormats.moment(result.end())
                 + " of "
-                + Figures.duration(planned)
+                + NumberFormats.duration(planned)
                 + ","
-            : Figures.duration(planned) + " simulated";
+            : NumberFormats.duration(planned) + " simulated";
     return length
         + " in "
         + wallTime
-        + RecoveryText.ifLong(planned, result.end() - planned, Figures::duration)
+        + RecoveryText.ifLong(planned, result.end() - planned, NumberFormats::duration)
         + " · "
-        + Figures.count(result.events(), "event");
+        + NumberFormats.count(result.events(), "event");
   }
 }

@@ -36,7 +36,7 @@ final class ImpactTable {
     table(shown, lost).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
     List<String> notes = new ArrayList<>();
     if (shown.size() < impacts.size()) {
-      notes.add("the worst " + SHOWN + " of " + Figures.count(impacts.size()));
+      notes.add("the worst " + SHOWN + " of " + NumberFormats.count(impacts.size()));
     }
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
       notes.add("* shares figures with a fault that it overlaps");
@@ -47,11 +47,11 @@ final class ImpactTable {
     List<UnexplainedLoss> unexplained = report.unexplained();
     if (!unexplained.isEmpty()) {
       notes.add(
-          Figures.count(unexplained.stream().mapToLong(UnexplainedLoss::lost).sum())
+          NumberFormats.count(unexplained.stream().mapToLong(UnexplainedLoss::lost).sum())
               + " more "
               + lost
               + " from "
-              + Figures.since(unexplained.getFirst().from())
+              + NumberFormats.since(unexplained.getFirst().from())
               + " on, attributed to no fault");
     }
     if (!notes.isEmpty()) {
@@ -74,22 +74,26 @@ final class ImpactTable {
 
   private static FigureTable<FaultImpact> table(List<FaultImpact> shown, String lost) {
     return new FigureTable<>(shown)
-        .column("served", impact -> impact.share().map(Figures::percent).orElse(NONE))
+        .column("served", impact -> impact.share().map(NumberFormats::percent).orElse(NONE))
         .column(
             "outage",
-            impact -> impact.outages().isEmpty() ? NONE : Figures.duration(impact.outageNanos()))
-        .column("detect", impact -> impact.detect().inWords(Figures::duration))
+            impact ->
+                impact.outages().isEmpty() ? NONE : NumberFormats.duration(impact.outageNanos()))
+        .column("detect", impact -> impact.detect().inWords(NumberFormats::duration))
         .column(
             "recover",
-            impact -> impact.sharesDip() ? "shared" : impact.recover().inWords(Figures::duration))
-        .column(lost, impact -> Figures.count(impact.lost()))
-        .column("twice", impact -> impact.executedTwice().map(Figures::count).orElse(NONE))
-        .column("writes lost", impact -> impact.writesLost().map(Figures::count).orElse(NONE));
+            impact ->
+                impact.sharesDip() ? "shared" : impact.recover().inWords(NumberFormats::duration))
+        .column(lost, impact -> NumberFormats.count(impact.lost()))
+        .column("twice", impact -> impact.executedTwice().map(NumberFormats::count).orElse(NONE))
+        .column(
+            "writes lost", impact -> impact.writesLost().map(NumberFormats::count).orElse(NONE));
   }
 
   static String name(FaultImpact impact) {
     return Rows.pad(
-            (impact.overlaps() ? "* " : GAP) + Figures.since(impact.fault().from()), Rows.NAME)
+            (impact.overlaps() ? "* " : GAP) + NumberFormats.since(impact.fault().from()),
+            Rows.NAME)
         + FaultRows.labelled(impact.fault());
   }
 }

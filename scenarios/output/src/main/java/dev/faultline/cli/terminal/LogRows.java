@@ -1,10 +1,10 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Side;
+import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogAnalysis;
-import dev.faultline.partitioned.LogMeasure;
 import dev.faultline.partitioned.LogValue;
-import dev.faultline.reports.LogText;
+import dev.faultline.reports.KafkaSummaryText;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,34 +16,34 @@ final class LogRows {
 
   static void write(Rows rows, LogAnalysis log) {
     rows.sentences("promises", log.figures().promises());
-    for (LogText.Row row : LogText.rows(log)) {
+    for (KafkaSummaryText.Row row : KafkaSummaryText.rows(log)) {
       rows.items(row.name(), row.items());
     }
   }
 
   /** Returns a table with a row per figure and a column per run; "" if no run is of a log. */
   static String compared(List<Side> sides, Ink ink) {
-    List<Map<LogMeasure, LogValue>> runs =
+    List<Map<KafkaMetric, LogValue>> runs =
         sides.stream()
             .map(side ->
                 side.run()
                     .result()
                     .log()
-                    .<Map<LogMeasure, LogValue>>map(LogAnalysis::values)
+                    .<Map<KafkaMetric, LogValue>>map(LogAnalysis::values)
                     .orElse(Map.of()))
             .toList();
-    List<LogMeasure> shown = LogMeasure.worthShowing(runs);
+    List<KafkaMetric> shown = KafkaMetric.worthShowing(runs);
     if (shown.isEmpty()) {
       return "";
     }
     Rows rows = new Rows(ink).gap();
     List<String> headings = FigureTable.headings(sides, rows);
-    FigureTable<LogMeasure> table = new FigureTable<>(shown);
+    FigureTable<KafkaMetric> table = new FigureTable<>(shown);
     for (int i = 0; i < sides.size(); i++) {
-      Map<LogMeasure, LogValue> values = runs.get(i);
-      table.column(headings.get(i), measure -> LogText.cell(measure, values));
+      Map<KafkaMetric, LogValue> values = runs.get(i);
+      table.column(headings.get(i), measure -> KafkaSummaryText.cell(measure, values));
     }
-    table.write(rows, ink, "", LogMeasure::description);
+    table.write(rows, ink, "", KafkaMetric::description);
     rows.sentences("lower bounds", sides.stream().flatMap(LogRows::caveats).toList());
     return rows.toString();
   }

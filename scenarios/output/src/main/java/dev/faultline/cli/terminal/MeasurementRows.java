@@ -1,9 +1,9 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Side;
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.reports.FigureSpread;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ final class MeasurementRows {
 
   static void write(Rows rows, Measurements all) {
     Measurements measured = all.withoutInapplicable();
-    List<Figure> shown = FigureSpread.worthShowing(List.of(measured));
+    List<Metric> shown = FigureSpread.worthShowing(List.of(measured));
     List<String> items =
         measured.values().stream()
             .filter(value -> shown.contains(value.figure()))
@@ -28,8 +28,8 @@ final class MeasurementRows {
       rows.items("figures", items);
     }
     zeros(rows, "zero", List.of(measured));
-    rows.sentences("lower bounds", caveats(measured.values(), FigureValue.AtLeast.class));
-    rows.sentences("not measured", caveats(measured.values(), FigureValue.Unmeasured.class));
+    rows.sentences("lower bounds", caveats(measured.values(), MetricValue.AtLeast.class));
+    rows.sentences("not measured", caveats(measured.values(), MetricValue.Unmeasured.class));
     rows.sentences("notes", measured.notes());
   }
 
@@ -38,34 +38,34 @@ final class MeasurementRows {
     List<Measurements> runs =
         sides.stream().map(side -> side.run().result().measurements()).toList();
     Rows rows = new Rows(ink);
-    List<Figure> shown =
+    List<Metric> shown =
         FigureSpread.worthShowing(runs).stream().filter(applicableFigures(runs)::contains).toList();
     List<String> headings =
         shown.isEmpty()
             ? sides.stream().map(Side::name).toList()
             : FigureTable.headings(sides, rows);
     if (!shown.isEmpty()) {
-      FigureTable<Figure> table = new FigureTable<>(shown);
+      FigureTable<Metric> table = new FigureTable<>(shown);
       for (int i = 0; i < runs.size(); i++) {
         List<Measurements> run = List.of(runs.get(i));
         table.column(headings.get(i), figure -> FigureSpread.of(figure, run).text());
       }
-      table.write(rows, ink, "", Figure::description);
+      table.write(rows, ink, "", Metric::description);
       rows.sentences(
           "stopped early", attributed(headings, i -> stoppedEarly(sides.get(i).run().result())));
     }
     zeros(rows, "zero in all", runs);
     rows.sentences(
         "lower bounds",
-        attributed(headings, i -> reasons(runs.get(i), shown, FigureValue.AtLeast.class)));
+        attributed(headings, i -> reasons(runs.get(i), shown, MetricValue.AtLeast.class)));
     rows.sentences(
         "not measured",
-        attributed(headings, i -> reasons(runs.get(i), shown, FigureValue.Unmeasured.class)));
+        attributed(headings, i -> reasons(runs.get(i), shown, MetricValue.Unmeasured.class)));
     rows.sentences("notes", attributed(headings, i -> runs.get(i).notes()));
     return rows.isEmpty() ? "" : "\n" + rows;
   }
 
-  private static List<Figure> applicableFigures(List<Measurements> runs) {
+  private static List<Metric> applicableFigures(List<Measurements> runs) {
     return FigureSpread.figuresOf(runs.stream().map(Measurements::withoutInapplicable).toList());
   }
 
@@ -73,7 +73,7 @@ final class MeasurementRows {
     List<String> zeros =
         applicableFigures(runs).stream()
             .filter(figure -> FigureSpread.of(figure, runs).isZero())
-            .map(Figure::description)
+            .map(Metric::description)
             .toList();
     if (!zeros.isEmpty()) {
       rows.items(name, zeros);
@@ -82,12 +82,12 @@ final class MeasurementRows {
 
   private static List<String> stoppedEarly(RunResult result) {
     return result.end() < result.duration()
-        ? List.of("the figures end at " + Figures.moment(result.end()))
+        ? List.of("the figures end at " + NumberFormats.moment(result.end()))
         : List.of();
   }
 
   private static List<String> reasons(
-      Measurements run, List<Figure> shown, Class<? extends FigureValue> kind) {
+      Measurements run, List<Metric> shown, Class<? extends MetricValue> kind) {
     return run.values().stream()
         .filter(value -> kind.isInstance(value) && shown.contains(value.figure()))
         .flatMap(value -> value.caveat().stream())
@@ -111,7 +111,7 @@ final class MeasurementRows {
   }
 
   /** Returns a sentence for each reason, with the figures that it applies to. */
-  private static List<String> caveats(List<FigureValue> values, Class<? extends FigureValue> kind) {
+  private static List<String> caveats(List<MetricValue> values, Class<? extends MetricValue> kind) {
     Map<String, String> byReason = new LinkedHashMap<>();
     values.stream()
         .filter(kind::isInstance)

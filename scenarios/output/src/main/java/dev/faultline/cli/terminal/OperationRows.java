@@ -17,14 +17,14 @@ final class OperationRows {
   static List<String> classes(ClassCounts counts) {
     return Arrays.stream(OperationClass.values())
         .filter(type -> ALWAYS.contains(type) || counts.of(type) > 0)
-        .map(type -> Figures.count(counts.of(type)) + " " + type.label())
+        .map(type -> NumberFormats.count(counts.of(type)) + " " + type.label())
         .toList();
   }
 
   static List<String> businessOutcomes(ClassCounts counts) {
     return Arrays.stream(BusinessOutcome.values())
         .filter(outcome -> counts.of(outcome) > 0)
-        .map(outcome -> Figures.count(counts.of(outcome)) + " " + outcome.label())
+        .map(outcome -> NumberFormats.count(counts.of(outcome)) + " " + outcome.label())
         .toList();
   }
 }

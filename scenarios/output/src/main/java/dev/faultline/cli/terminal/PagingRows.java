@@ -25,7 +25,7 @@ final class PagingRows {
           .write(rows, ink, "paging", fault -> nodes.in(ImpactTable.name(fault.impact())));
     }
     if (all.size() > SHOWN_FAULTS) {
-      rows.row("", "the worst " + SHOWN_FAULTS + " of " + Figures.count(all.size()));
+      rows.row("", "the worst " + SHOWN_FAULTS + " of " + NumberFormats.count(all.size()));
     }
     rows.items("false pages", falsePages(report.falsePages()));
   }
@@ -49,7 +49,10 @@ final class PagingRows {
       return "already firing";
     }
     boolean isCutShort = fault.timeToPage().kind() == TimeTo.Kind.CUT_SHORT;
-    return fault.nanos().map(Figures::duration).orElse(isCutShort ? "not yet" : "never paged");
+    return fault
+        .nanos()
+        .map(NumberFormats::duration)
+        .orElse(isCutShort ? "not yet" : "never paged");
   }
 
   private static List<String> falsePages(List<Alert> pages) {
@@ -59,9 +62,10 @@ final class PagingRows {
     List<String> items = new ArrayList<>();
     pages.stream()
         .limit(SHOWN_FALSE_PAGES)
-        .forEach(page -> items.add(page.name() + " " + Figures.stretch(page.from(), page.to())));
+        .forEach(
+            page -> items.add(page.name() + " " + NumberFormats.stretch(page.from(), page.to())));
     if (pages.size() > SHOWN_FALSE_PAGES) {
-      items.add("and " + Figures.count(pages.size() - SHOWN_FALSE_PAGES) + " more");
+      items.add("and " + NumberFormats.count(pages.size() - SHOWN_FALSE_PAGES) + " more");
     }
     return items;
   }

@@ -29,16 +29,16 @@ public final class ProgramText {
     int width =
         excerpts.stream()
             .flatMap(excerpt -> excerpt.entries().stream())
-            .mapToInt(entry -> Figures.moment(entry.line().time()).length())
+            .mapToInt(entry -> NumberFormats.moment(entry.line().time()).length())
             .max()
             .orElse(0);
     for (LogExcerpt excerpt : excerpts) {
       rows.gap().line(2, ink.strong("From the log of " + excerpt.node()));
       for (LogExcerpt.Entry entry : excerpt.entries()) {
         if (entry.skipped() > 0) {
-          rows.line(5 + width, ink.faint("… " + Figures.count(entry.skipped(), "line")));
+          rows.line(5 + width, ink.faint("… " + NumberFormats.count(entry.skipped(), "line")));
         }
-        String moment = Figures.moment(entry.line().time());
+        String moment = NumberFormats.moment(entry.line().time());
         rows.line(
             4 + width - moment.length(),
             ink.faint(moment) + " " + shortened(entry.line().signed()));

@@ -21,7 +21,7 @@ final class ResponseCounts {
         counts.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder()))
             .limit(SHOWN)
-            .map(count -> Figures.count(count.getValue()) + " " + count.getKey())
+            .map(count -> NumberFormats.count(count.getValue()) + " " + count.getKey())
             .collect(Collectors.joining(" · "));
     return Optional.of(counts.size() > SHOWN ? most + " · …" : most);
   }

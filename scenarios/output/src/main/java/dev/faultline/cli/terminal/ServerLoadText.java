@@ -18,7 +18,7 @@ final class ServerLoadText {
     List<ServerLoad> parts = readings.parts();
     List<ServerLoad> shown = new ArrayList<>();
     if (servers.size() > 1) {
-      shown.add(ServerLoad.together("all " + Figures.count(servers.size()), servers));
+      shown.add(ServerLoad.together("all " + NumberFormats.count(servers.size()), servers));
       parts.stream().limit(SHOWN_GROUPS).forEach(shown::add);
     }
     String rank = shown.isEmpty() ? "" : "busiest ";
@@ -29,7 +29,7 @@ final class ServerLoadText {
     List<String> lines = new ArrayList<>();
     shown.forEach(load -> lines.add(Rows.pad(load.name(), width + 2) + words(load)));
     if (parts.size() > SHOWN_GROUPS) {
-      lines.add("and " + Figures.count(parts.size() - SHOWN_GROUPS, "more group"));
+      lines.add("and " + NumberFormats.count(parts.size() - SHOWN_GROUPS, "more group"));
     }
     return lines;
   }
@@ -40,15 +40,15 @@ final class ServerLoadText {
         + " busy · queue "
         + LoadMeasure.QUEUE.print(load.meanQueue())
         + ", max "
-        + Figures.count(load.longestQueue())
+        + NumberFormats.count(load.longestQueue())
         + " · "
-        + Figures.count(requests.arrived(), "request")
+        + NumberFormats.count(requests.arrived(), "request")
         + ifAny(requests.shed(), "shed")
         + ifAny(requests.cancelled(), "cancelled")
         + ifAny(requests.lost(), "lost");
   }
 
   private static String ifAny(long count, String what) {
-    return count == 0 ? "" : ", " + Figures.count(count) + " " + what;
+    return count == 0 ? "" : ", " + NumberFormats.count(count) + " " + what;
   }
 }

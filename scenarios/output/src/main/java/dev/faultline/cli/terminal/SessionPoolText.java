@@ -13,7 +13,8 @@ public final class SessionPoolText {
   /** Returns the {@link #warning}, or else the largest session count of a client, if above one. */
   static Optional<String> of(RunResult result) {
     return warning(result)
-        .or(() -> largest(result).map(most -> "up to " + Figures.count(most) + " per client"));
+        .or(() ->
+            largest(result).map(most -> "up to " + NumberFormats.count(most) + " per client"));
   }
 
   /** Returns a warning if a client reached the session limit. */
@@ -22,7 +23,7 @@ public final class SessionPoolText {
         .filter(most -> most >= SessionPool.LIMIT)
         .map(most ->
             "a client reached the limit of "
-                + Figures.count(most, "session")
+                + NumberFormats.count(most, "session")
                 + ", beyond which operations wait; more clients have more sessions");
   }
 

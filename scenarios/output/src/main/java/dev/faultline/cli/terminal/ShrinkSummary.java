@@ -33,7 +33,7 @@ public final class ShrinkSummary {
     rows.row("before", size(minimal.before()));
     rows.row("after", size(minimal.after()));
     rows.row("steps", steps(minimal));
-    rows.row("runs", Figures.count(minimal.runs()));
+    rows.row("runs", NumberFormats.count(minimal.runs()));
     if (minimal.isCutShort()) {
       rows.row("cut short", interrupted ? "interrupted" : limit(minimal.end()));
     }
@@ -52,7 +52,7 @@ public final class ShrinkSummary {
     if (minimal.keepsLoad()) {
       return "too many to list; the file keeps the workload";
     }
-    String steps = Figures.count(minimal.steps().size());
+    String steps = NumberFormats.count(minimal.steps().size());
     return minimal.isCutShort()
         ? "at most " + steps + " are required"
         : steps + " are required; see the file";
@@ -63,21 +63,21 @@ public final class ShrinkSummary {
     size.otherTiers()
         .forEach((name, count) ->
             text.append(" · ")
-                .append(Figures.count(count))
+                .append(NumberFormats.count(count))
                 .append(' ')
                 .append(count == 1 ? name.replaceFirst("s$", "") : name));
     return text.toString();
   }
 
   private static String size(Size size) {
-    return Figures.count(size.faults(), "fault")
+    return NumberFormats.count(size.faults(), "fault")
         + " · "
-        + Figures.count(size.operations(), "operation")
+        + NumberFormats.count(size.operations(), "operation")
         + " · "
-        + Figures.count(size.servers(), "server")
+        + NumberFormats.count(size.servers(), "server")
         + otherTiers(size)
         + " · fails at "
-        + Figures.moment(size.shows().toNanos());
+        + NumberFormats.moment(size.shows().toNanos());
   }
 
   private static String limit(Minimal.End end) {

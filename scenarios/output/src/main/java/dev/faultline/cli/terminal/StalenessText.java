@@ -14,28 +14,28 @@ public final class StalenessText {
   /** Describes the stale reads of a history that has no timestamps. */
   public static String inVersions(Staleness staleness) {
     return describe(
-        staleness, ", by at most " + Figures.count(staleness.versions().max(), "version"));
+        staleness, ", by at most " + NumberFormats.count(staleness.versions().max(), "version"));
   }
 
   private static String describe(Staleness staleness, String lag) {
     String reads =
-        Figures.count(staleness.staleReads())
+        NumberFormats.count(staleness.staleReads())
             + " of "
-            + Figures.count(staleness.reads(), "read")
+            + NumberFormats.count(staleness.reads(), "read")
             + " stale";
     return reads
         + (staleness.staleReads() == 0 ? "" : lag)
         + (staleness.unmeasuredReads() == 0
             ? ""
-            : " · " + Figures.count(staleness.unmeasuredReads()) + " more not measured");
+            : " · " + NumberFormats.count(staleness.unmeasuredReads()) + " more not measured");
   }
 
   private static String age(Staleness.Quantiles nanos) {
     return ", by p50 "
-        + Figures.duration(nanos.p50())
+        + NumberFormats.duration(nanos.p50())
         + " · p99 "
-        + Figures.duration(nanos.p99())
+        + NumberFormats.duration(nanos.p99())
         + " · max "
-        + Figures.duration(nanos.max());
+        + NumberFormats.duration(nanos.max());
   }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.reports.anomaly.ReportView;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.Story;
-import dev.faultline.reports.story.Storyteller;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class StoryText {
   }
 
   private void stack(RunResult result) {
-    if (result.violations().stream().limit(1).anyMatch(Storyteller::isProgramFailure)) {
+    if (result.violations().stream().limit(1).anyMatch(ExplanationBuilder::isProgramFailure)) {
       ProgramText.stacks(rows, 2, story.stack());
     } else if (!story.stack().isEmpty()) {
       rows.gap();
@@ -72,13 +72,13 @@ public final class StoryText {
   private void steps() {
     int time =
         story.steps().stream()
-            .mapToInt(step -> Figures.moment(step.time()).length())
+            .mapToInt(step -> NumberFormats.moment(step.time()).length())
             .max()
             .orElse(0);
     int digits = Integer.toString(story.steps().size()).length();
     int number = 1;
     for (Story.Step step : story.steps()) {
-      String moment = Figures.moment(step.time());
+      String moment = NumberFormats.moment(step.time());
       String count = Integer.toString(number++);
       String place =
           " ".repeat(2 + digits - count.length())

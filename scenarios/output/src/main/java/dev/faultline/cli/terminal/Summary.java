@@ -124,7 +124,7 @@ public final class Summary {
       rows.row(
           "period",
           "the figures and tables below cover only "
-              + Figures.stretch(period.from(), period.until())
+              + NumberFormats.stretch(period.from(), period.until())
               + ", not the recovery phase in which the violation occurred");
     }
   }
@@ -149,11 +149,12 @@ public final class Summary {
         symptoms.writesLost(),
         write.orElse(LostWritesMeter.ACKNOWLEDGED_WRITE),
         " lost");
-    Clients.saturation(run)
+    ClientLoadWarnings.saturation(run)
         .ifPresentOrElse(
             words -> rows.row("saturated", words),
-            () -> Clients.warning(result).ifPresent(words -> rows.row("clients", words)));
-    Clients.closedLoop(result).ifPresent(words -> rows.row("clients", words));
+            () ->
+                ClientLoadWarnings.warning(result).ifPresent(words -> rows.row("clients", words)));
+    ClientLoadWarnings.closedLoop(result).ifPresent(words -> rows.row("clients", words));
     SessionPoolText.of(result).ifPresent(words -> rows.row("sessions", words));
     WarmUpText.of(result).ifPresent(words -> rows.row("warm-up", words));
     result
@@ -194,7 +195,7 @@ public final class Summary {
       rows.items(
           "",
           kinds.entrySet().stream()
-              .map(kind -> kind.getKey() + " " + Figures.percent(kind.getValue().share()))
+              .map(kind -> kind.getKey() + " " + NumberFormats.percent(kind.getValue().share()))
               .toList());
     }
   }
@@ -203,24 +204,24 @@ public final class Summary {
     counts
         .map(Symptoms.Counts::total)
         .filter(total -> total > 0)
-        .ifPresent(total -> rows.row(name, Figures.count(total, thing) + fate));
+        .ifPresent(total -> rows.row(name, NumberFormats.count(total, thing) + fate));
   }
 
   private String mean() {
     return result.readings().isAboutLoad()
-        ? "mean " + Figures.duration(result.traffic().latencies().mean()) + " · "
+        ? "mean " + NumberFormats.duration(result.traffic().latencies().mean()) + " · "
         : "";
   }
 
   private static String latency(Latency latency) {
     return "p50 "
-        + Figures.duration(latency.p50())
+        + NumberFormats.duration(latency.p50())
         + " · p90 "
-        + Figures.duration(latency.p90())
+        + NumberFormats.duration(latency.p90())
         + " · p99 "
-        + Figures.duration(latency.p99())
+        + NumberFormats.duration(latency.p99())
         + " · max "
-        + Figures.duration(latency.max());
+        + NumberFormats.duration(latency.max());
   }
 
   private String availability(Availability availability) {
@@ -228,7 +229,7 @@ public final class Summary {
     if (availability.due() == 0) {
       return "no operations were measured";
     }
-    String share = Figures.percent(availability.share());
+    String share = NumberFormats.percent(availability.share());
     if (!result.traffic().disruptions().measuresOutages()) {
       return share + " · outages are not measured for long operations";
     }
@@ -238,13 +239,13 @@ public final class Summary {
     String shown =
         outages.stream()
             .limit(SHOWN_OUTAGES)
-            .map(outage -> Figures.stretch(outage.from(), outage.to()))
+            .map(outage -> NumberFormats.stretch(outage.from(), outage.to()))
             .collect(Collectors.joining(", "));
     int more = outages.size() - SHOWN_OUTAGES;
     return share
         + (outages.size() == 1 ? " · outage " : " · outages ")
         + shown
-        + (more > 0 ? " and " + Figures.count(more) + " more" : "");
+        + (more > 0 ? " and " + NumberFormats.count(more) + " more" : "");
   }
 
   /** Lists each violated or undecided check by name, and counts the passed ones by name prefix. */
@@ -305,7 +306,7 @@ public final class Summary {
         + ": "
         + figure.value()
         + " in "
-        + Figures.stretch(figure.span().from(), figure.span().to());
+        + NumberFormats.stretch(figure.span().from(), figure.span().to());
   }
 
   private static String group(String check) {

@@ -5,7 +5,7 @@ import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.reports.anomaly.FindingView;
 import dev.faultline.reports.anomaly.ReportView;
-import dev.faultline.reports.story.Storyteller;
+import dev.faultline.reports.story.ExplanationBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ public final class Violations {
     violations.stream().limit(SHOWN).forEach(this::write);
     int more = violations.size() - SHOWN;
     if (more > 0) {
-      rows.gap().line(2, "and " + Figures.count(more, "more violation"));
+      rows.gap().line(2, "and " + NumberFormats.count(more, "more violation"));
     }
   }
 
@@ -52,7 +52,7 @@ public final class Violations {
       rows.gap();
       evidence(violation.evidence());
     }
-    if (Storyteller.isProgramFailure(violation)) {
+    if (ExplanationBuilder.isProgramFailure(violation)) {
       ProgramText.stacks(rows, INDENT, violation.stack().orElse(""));
     } else {
       violation.stack().ifPresent(this::stack);
@@ -66,15 +66,15 @@ public final class Violations {
   private static String where(Violation violation) {
     return violation.event() == Violation.AT_THE_END
         ? "at the end of the run"
-        : "at " + Figures.moment(violation.time()) + ", event " + violation.event();
+        : "at " + NumberFormats.moment(violation.time()) + ", event " + violation.event();
   }
 
   private void evidence(List<Sighting> sightings) {
-    int time = widest(sightings.stream().map(each -> Figures.moment(each.time())).toList());
+    int time = widest(sightings.stream().map(each -> NumberFormats.moment(each.time())).toList());
     int node = widest(sightings.stream().map(each -> each.node().name()).toList());
     int event = widest(sightings.stream().map(Violations::event).toList());
     for (Sighting each : sightings) {
-      String moment = Figures.moment(each.time());
+      String moment = NumberFormats.moment(each.time());
       String place =
           " ".repeat(INDENT + time - moment.length())
               + moment

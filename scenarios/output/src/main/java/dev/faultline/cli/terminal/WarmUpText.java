@@ -16,7 +16,7 @@ final class WarmUpText {
     String rest =
         result.endedInWarmUp()
             ? "the run ended before anything was measured"
-            : Figures.count(result.availability().due(), "operation") + " measured after it";
-    return Optional.of(Figures.duration(nanos) + " · " + rest);
+            : NumberFormats.count(result.availability().due(), "operation") + " measured after it";
+    return Optional.of(NumberFormats.duration(nanos) + " · " + rest);
   }
 }

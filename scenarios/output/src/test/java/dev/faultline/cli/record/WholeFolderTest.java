@@ -65,7 +65,7 @@ class WholeFolderTest {
               Files.writeString(fresh.resolve("one"), name);
               Files.writeString(fresh.resolve("other"), name);
             });
-        WholeFile.write(parent.resolve("file"), name);
+        AtomicFileWriter.write(parent.resolve("file"), name);
         return folder;
       });
     }

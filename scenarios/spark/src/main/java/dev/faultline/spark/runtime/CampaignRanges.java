@@ -14,7 +14,7 @@ import dev.faultline.campaign.fuzz.FuzzResult;
 import dev.faultline.cli.shard.Cluster;
 import dev.faultline.cli.shard.FatalSeed;
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.spark.shared.Tasks;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -206,17 +206,18 @@ final class CampaignRanges implements Iterator<RangeResult>, RangeScheduler.Job,
     long now = System.nanoTime();
     if (now - nextProgress >= 0) {
       nextProgress = now + PROGRESS_NANOS;
-      String goal = seeds.count() == Long.MAX_VALUE ? "" : " of " + Figures.count(seeds.count());
+      String goal =
+          seeds.count() == Long.MAX_VALUE ? "" : " of " + NumberFormats.count(seeds.count());
       environment.complain(
           "faultline: progress: "
               + plan.scenario().name()
               + ": "
-              + Figures.count(done)
+              + NumberFormats.count(done)
               + goal
               + " seeds in "
-              + Figures.span(now - began)
+              + NumberFormats.span(now - began)
               + ", "
-              + Figures.count(failed)
+              + NumberFormats.count(failed)
               + " failed");
     }
   }

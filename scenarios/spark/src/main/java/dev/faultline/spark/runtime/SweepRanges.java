@@ -3,7 +3,7 @@ package dev.faultline.spark.runtime;
 import dev.faultline.campaign.Hang;
 import dev.faultline.cli.shard.Cluster;
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.spark.shared.Tasks;
 import dev.faultline.sweep.Sweep;
 import java.io.IOException;
@@ -78,7 +78,10 @@ record SweepRanges(
   @Override
   public void lost(RangeScheduler.Range range, String reason) {
     environment.complain(
-        "faultline: repeating a range of " + Figures.count(range.size(), "run") + ": " + reason);
+        "faultline: repeating a range of "
+            + NumberFormats.count(range.size(), "run")
+            + ": "
+            + reason);
   }
 
   @Override

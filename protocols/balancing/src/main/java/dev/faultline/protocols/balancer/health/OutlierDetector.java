@@ -7,7 +7,7 @@ import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
 import dev.faultline.protocols.balancer.health.HealthFact.Readmitted;
 import dev.faultline.protocols.balancer.health.HostHealth.Reason;
 import dev.faultline.protocols.balancer.policy.Host;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ final class OutlierDetector {
   private final Timer interval;
 
   /** Ends {@code maxFails} ejections on time, as nginx does, not at the next interval. */
-  private final Alarms<Integer> readmissions;
+  private final TimerQueue<Integer> readmissions;
 
   private int ejected;
 
@@ -55,7 +55,8 @@ final class OutlierDetector {
     this.health = health;
     this.monitors = hosts.stream().map(Monitor::new).toList();
     this.interval = context.timer("outlier detection", this::endInterval);
-    this.readmissions = new Alarms<>(context, "ejection", index -> readmit(monitors.get(index)));
+    this.readmissions =
+        new TimerQueue<>(context, "ejection", index -> readmit(monitors.get(index)));
   }
 
   void start() {

@@ -6,7 +6,7 @@ import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
 import dev.faultline.protocols.balancer.health.HealthFact.Readmitted;
 import dev.faultline.protocols.balancer.health.HostHealth.Reason;
 import dev.faultline.protocols.balancer.policy.Host;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import java.util.List;
 
 /**
@@ -19,7 +19,7 @@ final class PassiveHealthChecker {
   private final PassiveSettings settings;
   private final HostHealth health;
   private final List<Peer> peers;
-  private final Alarms<Integer> readmissions;
+  private final TimerQueue<Integer> readmissions;
 
   private static final class Peer {
     private final Host host;
@@ -45,7 +45,8 @@ final class PassiveHealthChecker {
     this.settings = settings;
     this.health = health;
     this.peers = hosts.stream().map(Peer::new).toList();
-    this.readmissions = new Alarms<>(context, "fail timeout", index -> readmit(peers.get(index)));
+    this.readmissions =
+        new TimerQueue<>(context, "fail timeout", index -> readmit(peers.get(index)));
   }
 
   void sent(Host host, long now) {

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.consensus.common;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.replicated.ChangedNothing;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Command.Write;
@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * write may be left only on a server that is down.
  */
 public abstract class LogLossMeter implements LostWritesMeter {
-  private static final Figure LOST =
-      new Figure("lostWrites", "acknowledged writes lost", FigureUnit.COUNT);
+  private static final Metric LOST =
+      new Metric("lostWrites", "acknowledged writes lost", MetricUnit.COUNT);
 
   /** A state machine's state, as the list of the commands that led to it, newest first. */
   private static final class State {
@@ -226,12 +226,12 @@ public abstract class LogLossMeter implements LostWritesMeter {
   }
 
   @Override
-  public final List<Figure> figures() {
+  public final List<Metric> figures() {
     return List.of(LOST);
   }
 
   @Override
-  public final Figure lostWrites() {
+  public final Metric lostWrites() {
     return LOST;
   }
 
@@ -246,7 +246,7 @@ public abstract class LogLossMeter implements LostWritesMeter {
     return new Measurements(List.of(count()), List.of(), List.of());
   }
 
-  private FigureValue count() {
+  private MetricValue count() {
     if (acknowledged.isEmpty()) {
       return LOST.unmeasured("no write was acknowledged");
     }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.multipaxos.system;
 
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.quorum.QuorumSystem;
-import dev.faultline.protocols.replicated.CalmTimes;
+import dev.faultline.protocols.replicated.RecoveryTimeBounds;
 import dev.faultline.simulation.Recovery;
 import java.time.Duration;
 
@@ -35,13 +35,14 @@ final class MultiPaxosRecoveryTimeBound {
   private final MultiPaxosConfig config;
   private final int servers;
   private final QuorumSystem quorums;
-  private final CalmTimes times;
+  private final RecoveryTimeBounds times;
 
   MultiPaxosRecoveryTimeBound(MultiPaxosConfig config, int servers, QuorumSystem quorums) {
     this.config = config;
     this.servers = servers;
     this.quorums = quorums;
-    this.times = new CalmTimes(config.elections(), config.clientRetry(), config.sessions());
+    this.times =
+        new RecoveryTimeBounds(config.elections(), config.clientRetry(), config.sessions());
   }
 
   Recovery recovery() {

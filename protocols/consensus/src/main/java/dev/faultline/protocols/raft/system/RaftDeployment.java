@@ -22,24 +22,24 @@ import dev.faultline.protocols.raft.invariants.CommitOwnTerm;
 import dev.faultline.protocols.raft.invariants.ElectedByMajority;
 import dev.faultline.protocols.raft.invariants.ElectionSafety;
 import dev.faultline.protocols.raft.invariants.ExecutedOnce;
+import dev.faultline.protocols.raft.invariants.FollowerCatchUpInvariant;
 import dev.faultline.protocols.raft.invariants.LeaderAppendOnly;
 import dev.faultline.protocols.raft.invariants.LeaderCompleteness;
 import dev.faultline.protocols.raft.invariants.LeaderHasMajority;
-import dev.faultline.protocols.raft.invariants.LeadersAreHeeded;
+import dev.faultline.protocols.raft.invariants.LeaderStickinessInvariant;
 import dev.faultline.protocols.raft.invariants.LogMatching;
 import dev.faultline.protocols.raft.invariants.MatchGrows;
 import dev.faultline.protocols.raft.invariants.MembersFromLog;
 import dev.faultline.protocols.raft.invariants.MembersTakePart;
-import dev.faultline.protocols.raft.invariants.NobodyIsLeft;
 import dev.faultline.protocols.raft.invariants.OneChangeAtATime;
 import dev.faultline.protocols.raft.invariants.OneVotePerTerm;
+import dev.faultline.protocols.raft.invariants.OnlyVotersCampaignInvariant;
 import dev.faultline.protocols.raft.invariants.ReadsAreCurrent;
 import dev.faultline.protocols.raft.invariants.SnapshotsAgree;
 import dev.faultline.protocols.raft.invariants.StateMachineSafety;
 import dev.faultline.protocols.raft.invariants.StoredByMajority;
 import dev.faultline.protocols.raft.invariants.TermGrows;
 import dev.faultline.protocols.raft.invariants.VotersCaughtUp;
-import dev.faultline.protocols.raft.invariants.VotersStand;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.KvClient;
 import dev.faultline.protocols.replicated.LeaderProgram;
@@ -116,7 +116,7 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
                 new CommitGrows(),
                 new CommitOwnTerm(),
                 new OneChangeAtATime(servers),
-                new VotersStand(servers),
+                new OnlyVotersCampaignInvariant(servers),
                 new AcknowledgedIsCommitted(),
                 new OneVotePerTerm(),
                 new ElectedByMajority(servers),
@@ -124,9 +124,9 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
                 new StoredByMajority(servers),
                 new ReadsAreCurrent(servers, config.elections().leases().length()),
                 new ExecutedOnce(),
-                new LeadersAreHeeded(),
+                new LeaderStickinessInvariant(),
                 new LeaderHasMajority(),
-                new NobodyIsLeft(),
+                new FollowerCatchUpInvariant(),
                 new VotersCaughtUp()));
     if (config.snapshotEvery() > 0) {
       invariants.add(new SnapshotsAgree());

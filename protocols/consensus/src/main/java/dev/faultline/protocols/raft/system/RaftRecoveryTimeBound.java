@@ -1,7 +1,7 @@
 package dev.faultline.protocols.raft.system;
 
 import dev.faultline.protocols.raft.RaftConfig;
-import dev.faultline.protocols.replicated.CalmTimes;
+import dev.faultline.protocols.replicated.RecoveryTimeBounds;
 import dev.faultline.simulation.Recovery;
 import java.time.Duration;
 
@@ -38,12 +38,13 @@ import java.time.Duration;
 final class RaftRecoveryTimeBound {
   private final RaftConfig config;
   private final int servers;
-  private final CalmTimes times;
+  private final RecoveryTimeBounds times;
 
   RaftRecoveryTimeBound(RaftConfig config, int servers) {
     this.config = config;
     this.servers = servers;
-    this.times = new CalmTimes(config.elections(), config.clientRetry(), config.sessions());
+    this.times =
+        new RecoveryTimeBounds(config.elections(), config.clientRetry(), config.sessions());
   }
 
   Recovery recovery() {

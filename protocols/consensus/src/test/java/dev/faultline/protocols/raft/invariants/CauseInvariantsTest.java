@@ -361,7 +361,7 @@ class CauseInvariantsTest {
 
     @Test
     void helpsRival() {
-      InvariantHarness harness = new InvariantHarness(new LeadersAreHeeded());
+      InvariantHarness harness = new InvariantHarness(new LeaderStickinessInvariant());
       harness.sees("n1", new HeededRival(2, N3, true));
       harness.findsNothing();
       harness.sees("n1", new HeededRival(2, N3, false));
@@ -373,16 +373,18 @@ class CauseInvariantsTest {
     @Test
     void leavesSomebody() {
       InvariantHarness behind =
-          new InvariantHarness(new NobodyIsLeft()).sees("n1", new LeftBehind(2, N3, 4));
+          new InvariantHarness(new FollowerCatchUpInvariant()).sees("n1", new LeftBehind(2, N3, 4));
       behind.finds(
           "n1, leader of term 2, sends n3 no snapshot, which needs entry 4",
           new LeftBehind(2, N3, 4));
       InvariantHarness unanswered =
-          new InvariantHarness(new NobodyIsLeft()).sees("n1", new LeftUnanswered(2, N3, 1));
+          new InvariantHarness(new FollowerCatchUpInvariant())
+              .sees("n1", new LeftUnanswered(2, N3, 1));
       unanswered.finds(
           "n1 does not tell n3, which is in term 1, of term 2", new LeftUnanswered(2, N3, 1));
       InvariantHarness stuck =
-          new InvariantHarness(new NobodyIsLeft()).sees("n1", new KeptOwnEntry(4, 1, 2));
+          new InvariantHarness(new FollowerCatchUpInvariant())
+              .sees("n1", new KeptOwnEntry(4, 1, 2));
       stuck.finds(
           "n1 keeps its entry 4 of term 1 though the leader's snapshot ends with one of term 2: the"
               + " entries that follow do not fit",

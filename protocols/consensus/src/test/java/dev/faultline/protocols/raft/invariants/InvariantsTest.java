@@ -407,7 +407,8 @@ class InvariantsTest {
   @Nested
   class VotersStandRule {
     private final List<NodeId> servers = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
-    private final InvariantHarness harness = new InvariantHarness(new VotersStand(servers));
+    private final InvariantHarness harness =
+        new InvariantHarness(new OnlyVotersCampaignInvariant(servers));
     private final Configured without =
         new Configured(4, Configuration.initial(servers.subList(0, 2)));
     private final BecameCandidate candidate = new BecameCandidate(5);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.protocols.raft.RaftConfig;
-import dev.faultline.protocols.replicated.CalmTimes;
+import dev.faultline.protocols.replicated.RecoveryTimeBounds;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
@@ -16,7 +16,7 @@ class RaftRecoveryTimeBoundTest {
   @DisplayName("with 150..300 ms and a window of 21 ms each way: P = 1 - (1 - 42/150)^4")
   void splitVote() {
     RaftConfig config = RaftConfig.DEFAULT;
-    assertThat(new CalmTimes(config.elections(), config.clientRetry(), 0).collision(4))
+    assertThat(new RecoveryTimeBounds(config.elections(), config.clientRetry(), 0).collision(4))
         .isCloseTo(0.731261, within(1e-6));
   }
 

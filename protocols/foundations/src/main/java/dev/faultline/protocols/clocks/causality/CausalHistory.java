@@ -1,7 +1,7 @@
 package dev.faultline.protocols.clocks.causality;
 
 import dev.faultline.check.Sighting;
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.clocks.ClockFact.Recovered;
 import dev.faultline.protocols.clocks.ClockFact.Stamped;
 import dev.faultline.trace.EventKind;
@@ -98,7 +98,7 @@ final class CausalHistory {
 
   private @Nullable CausalEvent add(Sighting sighting) {
     if (++stamped > maxEvents) {
-      giveUp("the servers stamped more than " + FigureUnit.COUNT.format(maxEvents) + " events");
+      giveUp("the servers stamped more than " + MetricUnit.COUNT.format(maxEvents) + " events");
       return null;
     }
     Server server = Objects.requireNonNull(byName.get(sighting.node()));

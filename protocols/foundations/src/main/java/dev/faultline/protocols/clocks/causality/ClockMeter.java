@@ -1,10 +1,10 @@
 package dev.faultline.protocols.clocks.causality;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.clocks.ClockFact;
 import dev.faultline.trace.Fact;
@@ -16,25 +16,25 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Measures how the clocks order the events between the warm-up and the end of the load. */
-public final class ClockMeter implements Meter {
-  private static final Figure EVENTS = count("stampedEvents", "events stamped");
-  private static final Figure INVERTED_MESSAGES =
+public final class ClockMeter implements MetricCollector {
+  private static final Metric EVENTS = count("stampedEvents", "events stamped");
+  private static final Metric INVERTED_MESSAGES =
       share("invertedMessages", "wall clock: messages received before sent");
-  private static final Figure WALL_INVERSIONS =
+  private static final Metric WALL_INVERSIONS =
       count("wallInversions", "wall clock: causal pairs inverted");
-  private static final Figure WALL_TIES = count("wallTies", "wall clock: causal pairs tied");
-  private static final Figure CONCURRENT = count("concurrentPairs", "concurrent pairs");
-  private static final Figure WALL_ORDERED =
+  private static final Metric WALL_TIES = count("wallTies", "wall clock: causal pairs tied");
+  private static final Metric CONCURRENT = count("concurrentPairs", "concurrent pairs");
+  private static final Metric WALL_ORDERED =
       share("orderedByWall", "wall clock: concurrent pairs ordered");
-  private static final Figure LAMPORT_ORDERED =
+  private static final Metric LAMPORT_ORDERED =
       share("orderedByLamport", "Lamport clock: concurrent pairs ordered");
-  private static final Figure HYBRID_ORDERED =
+  private static final Metric HYBRID_ORDERED =
       share("orderedByHybrid", "hybrid clock: concurrent pairs ordered");
-  private static final Figure LEAD =
-      new Figure(
-          "maxHybridLead", "hybrid clock: largest lead over wall clock", FigureUnit.NANOSECONDS);
-  private static final Figure COUNTER = count("maxHybridCounter", "hybrid clock: largest counter");
-  private static final Figure REJECTED =
+  private static final Metric LEAD =
+      new Metric(
+          "maxHybridLead", "hybrid clock: largest lead over wall clock", MetricUnit.NANOSECONDS);
+  private static final Metric COUNTER = count("maxHybridCounter", "hybrid clock: largest counter");
+  private static final Metric REJECTED =
       count("rejectedMessages", "messages rejected by maxOffset");
 
   private static final int CHART_INTERVALS = 60;
@@ -54,16 +54,16 @@ public final class ClockMeter implements Meter {
     this.until = until;
   }
 
-  private static Figure count(String key, String description) {
-    return new Figure(key, description, FigureUnit.COUNT);
+  private static Metric count(String key, String description) {
+    return new Metric(key, description, MetricUnit.COUNT);
   }
 
-  private static Figure share(String key, String description) {
-    return new Figure(key, description, FigureUnit.SHARE);
+  private static Metric share(String key, String description) {
+    return new Metric(key, description, MetricUnit.SHARE);
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(
         EVENTS,
         CONCURRENT,
@@ -94,7 +94,7 @@ public final class ClockMeter implements Meter {
   public Measurements measure(long end) {
     List<CausalEvent> events =
         history.events().filter(event -> isMeasured(event.sighting.time())).toList();
-    List<Figure> inapplicable = hasMaxOffset ? List.of() : List.of(REJECTED);
+    List<Metric> inapplicable = hasMaxOffset ? List.of() : List.of(REJECTED);
     if (events.isEmpty() || history.whyIncomplete().isPresent()) {
       String reason = history.whyIncomplete().orElse("no event was stamped");
       return new Measurements(
@@ -112,7 +112,7 @@ public final class ClockMeter implements Meter {
     return new Measurements(values(events, receipts), panels, List.of(), inapplicable);
   }
 
-  private List<FigureValue> values(List<CausalEvent> events, List<CausalEvent> receipts) {
+  private List<MetricValue> values(List<CausalEvent> events, List<CausalEvent> receipts) {
     PairCounts wall = PairCounts.of(events, servers, ScalarClock.WALL);
     long inverted = receipts.stream().filter(ClockMeter::isInverted).count();
     return List.of(
@@ -129,7 +129,7 @@ public final class ClockMeter implements Meter {
         REJECTED.exactly(rejected));
   }
 
-  private static FigureValue ordered(Figure figure, PairCounts pairs) {
+  private static MetricValue ordered(Metric figure, PairCounts pairs) {
     return figure.ratio(pairs.concurrentOrdered(), pairs.concurrent(), "no events were concurrent");
   }
 
@@ -147,7 +147,7 @@ public final class ClockMeter implements Meter {
 
   /** Charts a figure over time: each interval's mean for a share, and otherwise its maximum. */
   private Panel chart(
-      Figure figure, List<CausalEvent> events, ToDoubleFunction<CausalEvent> value, long end) {
+      Metric figure, List<CausalEvent> events, ToDoubleFunction<CausalEvent> value, long end) {
     long width = Math.ceilDiv(Math.min(until, end + 1) - from, CHART_INTERVALS);
     // One more, which stays empty and so ends the line.
     List<DoubleSummaryStatistics> intervals =
@@ -159,7 +159,7 @@ public final class ClockMeter implements Meter {
     }
     List<Panel.Point> points = new ArrayList<>();
     for (DoubleSummaryStatistics interval : intervals) {
-      double y = figure.unit() == FigureUnit.SHARE ? interval.getAverage() : interval.getMax();
+      double y = figure.unit() == MetricUnit.SHARE ? interval.getAverage() : interval.getMax();
       points.add(
           new Panel.Point(
               (double) (from + points.size() * width), interval.getCount() == 0 ? Double.NaN : y));

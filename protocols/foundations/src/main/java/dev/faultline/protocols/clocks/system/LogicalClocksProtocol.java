@@ -1,7 +1,7 @@
 package dev.faultline.protocols.clocks.system;
 
 import dev.faultline.check.Sign;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.clocks.ClockFact.EventType;
@@ -142,9 +142,11 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
 
   private record Cluster(
       DeploymentSpec<ClockMessage> spec, List<NodeId> servers, ClocksConfig config)
-      implements DeclaredDeployment<ClockMessage>, Meter.Provider, HandlerStarted.Subscriber {
+      implements DeclaredDeployment<ClockMessage>,
+          MetricCollector.Provider,
+          HandlerStarted.Subscriber {
     @Override
-    public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
       return List.of(
           new ClockMeter(servers, config.maxOffset().isPresent(), warmUpNanos, durationNanos));
     }

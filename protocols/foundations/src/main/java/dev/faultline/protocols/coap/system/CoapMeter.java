@@ -1,12 +1,12 @@
 package dev.faultline.protocols.coap.system;
 
-import static dev.faultline.figures.FigureUnit.COUNT;
-import static dev.faultline.figures.FigureUnit.RATIO;
-import static dev.faultline.figures.FigureUnit.SHARE;
+import static dev.faultline.figures.MetricUnit.COUNT;
+import static dev.faultline.figures.MetricUnit.RATIO;
+import static dev.faultline.figures.MetricUnit.SHARE;
 
-import dev.faultline.figures.Figure;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
@@ -29,20 +29,20 @@ import java.util.Map;
 import java.util.Set;
 
 /** Measures retransmissions and duplicates, from the end of the warm-up to the end of the load. */
-final class CoapMeter implements Meter {
-  private static final Figure TRANSMISSIONS =
-      new Figure("transmissionsPerExchange", "transmissions per exchange", RATIO);
-  private static final Figure GIVEN_UP = new Figure("givenUp", "exchanges given up", SHARE);
-  private static final Figure RETRANSMISSIONS =
-      new Figure("retransmissions", "retransmissions", COUNT);
-  private static final Figure DUPLICATES =
-      new Figure("duplicatesDetected", "duplicates detected", COUNT);
-  private static final Figure STORED_AGAIN =
-      new Figure("duplicatesStored", "duplicates stored", COUNT);
-  private static final Figure COLLISIONS =
-      new Figure("messageIdCollisions", "message ID collisions", COUNT);
-  private static final Figure ID_WAITS =
-      new Figure("messageIdWaits", "waits for a message ID", COUNT);
+final class CoapMeter implements MetricCollector {
+  private static final Metric TRANSMISSIONS =
+      new Metric("transmissionsPerExchange", "transmissions per exchange", RATIO);
+  private static final Metric GIVEN_UP = new Metric("givenUp", "exchanges given up", SHARE);
+  private static final Metric RETRANSMISSIONS =
+      new Metric("retransmissions", "retransmissions", COUNT);
+  private static final Metric DUPLICATES =
+      new Metric("duplicatesDetected", "duplicates detected", COUNT);
+  private static final Metric STORED_AGAIN =
+      new Metric("duplicatesStored", "duplicates stored", COUNT);
+  private static final Metric COLLISIONS =
+      new Metric("messageIdCollisions", "message ID collisions", COUNT);
+  private static final Metric ID_WAITS =
+      new Metric("messageIdWaits", "waits for a message ID", COUNT);
 
   private final CoapConfig config;
   private final long from;
@@ -78,7 +78,7 @@ final class CoapMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(
         TRANSMISSIONS, GIVEN_UP, RETRANSMISSIONS, DUPLICATES, STORED_AGAIN, COLLISIONS, ID_WAITS);
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coap.system;
 
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.coap.CoapClient;
 import dev.faultline.protocols.coap.CoapConfig;
 import dev.faultline.protocols.coap.CoapFact.Acknowledged;
@@ -114,9 +114,9 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
   }
 
   private record CoapDeployment(CoapConfig config, DeploymentSpec<CoapMessage> spec)
-      implements DeclaredDeployment<CoapMessage>, Meter.Provider {
+      implements DeclaredDeployment<CoapMessage>, MetricCollector.Provider {
     @Override
-    public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
       return List.of(new CoapMeter(config, warmUpNanos, durationNanos));
     }
 

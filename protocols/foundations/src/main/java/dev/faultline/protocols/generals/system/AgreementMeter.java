@@ -1,9 +1,9 @@
 package dev.faultline.protocols.generals.system;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
@@ -18,13 +18,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Measures the agreements that begin after the warm-up and before the recovery phase. */
-final class AgreementMeter implements Meter {
-  private static final Figure AGREEMENTS =
-      new Figure("agreements", "agreements that every general finished", FigureUnit.COUNT);
-  private static final Figure MESSAGES =
-      new Figure("messagesPerAgreement", "messages per agreement, before lies", FigureUnit.RATIO);
-  private static final Figure OVERRULED =
-      new Figure("overruled", "results other than the proposal", FigureUnit.SHARE);
+final class AgreementMeter implements MetricCollector {
+  private static final Metric AGREEMENTS =
+      new Metric("agreements", "agreements that every general finished", MetricUnit.COUNT);
+  private static final Metric MESSAGES =
+      new Metric("messagesPerAgreement", "messages per agreement, before lies", MetricUnit.RATIO);
+  private static final Metric OVERRULED =
+      new Metric("overruled", "results other than the proposal", MetricUnit.SHARE);
 
   private final GeneralsConfig config;
   private final int generals;
@@ -52,7 +52,7 @@ final class AgreementMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(AGREEMENTS, MESSAGES, OVERRULED);
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.generals.system;
 
 import dev.faultline.fault.Forgery;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.generals.General;
@@ -39,7 +39,7 @@ record GeneralsDeployment(
     GeneralsRules rules)
     implements DeclaredDeployment<GeneralsMessage>,
         ByzantineFaults<GeneralsMessage>,
-        Meter.Provider {
+        MetricCollector.Provider {
   private static final ClockAssumption CLOCKS = new ClockAssumption.Rates(Drift.parse("0.1%"));
 
   static GeneralsDeployment of(GeneralsConfig config, List<NodeId> generals, GeneralsRules rules) {
@@ -121,7 +121,7 @@ record GeneralsDeployment(
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(new AgreementMeter(config, generals.size(), warmUpNanos, durationNanos));
   }
 }

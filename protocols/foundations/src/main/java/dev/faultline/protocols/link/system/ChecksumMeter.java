@@ -2,11 +2,11 @@ package dev.faultline.protocols.link.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.checksum.Checksum;
 import dev.faultline.protocols.link.checksum.MissedErrors;
@@ -16,15 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Enumerates the errors in {@code errorSample}, because a run would never meet the rare ones. */
-record ChecksumMeter(LinkConfig config) implements Meter {
-  private static final List<Figure> MISSED =
+record ChecksumMeter(LinkConfig config) implements MetricCollector {
+  private static final List<Metric> MISSED =
       List.of(
-          new Figure("missedSingleErrors", "1-bit errors missed in the sample", FigureUnit.COUNT),
-          new Figure("missedDoubleErrors", "2-bit errors missed in the sample", FigureUnit.COUNT),
-          new Figure("missedTripleErrors", "3-bit errors missed in the sample", FigureUnit.COUNT));
+          new Metric("missedSingleErrors", "1-bit errors missed in the sample", MetricUnit.COUNT),
+          new Metric("missedDoubleErrors", "2-bit errors missed in the sample", MetricUnit.COUNT),
+          new Metric("missedTripleErrors", "3-bit errors missed in the sample", MetricUnit.COUNT));
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return MISSED;
   }
 
@@ -41,7 +41,7 @@ record ChecksumMeter(LinkConfig config) implements Meter {
           MISSED);
     }
     byte[] sample = config.errorSample().get().getBytes(UTF_8);
-    List<FigureValue> values = new ArrayList<>();
+    List<MetricValue> values = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     for (LinkConfig.ChecksumKind kind : LinkConfig.ChecksumKind.values()) {
       Checksum checksum = config.algorithm(kind);

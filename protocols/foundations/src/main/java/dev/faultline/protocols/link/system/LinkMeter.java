@@ -1,9 +1,9 @@
 package dev.faultline.protocols.link.system;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.link.LinkConfig;
 import dev.faultline.protocols.link.LinkFact.FrameCorrupted;
 import dev.faultline.protocols.link.LinkFact.FrameLate;
@@ -21,19 +21,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures how links use their time, from the end of the warm-up to the end of the load. */
-final class LinkMeter implements Meter {
-  private static final Figure UTILIZATION =
-      new Figure("utilization", "link utilization", FigureUnit.SHARE);
-  private static final Figure RETRANSMITTED =
-      new Figure("retransmissions", "retransmissions among data frames", FigureUnit.SHARE);
-  private static final Figure DROPPED =
-      new Figure("droppedSends", "sends timed out while waiting for the link", FigureUnit.COUNT);
-  private static final Figure LATE =
-      new Figure("lateFrames", "frames discarded as late", FigureUnit.COUNT);
-  private static final Figure CORRUPT =
-      new Figure("corruptFrames", "corrupt frames received", FigureUnit.COUNT);
-  private static final Figure UNDETECTED =
-      new Figure("undetectedErrors", "corrupt frames accepted", FigureUnit.COUNT);
+final class LinkMeter implements MetricCollector {
+  private static final Metric UTILIZATION =
+      new Metric("utilization", "link utilization", MetricUnit.SHARE);
+  private static final Metric RETRANSMITTED =
+      new Metric("retransmissions", "retransmissions among data frames", MetricUnit.SHARE);
+  private static final Metric DROPPED =
+      new Metric("droppedSends", "sends timed out while waiting for the link", MetricUnit.COUNT);
+  private static final Metric LATE =
+      new Metric("lateFrames", "frames discarded as late", MetricUnit.COUNT);
+  private static final Metric CORRUPT =
+      new Metric("corruptFrames", "corrupt frames received", MetricUnit.COUNT);
+  private static final Metric UNDETECTED =
+      new Metric("undetectedErrors", "corrupt frames accepted", MetricUnit.COUNT);
 
   private final LinkConfig config;
   private final LinkRules rules;
@@ -59,7 +59,7 @@ final class LinkMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(UTILIZATION, RETRANSMITTED, DROPPED, LATE, CORRUPT, UNDETECTED);
   }
 
@@ -91,7 +91,7 @@ final class LinkMeter implements Meter {
   public Measurements measure(long end) {
     double linkNanos = (double) (Math.min(end, until) - from) * startedNewFrame.size();
     String idle = "nothing was sent in the measured time";
-    List<Figure> hidden = new ArrayList<>(corrupt == 0 ? List.of(CORRUPT, UNDETECTED) : List.of());
+    List<Metric> hidden = new ArrayList<>(corrupt == 0 ? List.of(CORRUPT, UNDETECTED) : List.of());
     if (late == 0) {
       hidden.add(LATE);
     }

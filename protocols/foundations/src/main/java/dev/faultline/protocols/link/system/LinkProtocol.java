@@ -3,7 +3,7 @@ package dev.faultline.protocols.link.system;
 import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.FifoLinks;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
@@ -51,14 +51,14 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   private static final String NAME = "link";
 
   private record Links(DeploymentSpec<LinkMessage> spec, LinkConfig config, LinkRules rules)
-      implements DeclaredDeployment<LinkMessage>, Meter.Provider, FifoLinks {
+      implements DeclaredDeployment<LinkMessage>, MetricCollector.Provider, FifoLinks {
     @Override
     public boolean needsFifo() {
       return config.ordered();
     }
 
     @Override
-    public List<Meter> meters(long warmUpNanos, long durationNanos) {
+    public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
       return List.of(
           new LinkMeter(config, rules, warmUpNanos, durationNanos), new ChecksumMeter(config));
     }

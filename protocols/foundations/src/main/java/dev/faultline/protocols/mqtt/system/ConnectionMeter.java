@@ -1,9 +1,9 @@
 package dev.faultline.protocols.mqtt.system;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.Set;
 
 /** How often connections broke during the load, and how long their clients took to reconnect. */
-final class ConnectionMeter implements Meter {
-  private static final Figure BROKEN =
-      new Figure("connectionsBroken", "connections broken", FigureUnit.COUNT);
-  private static final Figure ATTEMPTS =
-      new Figure("connectAttempts", "attempts to connect", FigureUnit.COUNT);
-  private static final Figure RECONNECT =
-      new Figure("longestReconnect", "longest time to reconnect", FigureUnit.NANOSECONDS);
+final class ConnectionMeter implements MetricCollector {
+  private static final Metric BROKEN =
+      new Metric("connectionsBroken", "connections broken", MetricUnit.COUNT);
+  private static final Metric ATTEMPTS =
+      new Metric("connectAttempts", "attempts to connect", MetricUnit.COUNT);
+  private static final Metric RECONNECT =
+      new Metric("longestReconnect", "longest time to reconnect", MetricUnit.NANOSECONDS);
   private static final int CHART_POINTS = 1000;
 
   private final NodeId broker;
@@ -49,7 +49,7 @@ final class ConnectionMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(BROKEN, ATTEMPTS, RECONNECT);
   }
 
@@ -106,7 +106,7 @@ final class ConnectionMeter implements Meter {
         List.of(
             new Panel.TimeSeries(
                 "Connected clients",
-                FigureUnit.COUNT,
+                MetricUnit.COUNT,
                 List.of(new Panel.Line("devices and subscribers", line)))),
         List.of());
   }

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.mqtt.system;
 
 import dev.faultline.check.Sighting;
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
@@ -32,20 +32,20 @@ import java.util.stream.Stream;
 
 /** What became of the messages that were published during the load, counted for each subscriber. */
 final class DeliveryMeter implements LostWritesMeter {
-  private static final Figure DELIVERED =
-      new Figure("delivered", "messages delivered", FigureUnit.COUNT);
-  private static final Figure LOST = new Figure("lost", "messages lost", FigureUnit.COUNT);
-  private static final Figure DUPLICATES = new Figure("duplicates", "duplicates", FigureUnit.COUNT);
-  private static final Figure PACKETS =
-      new Figure("packetsPerMessage", "packets per message", FigureUnit.RATIO);
-  private static final Figure DELAY =
-      new Figure("longestDelivery", "longest delivery", FigureUnit.NANOSECONDS);
-  private static final Figure UNACKNOWLEDGED =
-      new Figure("unacknowledged", "neither acknowledged nor delivered", FigureUnit.COUNT);
-  private static final Figure SHARE =
-      new Figure("deliveredShare", "share delivered", FigureUnit.SHARE);
-  private static final Figure QUEUE =
-      new Figure("longestQueue", "longest subscriber queue", FigureUnit.COUNT);
+  private static final Metric DELIVERED =
+      new Metric("delivered", "messages delivered", MetricUnit.COUNT);
+  private static final Metric LOST = new Metric("lost", "messages lost", MetricUnit.COUNT);
+  private static final Metric DUPLICATES = new Metric("duplicates", "duplicates", MetricUnit.COUNT);
+  private static final Metric PACKETS =
+      new Metric("packetsPerMessage", "packets per message", MetricUnit.RATIO);
+  private static final Metric DELAY =
+      new Metric("longestDelivery", "longest delivery", MetricUnit.NANOSECONDS);
+  private static final Metric UNACKNOWLEDGED =
+      new Metric("unacknowledged", "neither acknowledged nor delivered", MetricUnit.COUNT);
+  private static final Metric SHARE =
+      new Metric("deliveredShare", "share delivered", MetricUnit.SHARE);
+  private static final Metric QUEUE =
+      new Metric("longestQueue", "longest subscriber queue", MetricUnit.COUNT);
 
   private final MqttConfig config;
   private final long from;
@@ -67,12 +67,12 @@ final class DeliveryMeter implements LostWritesMeter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(DELIVERED, LOST, DUPLICATES, PACKETS, DELAY, UNACKNOWLEDGED, SHARE, QUEUE);
   }
 
   @Override
-  public Figure lostWrites() {
+  public Metric lostWrites() {
     return LOST;
   }
 

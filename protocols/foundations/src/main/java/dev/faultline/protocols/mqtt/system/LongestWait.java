@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mqtt.system;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 
 /** The longest of several waits. The recovery phase lifts the faults, so it counts for none. */
 final class LongestWait {
@@ -31,7 +31,7 @@ final class LongestWait {
   }
 
   /** The value is a lower bound if the longest wait is an unfinished one. */
-  FigureValue as(Figure figure, String reasonIfNone) {
+  MetricValue as(Metric figure, String reasonIfNone) {
     if (unfinished > finished) {
       return figure.atLeast(unfinished, "the wait outlasted the load");
     }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.mqtt.system;
 
 import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A broker with its subscribers. The workload's clients are the devices. */
-final class MqttDeployment implements DeclaredDeployment<MqttMessage>, Meter.Provider {
+final class MqttDeployment implements DeclaredDeployment<MqttMessage>, MetricCollector.Provider {
   /** Ample time for the eight packets and syncs of one message on a healthy network. */
   private static final Duration TIME_PER_MESSAGE = Duration.ofMillis(100);
 
@@ -104,7 +104,7 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, Meter.Pro
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(
         new DeliveryMeter(setup, warmUpNanos, durationNanos),
         new ConnectionMeter(setup.broker(), warmUpNanos, durationNanos));

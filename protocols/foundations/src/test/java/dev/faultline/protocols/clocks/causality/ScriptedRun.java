@@ -1,9 +1,9 @@
 package dev.faultline.protocols.clocks.causality;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.clocks.ClockFact.EventType;
 import dev.faultline.protocols.clocks.ClockFact.Stamped;
 import dev.faultline.protocols.clocks.Timestamps;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Feeds scripted handlers to the checker and the meter. A handler's number is also its time. */
 final class ScriptedRun {
   private final List<NodeId> servers;
-  final Judges judges;
+  final InvariantRunner judges;
   final ClockMeter meter;
   private long handlers;
 
@@ -27,7 +27,7 @@ final class ScriptedRun {
     List<Invariant> invariants =
         new CausalityChecker(new CausalHistory(this.servers, maxEvents), maxOffsetMicros)
             .invariants();
-    this.judges = new Judges(invariants);
+    this.judges = new InvariantRunner(invariants);
     this.meter = new ClockMeter(this.servers, true, 0, 1_000);
   }
 
@@ -56,6 +56,6 @@ final class ScriptedRun {
   }
 
   double figure(String key) {
-    return meter.measure(handlers).value(key).flatMap(FigureValue::knownAmount).orElseThrow();
+    return meter.measure(handlers).value(key).flatMap(MetricValue::knownAmount).orElseThrow();
   }
 }

@@ -3,7 +3,7 @@ package dev.faultline.protocols.generals.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.protocols.generals.AgreementId;
@@ -28,8 +28,9 @@ class AgreementCheckerTest {
   private static final Decided ATTACKS = new Decided(ID, Order.ATTACK, 2);
   private static final Decided RETREATS = new Decided(ID, Order.RETREAT, 2);
 
-  private final Judges judges =
-      new Judges(AgreementChecker.invariants(GeneralsConfig.DEFAULT, Tier.SERVERS.numbered(4)));
+  private final InvariantRunner judges =
+      new InvariantRunner(
+          AgreementChecker.invariants(GeneralsConfig.DEFAULT, Tier.SERVERS.numbered(4)));
   private long event;
 
   @BeforeEach

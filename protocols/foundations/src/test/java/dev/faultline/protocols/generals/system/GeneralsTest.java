@@ -9,7 +9,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
-import dev.faultline.figures.Figure;
+import dev.faultline.figures.Metric;
 import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.AgreementService;
 import dev.faultline.protocols.generals.AgreementService.Attack;
@@ -265,7 +265,7 @@ class GeneralsTest {
       meter.on(new Learned(id, time < 2 ? Order.RETREAT : Order.ATTACK), id.client(), time);
     }
 
-    List<Figure> figures = meter.figures();
+    List<Metric> figures = meter.figures();
     assertThat(meter.measure(6).values())
         .containsExactly(
             figures.get(0).exactly(3), figures.get(1).exactly(5), figures.get(2).ratio(1, 4, ""));

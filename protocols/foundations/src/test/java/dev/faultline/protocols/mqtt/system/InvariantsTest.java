@@ -3,7 +3,7 @@ package dev.faultline.protocols.mqtt.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
@@ -48,7 +48,7 @@ class InvariantsTest {
 
   /** One invariant of a system in which s1 has subscribed and c1 has published a and b. */
   private static final class Run {
-    private final Judges judges;
+    private final InvariantRunner judges;
 
     Run(String invariant, int qos, boolean cleanSession) {
       MqttConfig usual = MqttConfig.DEFAULT;
@@ -65,7 +65,7 @@ class InvariantsTest {
               usual.handshakeTime(),
               usual.backlog());
       judges =
-          new Judges(
+          new InvariantRunner(
               new MqttProtocol()
                       .deploy(config, List.of(SUBSCRIBER, BROKER), Optional.empty())
                       .invariants()

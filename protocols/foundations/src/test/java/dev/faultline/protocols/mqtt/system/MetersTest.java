@@ -2,9 +2,9 @@ package dev.faultline.protocols.mqtt.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.Cause;
@@ -28,15 +28,15 @@ class MetersTest {
   private static final NodeId DEVICE = NodeId.of("c1");
   private static final NodeId SUBSCRIBER = NodeId.of("s1");
 
-  private static List<String> figures(Meter meter) {
+  private static List<String> figures(MetricCollector meter) {
     return meter.measure(1000).values().stream()
         .map(value ->
             switch (value) {
-              case FigureValue.Exact(Figure figure, double amount, var sample) ->
+              case MetricValue.Exact(Metric figure, double amount, var sample) ->
                   figure.key() + " = " + (long) amount;
-              case FigureValue.AtLeast(Figure figure, double amount, String why) ->
+              case MetricValue.AtLeast(Metric figure, double amount, String why) ->
                   figure.key() + " >= " + (long) amount;
-              case FigureValue.Unmeasured none -> "unmeasured";
+              case MetricValue.Unmeasured none -> "unmeasured";
             })
         .toList();
   }
@@ -44,7 +44,7 @@ class MetersTest {
   @ParameterizedTest
   @CsvSource({"70, longestReconnect = 50", "170, longestReconnect >= 80"})
   void aReconnectCountsFromTheCrashToTheEndOfTheLoadAtMost(long back, String expected) {
-    Meter meter = new ConnectionMeter(BROKER, 10, 100);
+    MetricCollector meter = new ConnectionMeter(BROKER, 10, 100);
     meter.on(new Connecting(0), DEVICE, 0);
     meter.on(new Connected(BROKER, false, 0), DEVICE, 1);
     meter.on(new Crashed(), BROKER, 20);
@@ -58,7 +58,7 @@ class MetersTest {
 
   @Test
   void aMessageThatMayStillArriveMakesLossALowerBound() {
-    Meter meter =
+    MetricCollector meter =
         new DeliveryMeter(
             new MqttSetup(MqttConfig.DEFAULT, new MqttRules(), BROKER, List.of(SUBSCRIBER)),
             0,

@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockMessage;
 import dev.faultline.protocols.blocks.transfer.DataTransfers;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 
 /** What the operations of one client share. */
 record ClientContext(
@@ -12,4 +12,4 @@ record ClientContext(
     BlockCluster cluster,
     NameNodeProxy nameNode,
     DataTransfers transfers,
-    Alarms<Runnable> delays) {}
+    TimerQueue<Runnable> delays) {}

@@ -24,7 +24,7 @@ import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.blocks.Proximity;
 import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.transfer.DataTransfers;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class FileSystemClient implements Node<BlockMessage> {
             cluster,
             nameNode,
             new DataTransfers(context, NodeHardware.of(context), cluster.config()),
-            new Alarms<>(context, "read retry", Runnable::run));
+            new TimerQueue<>(context, "read retry", Runnable::run));
   }
 
   @Override

@@ -9,7 +9,7 @@ import dev.faultline.protocols.blocks.BlockMessage.NameNodeResponse;
 import dev.faultline.protocols.blocks.BlockMessage.RenewLease;
 import dev.faultline.protocols.blocks.Call;
 import dev.faultline.protocols.blocks.CallResult;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.values.NodeId;
@@ -26,8 +26,8 @@ final class NameNodeProxy {
   private final Context<BlockMessage> context;
   private final BlockCluster cluster;
   private final SequencedMap<Long, OpenCall> open = new LinkedHashMap<>();
-  private final Alarms<OpenCall> retries;
-  private final Alarms<Long> renewals;
+  private final TimerQueue<OpenCall> retries;
+  private final TimerQueue<Long> renewals;
   private Session session;
   private long lastNumber;
   private int presumedActive;
@@ -36,8 +36,8 @@ final class NameNodeProxy {
     this.context = context;
     this.cluster = cluster;
     this.session = new Session(context.self(), 0);
-    this.retries = new Alarms<>(context, "name node retry", OpenCall::retry);
-    this.renewals = new Alarms<>(context, "lease renewal", this::renew);
+    this.retries = new TimerQueue<>(context, "name node retry", OpenCall::retry);
+    this.renewals = new TimerQueue<>(context, "lease renewal", this::renew);
   }
 
   void start() {

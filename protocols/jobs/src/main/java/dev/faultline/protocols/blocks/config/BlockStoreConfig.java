@@ -5,7 +5,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.blocks.placement.FailTogether;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.Inline;
@@ -31,7 +31,7 @@ public record BlockStoreConfig(
     @About(
             "The number or share of data nodes whose simultaneous loss the loss figures assume; by default dfs.replication. It injects no fault.")
         Optional<FailTogether> failTogether)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
 
   /** The file that has the preloaded blocks. */
   public static final String PRELOADED_PATH = "/preloaded";

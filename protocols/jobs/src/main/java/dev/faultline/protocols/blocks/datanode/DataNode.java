@@ -16,7 +16,7 @@ import dev.faultline.protocols.blocks.BlockMessage.ReportResponse;
 import dev.faultline.protocols.blocks.BlockMessage.ToDataNode;
 import dev.faultline.protocols.blocks.BlockMessage.WriteAck;
 import dev.faultline.protocols.blocks.BlockMessage.WriteBlock;
-import dev.faultline.protocols.blocks.Boot;
+import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.Layout;
 import dev.faultline.protocols.blocks.ReplicaChange;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
@@ -54,7 +54,7 @@ public final class DataNode implements Node<BlockMessage> {
                         cluster,
                         layout,
                         cluster.indexOf(context.self()),
-                        Boot.isFormatted(context.disk()),
+                        DiskStateAtStart.isFormatted(context.disk()),
                         time));
     store = new ReplicaStore(context, cluster.rules(), volume, this::replicaChanged);
     transfers =
@@ -71,11 +71,11 @@ public final class DataNode implements Node<BlockMessage> {
 
   @Override
   public void start() {
-    Boot boot = Boot.next(context.disk());
+    DiskStateAtStart boot = DiskStateAtStart.next(context.disk());
     context.report(new TopologyLoaded(layout.localities()));
-    context.report(new DataNodeStarted(boot == Boot.BLANK));
+    context.report(new DataNodeStarted(boot == DiskStateAtStart.BLANK));
     volume.reportDamage(context);
-    if (boot != Boot.FIRST) {
+    if (boot != DiskStateAtStart.FIRST) {
       Arrays.stream(links).forEach(NameNodeLink::restart);
     }
     PeriodicTimer.start(context, "heartbeat", config.heartbeatInterval(), this::heartbeat);

@@ -12,7 +12,7 @@ import dev.faultline.protocols.blocks.Status;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.blocks.client.Steps;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -28,13 +28,13 @@ public final class FileClient
   private final Context<BlockMessage> context;
   private final BlockStoreConfig config;
   private final FileSystemClient fileSystem;
-  private final Alarms<Invocation> timeouts;
+  private final TimerQueue<Invocation> timeouts;
 
   public FileClient(Context<BlockMessage> context, BlockCluster cluster, BlockStoreConfig config) {
     this.context = context;
     this.config = config;
     this.fileSystem = new FileSystemClient(context, cluster);
-    this.timeouts = new Alarms<>(context, "cancel operation", Invocation::cancel);
+    this.timeouts = new TimerQueue<>(context, "cancel operation", Invocation::cancel);
   }
 
   @Override

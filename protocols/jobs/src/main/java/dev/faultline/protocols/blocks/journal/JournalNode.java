@@ -12,7 +12,7 @@ import dev.faultline.protocols.blocks.BlockMessage.JournalEdits;
 import dev.faultline.protocols.blocks.BlockMessage.NewEpoch;
 import dev.faultline.protocols.blocks.BlockMessage.TailEdits;
 import dev.faultline.protocols.blocks.BlockMessage.ToJournalNode;
-import dev.faultline.protocols.blocks.Boot;
+import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.Edit;
 import dev.faultline.protocols.blocks.MetadataFact.EditsSynced;
 import dev.faultline.protocols.blocks.MetadataFact.PromiseSynced;
@@ -63,7 +63,7 @@ public final class JournalNode implements Node<BlockMessage> {
     writerHeardAt = context.nanoTime();
     try {
       state.recover();
-      intact = Boot.isFormatted(context.disk());
+      intact = DiskStateAtStart.isFormatted(context.disk());
     } catch (LostWriteException damaged) {
       context.report(new FoundDamage(damaged.position()));
     }

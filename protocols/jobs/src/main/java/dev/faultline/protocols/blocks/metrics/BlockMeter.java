@@ -1,9 +1,9 @@
 package dev.faultline.protocols.blocks.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact;
 import dev.faultline.protocols.blocks.BlockFact.BlockCommitted;
@@ -57,12 +57,12 @@ public final class BlockMeter implements LostWritesMeter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return BlockFigure.ALL;
   }
 
   @Override
-  public Figure lostWrites() {
+  public Metric lostWrites() {
     return BlockFigure.LOST_BLOCKS;
   }
 
@@ -108,7 +108,7 @@ public final class BlockMeter implements LostWritesMeter {
   public Measurements measure(long endOfRun) {
     long end = Math.min(endOfRun, durationNanos);
     Measurements risk = snapshot().measure(failures);
-    List<FigureValue> values = new ArrayList<>(risk.values());
+    List<MetricValue> values = new ArrayList<>(risk.values());
     repairs.values(end).forEach(value -> values.add(allowForSuspects(value)));
     values.add(BlockFigure.LOST_BLOCKS.exactly(repairs.lostBlocks()));
     values.add(BlockFigure.DEGRADED_WRITES.exactly(degradedWrites));
@@ -121,7 +121,7 @@ public final class BlockMeter implements LostWritesMeter {
                 .filter(BlockHistory::exists)
                 .mapToInt(block -> block.latentlyCorrupt().length)
                 .sum()));
-    List<Figure> order = figures();
+    List<Metric> order = figures();
     values.sort(Comparator.comparingInt(value -> order.indexOf(value.figure())));
     List<String> notes = new ArrayList<>(risk.notes());
     if (repairs.lostBlocks() > 0) {
@@ -142,17 +142,17 @@ public final class BlockMeter implements LostWritesMeter {
   }
 
   /** A stale node would count from its last heartbeat if a longer run declared it dead. */
-  private FigureValue allowForSuspects(FigureValue value) {
-    return nodes.hasSuspect() && value instanceof FigureValue.Exact exact
-        ? new FigureValue.AtLeast(
+  private MetricValue allowForSuspects(MetricValue value) {
+    return nodes.hasSuspect() && value instanceof MetricValue.Exact exact
+        ? new MetricValue.AtLeast(
             exact.figure(),
             exact.amount(),
             "a data node was stale but not yet dead when the load ended")
         : value;
   }
 
-  private List<Figure> inapplicable() {
-    List<Figure> unused = new ArrayList<>();
+  private List<Metric> inapplicable() {
+    List<Metric> unused = new ArrayList<>();
     if (!repairs.sawUnderReplication() && bytesCopied == 0 && !nodes.hasSuspect()) {
       unused.addAll(BlockFigure.OF_REPAIR);
     }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.blocks.metrics;
 
-import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.history.BlockHistory;
 import dev.faultline.protocols.blocks.history.StoreHistory;
@@ -68,7 +68,7 @@ final class PlacementSnapshot {
         ? note
         : note
             + " Their relative standard error is "
-            + FigureUnit.SHARE.format(risk.standardError() / risk.probability(), new MathContext(1))
+            + MetricUnit.SHARE.format(risk.standardError() / risk.probability(), new MathContext(1))
             + ".";
   }
 }

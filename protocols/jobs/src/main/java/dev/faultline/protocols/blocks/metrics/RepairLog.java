@@ -1,8 +1,8 @@
 package dev.faultline.protocols.blocks.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.blocks.history.BlockHistory;
 import dev.faultline.protocols.blocks.placement.NodeSets;
@@ -92,7 +92,7 @@ final class RepairLog {
     return List.copyOf(lost.values());
   }
 
-  List<FigureValue> values(long end) {
+  List<MetricValue> values(long end) {
     return List.of(
         phase(BlockFigure.REPAIR_TIME, repairing.longest(end), isComplete()),
         phase(BlockFigure.DETECTION_TIME, undetected.longest(end), undetected.isEmpty()),
@@ -118,10 +118,10 @@ final class RepairLog {
     if (sawMissing()) {
       lines.add(missing.line("missing", end));
     }
-    return new Panel.TimeSeries("Under-replicated blocks", FigureUnit.COUNT, lines);
+    return new Panel.TimeSeries("Under-replicated blocks", MetricUnit.COUNT, lines);
   }
 
-  private static FigureValue phase(Figure figure, OptionalLong longest, boolean isFinal) {
+  private static MetricValue phase(Metric figure, OptionalLong longest, boolean isFinal) {
     return longest.isPresent()
         ? BlockFigure.soFar(figure, longest.getAsLong(), isFinal)
         : figure.unmeasured("the name node repaired no block");

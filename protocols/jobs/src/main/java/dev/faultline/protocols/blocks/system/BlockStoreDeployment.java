@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.system;
 
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BecameStandby;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
@@ -12,7 +12,7 @@ import dev.faultline.protocols.blocks.BlockFact.NodeDeclaredDead;
 import dev.faultline.protocols.blocks.BlockFact.PipelineRecovered;
 import dev.faultline.protocols.blocks.BlockFact.SafeModeLeft;
 import dev.faultline.protocols.blocks.BlockMessage;
-import dev.faultline.protocols.blocks.Boot;
+import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.MetadataFact.LeaseExpired;
 import dev.faultline.protocols.blocks.MetadataFact.PromiseSynced;
 import dev.faultline.protocols.blocks.config.BlockStoreConfig;
@@ -34,7 +34,7 @@ import java.util.List;
  */
 record BlockStoreDeployment(
     DeploymentSpec<BlockMessage> spec, BlockCluster cluster, BlockStoreConfig config)
-    implements DeclaredDeployment<BlockMessage>, Meter.Provider {
+    implements DeclaredDeployment<BlockMessage>, MetricCollector.Provider {
 
   static BlockStoreDeployment of(BlockCluster cluster, BlockStoreConfig config) {
     DeploymentSpec<BlockMessage> spec =
@@ -55,7 +55,7 @@ record BlockStoreDeployment(
                 (cluster.journalNodes().size() - 1) / 2,
                 context -> new JournalNode(context, cluster))
             .client(context -> new FileClient(context, cluster, config))
-            .format((server, disk) -> Boot.format(disk))
+            .format((server, disk) -> DiskStateAtStart.format(disk))
             .leaders(cluster.nameNodes())
             .contended()
             .guarantees()
@@ -104,7 +104,7 @@ record BlockStoreDeployment(
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(new BlockMeter(cluster, config.failTogether(), durationNanos));
   }
 }

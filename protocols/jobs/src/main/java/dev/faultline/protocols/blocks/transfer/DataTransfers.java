@@ -11,7 +11,7 @@ import dev.faultline.protocols.blocks.BlockMessage.ReadResponse;
 import dev.faultline.protocols.blocks.BlockMessage.WriteAck;
 import dev.faultline.protocols.blocks.BlockMessage.WriteBlock;
 import dev.faultline.protocols.blocks.config.StorageConfig;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,14 +36,14 @@ public final class DataTransfers {
   private final long timeoutNanos;
   private final long retryNanos;
   private final Map<Long, Exchange> exchanges = new HashMap<>();
-  private final Alarms<Exchange> retries;
+  private final TimerQueue<Exchange> retries;
 
   public DataTransfers(Context<BlockMessage> context, Hardware hardware, StorageConfig config) {
     this.context = context;
     this.hardware = hardware;
     this.timeoutNanos = config.hdfs().socketTimeout().toNanos();
     this.retryNanos = config.rpcRetry().toNanos();
-    this.retries = new Alarms<>(context, "data node retry", Exchange::send);
+    this.retries = new TimerQueue<>(context, "data node retry", Exchange::send);
   }
 
   /**

@@ -6,8 +6,8 @@ import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobSettings;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationSettings;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
 import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Inline;
@@ -33,7 +33,7 @@ public record MapReduceConfig(
         int filesPerTask,
     @About("The settings of MapReduce and YARN, with their keys and defaults.") HadoopConfig hadoop,
     @Inline @About("The block store that holds input and output.") StorageConfig storage)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   public static final MapReduceConfig DEFAULT =
       new MapReduceConfig(
           JobSettings.DEFAULT,

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
@@ -29,20 +29,20 @@ final class CompletionTimes {
     }
   }
 
-  FigureValue mean() {
+  MetricValue mean() {
     return value(JobFigures.JOB_TIME, nanos.getAverage());
   }
 
-  FigureValue longest() {
+  MetricValue longest() {
     return value(JobFigures.LONGEST_JOB_TIME, (double) nanos.getMax());
   }
 
-  private FigureValue value(Figure figure, double amount) {
+  private MetricValue value(Metric figure, double amount) {
     if (failed == nanos.getCount()) {
-      return new FigureValue.Unmeasured(figure, failed == 0 ? NO_JOB : FAILED);
+      return new MetricValue.Unmeasured(figure, failed == 0 ? NO_JOB : FAILED);
     }
     return unfinished + failed == 0
-        ? new FigureValue.Exact(figure, amount)
-        : new FigureValue.AtLeast(figure, amount, failed > 0 ? FAILED : UNFINISHED);
+        ? new MetricValue.Exact(figure, amount)
+        : new MetricValue.AtLeast(figure, amount, failed > 0 ? FAILED : UNFINISHED);
   }
 }

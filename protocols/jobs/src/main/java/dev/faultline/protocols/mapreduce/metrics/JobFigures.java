@@ -1,32 +1,32 @@
 package dev.faultline.protocols.mapreduce.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
 import java.util.List;
 
 /** The figures of the protocol {@code mapreduce}. */
 final class JobFigures {
-  static final Figure JOB_TIME =
-      new Figure("jobTime", "job completion time", FigureUnit.NANOSECONDS);
-  static final Figure LONGEST_JOB_TIME =
-      new Figure("longestJobTime", "longest job", FigureUnit.NANOSECONDS);
-  static final Figure FAILED_JOBS = new Figure("jobsFailed", "jobs failed", FigureUnit.COUNT);
-  static final Figure SLOT_TIME = new Figure("slotTime", "slot time", FigureUnit.NANOSECONDS);
-  static final Figure WASTED = new Figure("wastedSlotTime", "slot time wasted", FigureUnit.SHARE);
-  static final Figure BACKUPS_STARTED =
-      new Figure("backupsStarted", "backups started", FigureUnit.COUNT);
-  static final Figure BACKUPS_WON = new Figure("backupsWon", "backups that won", FigureUnit.COUNT);
-  static final Figure RECOMPUTED =
-      new Figure("tasksRecomputed", "tasks recomputed", FigureUnit.COUNT);
-  static final Figure FAILED_ATTEMPTS =
-      new Figure("attemptsFailed", "attempts failed", FigureUnit.COUNT);
-  static final Figure MASTER_RESTARTS =
-      new Figure("masterRestarts", "master restarts", FigureUnit.COUNT);
-  static final Figure NODE_LOCAL = new Figure("nodeLocalMaps", "node-local maps", FigureUnit.SHARE);
-  static final Figure OFF_RACK = new Figure("offRackMaps", "off-rack maps", FigureUnit.SHARE);
-  static final Figure SHUFFLED = new Figure("bytesShuffled", "bytes shuffled", FigureUnit.BYTES);
+  static final Metric JOB_TIME =
+      new Metric("jobTime", "job completion time", MetricUnit.NANOSECONDS);
+  static final Metric LONGEST_JOB_TIME =
+      new Metric("longestJobTime", "longest job", MetricUnit.NANOSECONDS);
+  static final Metric FAILED_JOBS = new Metric("jobsFailed", "jobs failed", MetricUnit.COUNT);
+  static final Metric SLOT_TIME = new Metric("slotTime", "slot time", MetricUnit.NANOSECONDS);
+  static final Metric WASTED = new Metric("wastedSlotTime", "slot time wasted", MetricUnit.SHARE);
+  static final Metric BACKUPS_STARTED =
+      new Metric("backupsStarted", "backups started", MetricUnit.COUNT);
+  static final Metric BACKUPS_WON = new Metric("backupsWon", "backups that won", MetricUnit.COUNT);
+  static final Metric RECOMPUTED =
+      new Metric("tasksRecomputed", "tasks recomputed", MetricUnit.COUNT);
+  static final Metric FAILED_ATTEMPTS =
+      new Metric("attemptsFailed", "attempts failed", MetricUnit.COUNT);
+  static final Metric MASTER_RESTARTS =
+      new Metric("masterRestarts", "master restarts", MetricUnit.COUNT);
+  static final Metric NODE_LOCAL = new Metric("nodeLocalMaps", "node-local maps", MetricUnit.SHARE);
+  static final Metric OFF_RACK = new Metric("offRackMaps", "off-rack maps", MetricUnit.SHARE);
+  static final Metric SHUFFLED = new Metric("bytesShuffled", "bytes shuffled", MetricUnit.BYTES);
 
-  static final List<Figure> ALL =
+  static final List<Metric> ALL =
       List.of(
           JOB_TIME,
           LONGEST_JOB_TIME,

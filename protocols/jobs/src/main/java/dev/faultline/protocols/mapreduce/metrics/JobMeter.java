@@ -1,9 +1,9 @@
 package dev.faultline.protocols.mapreduce.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.blocks.FileStatus;
@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Measures the jobs that start between the warm-up and the end of the load. */
-public final class JobMeter implements Meter {
+public final class JobMeter implements MetricCollector {
   private static final int RECORDS_SHOWN = 3;
 
   private final MapReduceCluster cluster;
@@ -56,7 +56,7 @@ public final class JobMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return JobFigures.ALL;
   }
 
@@ -104,7 +104,7 @@ public final class JobMeter implements Meter {
   public Measurements measure(long end) {
     long until = Math.min(end, loadEnd);
     List<AttemptRecord> all = log.resolve();
-    List<FigureValue> values =
+    List<MetricValue> values =
         values(all.stream().filter(attempt -> isMeasured(attempt.id())).toList(), until);
     List<Panel> panels =
         all.isEmpty() ? List.of() : List.of(new GanttChart(cluster, until).of(all));
@@ -133,7 +133,7 @@ public final class JobMeter implements Meter {
             .toList();
   }
 
-  private List<FigureValue> values(List<AttemptRecord> attempts, long until) {
+  private List<MetricValue> values(List<AttemptRecord> attempts, long until) {
     CompletionTimes times = new CompletionTimes(submissions, until);
     double slotNanos = slotNanos(attempts, attempt -> true, until);
     double wastedNanos =
@@ -178,28 +178,28 @@ public final class JobMeter implements Meter {
         .sum();
   }
 
-  private FigureValue count(
-      Figure figure, List<AttemptRecord> attempts, Predicate<AttemptRecord> counts) {
+  private MetricValue count(
+      Metric figure, List<AttemptRecord> attempts, Predicate<AttemptRecord> counts) {
     return total(figure, (double) attempts.stream().filter(counts).count());
   }
 
-  private FigureValue total(Figure figure, double amount) {
+  private MetricValue total(Metric figure, double amount) {
     if (started.isEmpty()) {
-      return new FigureValue.Unmeasured(figure, CompletionTimes.NO_JOB);
+      return new MetricValue.Unmeasured(figure, CompletionTimes.NO_JOB);
     }
     return allFinished()
-        ? new FigureValue.Exact(figure, amount)
-        : new FigureValue.AtLeast(figure, amount, CompletionTimes.UNFINISHED);
+        ? new MetricValue.Exact(figure, amount)
+        : new MetricValue.AtLeast(figure, amount, CompletionTimes.UNFINISHED);
   }
 
   /** Waste and remote reads come late in a job, so the share of an unfinished one would mislead. */
-  private FigureValue share(Figure figure, double part, double whole) {
+  private MetricValue share(Metric figure, double part, double whole) {
     if (!allFinished()) {
-      return new FigureValue.Unmeasured(figure, CompletionTimes.UNFINISHED);
+      return new MetricValue.Unmeasured(figure, CompletionTimes.UNFINISHED);
     }
     return whole == 0
-        ? new FigureValue.Unmeasured(figure, "no task ran in the measured period")
-        : new FigureValue.Exact(figure, part / whole);
+        ? new MetricValue.Unmeasured(figure, "no task ran in the measured period")
+        : new MetricValue.Exact(figure, part / whole);
   }
 
   private boolean allFinished() {
@@ -208,8 +208,8 @@ public final class JobMeter implements Meter {
   }
 
   /** Keeps the summary of an uneventful run short. */
-  private List<Figure> inapplicable(List<FigureValue> values) {
-    List<Figure> unused =
+  private List<Metric> inapplicable(List<MetricValue> values) {
+    List<Metric> unused =
         new ArrayList<>(
             List.of(
                 JobFigures.FAILED_JOBS,
@@ -219,7 +219,7 @@ public final class JobMeter implements Meter {
                 JobFigures.MASTER_RESTARTS,
                 JobFigures.OFF_RACK,
                 JobFigures.SHUFFLED));
-    for (FigureValue value : values) {
+    for (MetricValue value : values) {
       if (value.knownAmount().orElse(0.0) > 0) {
         unused.remove(
             value.figure().equals(JobFigures.BACKUPS_STARTED)

@@ -2,9 +2,9 @@ package dev.faultline.protocols.mapreduce.system;
 
 import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.blocks.BlockCluster;
-import dev.faultline.protocols.blocks.Boot;
+import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.config.BlockTiers;
 import dev.faultline.protocols.blocks.journal.JournalNode;
 import dev.faultline.protocols.blocks.namenode.NameNode;
@@ -54,13 +54,13 @@ import java.util.stream.Stream;
  * disks.
  */
 record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceCluster cluster)
-    implements DeclaredDeployment<MapReduceMessage>, Meter.Provider {
+    implements DeclaredDeployment<MapReduceMessage>, MetricCollector.Provider {
   static MapReduceDeployment of(MapReduceCluster cluster) {
     BlockCluster storage = cluster.storage();
     DeploymentSpec<MapReduceMessage> spec =
         roles(cluster)
             .client(context -> new JobClient(context, cluster))
-            .format((server, disk) -> Boot.format(disk))
+            .format((server, disk) -> DiskStateAtStart.format(disk))
             .leaders(storage.nameNodes())
             .contended()
             .guarantees()
@@ -181,7 +181,7 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(new JobMeter(cluster, warmUpNanos, durationNanos));
   }
 }

@@ -5,7 +5,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.stream.connector.ConnectorConfig;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
 import dev.faultline.values.DefinesWork;
@@ -32,7 +32,7 @@ public record StreamConfig(
     @About("The time that a window subtask needs to load its state from a checkpoint.")
         Duration restoreTime,
     @Inline ConnectorConfig connector)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   public static final Tier TASK_MANAGERS = new Tier("taskmanagers", 't', 3, 1);
   public static final Tier JOB_MANAGERS = new Tier("jobmanagers", 'j', 1, 1);
 

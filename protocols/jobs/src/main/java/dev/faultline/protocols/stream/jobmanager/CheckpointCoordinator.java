@@ -3,7 +3,7 @@ package dev.faultline.protocols.stream.jobmanager;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
@@ -43,7 +43,7 @@ final class CheckpointCoordinator {
   private final Consumer<ToTasks> broadcast;
   private final Runnable failJob;
   private final Timer interval;
-  private final Alarms<Long> timeouts;
+  private final TimerQueue<Long> timeouts;
   private final SortedMap<Long, Pending> pending = new TreeMap<>();
 
   /** The pending checkpoints, and those that wait for the store before or afterwards. */
@@ -68,7 +68,7 @@ final class CheckpointCoordinator {
     this.broadcast = broadcast;
     this.failJob = failJob;
     this.interval = context.timer("checkpoint interval", this::onInterval);
-    this.timeouts = new Alarms<>(context, "checkpoint timeout", this::expire);
+    this.timeouts = new TimerQueue<>(context, "checkpoint timeout", this::expire);
     this.earliestNext = context.nanoTime();
   }
 

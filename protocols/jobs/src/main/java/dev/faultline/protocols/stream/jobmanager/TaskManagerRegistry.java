@@ -1,7 +1,7 @@
 package dev.faultline.protocols.stream.jobmanager;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.stream.FailureCause;
 import dev.faultline.protocols.stream.Setup;
@@ -40,7 +40,7 @@ final class TaskManagerRegistry {
   private final LongSupplier endedAttempt;
   private final BiConsumer<NodeId, FailureCause> onLost;
   private final Map<NodeId, Member> members = new LinkedHashMap<>();
-  private final Alarms<NodeId> timeouts;
+  private final TimerQueue<NodeId> timeouts;
   private long incarnation;
   private long requests;
 
@@ -54,7 +54,7 @@ final class TaskManagerRegistry {
     this.endedAttempt = endedAttempt;
     this.onLost = onLost;
     this.timeouts =
-        new Alarms<>(
+        new TimerQueue<>(
             context, "heartbeat timeout", node -> lose(node, FailureCause.HEARTBEAT_TIMEOUT));
     setup.taskManagers().forEach(node -> members.put(node, new Member()));
   }

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.stream.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
-import dev.faultline.figures.FigureValue.AtLeast;
-import dev.faultline.figures.FigureValue.Exact;
-import dev.faultline.figures.FigureValue.Unmeasured;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.MetricValue.AtLeast;
+import dev.faultline.figures.MetricValue.Exact;
+import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
@@ -30,20 +30,20 @@ import java.util.TreeMap;
 
 /** The checkpoints and restarts of a job. */
 final class CheckpointMeter {
-  private static final Figure DOWNTIME =
-      new Figure("downtime", "job downtime", FigureUnit.NANOSECONDS);
-  private static final Figure RESTARTS = new Figure("restarts", "restarts", FigureUnit.COUNT);
-  private static final Figure COMPLETED =
-      new Figure("checkpoints", "checkpoints", FigureUnit.COUNT);
-  private static final Figure EXPIRED =
-      new Figure("checkpointsExpired", "checkpoints expired", FigureUnit.COUNT);
-  private static final Figure DURATION =
-      new Figure("checkpointTime", "longest checkpoint", FigureUnit.NANOSECONDS);
-  private static final Figure ALIGNMENT =
-      new Figure("alignmentTime", "longest alignment", FigureUnit.NANOSECONDS);
-  static final List<Figure> FIGURES =
+  private static final Metric DOWNTIME =
+      new Metric("downtime", "job downtime", MetricUnit.NANOSECONDS);
+  private static final Metric RESTARTS = new Metric("restarts", "restarts", MetricUnit.COUNT);
+  private static final Metric COMPLETED =
+      new Metric("checkpoints", "checkpoints", MetricUnit.COUNT);
+  private static final Metric EXPIRED =
+      new Metric("checkpointsExpired", "checkpoints expired", MetricUnit.COUNT);
+  private static final Metric DURATION =
+      new Metric("checkpointTime", "longest checkpoint", MetricUnit.NANOSECONDS);
+  private static final Metric ALIGNMENT =
+      new Metric("alignmentTime", "longest alignment", MetricUnit.NANOSECONDS);
+  static final List<Metric> FIGURES =
       List.of(DOWNTIME, RESTARTS, COMPLETED, EXPIRED, DURATION, ALIGNMENT);
-  static final List<Figure> OF_CHECKPOINTS = List.of(COMPLETED, EXPIRED, DURATION, ALIGNMENT);
+  static final List<Metric> OF_CHECKPOINTS = List.of(COMPLETED, EXPIRED, DURATION, ALIGNMENT);
 
   private static final String RUNNING = "running";
   private static final String NOT_RUNNING = "not running";
@@ -128,7 +128,7 @@ final class CheckpointMeter {
     return all;
   }
 
-  List<FigureValue> values(long end) {
+  List<MetricValue> values(long end) {
     List<Panel.Interval> measured =
         all(end).stream().filter(each -> period.contains(each.to())).toList();
     return List.of(
@@ -173,7 +173,7 @@ final class CheckpointMeter {
   }
 
   /** The time before the job first runs is not downtime. */
-  private FigureValue downtime(long end) {
+  private MetricValue downtime(long end) {
     if (states.isEmpty()) {
       return new Unmeasured(DOWNTIME, "the job did not start during the load");
     }
@@ -191,7 +191,7 @@ final class CheckpointMeter {
             "the job was down when the load ended");
   }
 
-  private static FigureValue duration(Panel.Interval longest) {
+  private static MetricValue duration(Panel.Interval longest) {
     double nanos = (double) (longest.to() - longest.from());
     return longest.kind().equals(COMPLETE)
         ? new Exact(DURATION, nanos)

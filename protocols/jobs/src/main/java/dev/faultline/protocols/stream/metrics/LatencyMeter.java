@@ -1,10 +1,10 @@
 package dev.faultline.protocols.stream.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
-import dev.faultline.figures.FigureValue.AtLeast;
-import dev.faultline.figures.FigureValue.Unmeasured;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.MetricValue.AtLeast;
+import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 
 /** The time from the end of a window until its first result can be read from the output topic. */
 final class LatencyMeter {
-  private static final Figure P50 =
-      new Figure("endToEndP50", "end-to-end p50", FigureUnit.NANOSECONDS);
-  private static final Figure P99 =
-      new Figure("endToEndP99", "end-to-end p99", FigureUnit.NANOSECONDS);
-  private static final Figure MAX =
-      new Figure("endToEndMax", "end-to-end max", FigureUnit.NANOSECONDS);
-  static final List<Figure> FIGURES = List.of(P50, P99, MAX);
+  private static final Metric P50 =
+      new Metric("endToEndP50", "end-to-end p50", MetricUnit.NANOSECONDS);
+  private static final Metric P99 =
+      new Metric("endToEndP99", "end-to-end p99", MetricUnit.NANOSECONDS);
+  private static final Metric MAX =
+      new Metric("endToEndMax", "end-to-end max", MetricUnit.NANOSECONDS);
+  static final List<Metric> FIGURES = List.of(P50, P99, MAX);
 
   private static final long MILLISECOND = 1_000_000;
   private static final int CHART_POINTS = 600;
@@ -79,7 +79,7 @@ final class LatencyMeter {
         .toList();
   }
 
-  List<FigureValue> values(List<Missing> missing) {
+  List<MetricValue> values(List<Missing> missing) {
     Latencies withOverdue = Latencies.fine();
     withOverdue.addAll(latencies);
     missing.forEach(each -> withOverdue.add(each.atLeast()));
@@ -100,7 +100,7 @@ final class LatencyMeter {
                 "figure." + P50.key(), "figure." + P99.key(), "figure.maxLag", "figure.finalLag"));
   }
 
-  private FigureValue value(Figure figure, int percent, Latencies withOverdue) {
+  private MetricValue value(Metric figure, int percent, Latencies withOverdue) {
     if (withOverdue.count() == 0) {
       return new Unmeasured(figure, "no window with records ended during the load");
     }
@@ -118,7 +118,7 @@ final class LatencyMeter {
       lines.add(line("no result; lower bound", bounds));
     }
     return new Panel.TimeSeries(
-        "End-to-end latency by the end of the window", FigureUnit.NANOSECONDS, lines);
+        "End-to-end latency by the end of the window", MetricUnit.NANOSECONDS, lines);
   }
 
   private Panel.Line line(String label, SortedMap<Long, Long> byEnd) {

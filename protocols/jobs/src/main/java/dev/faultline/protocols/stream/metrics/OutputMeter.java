@@ -1,8 +1,8 @@
 package dev.faultline.protocols.stream.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.kafka.log.RecordBatch;
 import dev.faultline.protocols.stream.Setup;
@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 
 /** How the results that downstream readers get differ from exactly-once output. */
 final class OutputMeter {
-  private static final Figure DUPLICATES =
-      new Figure("duplicateResults", "duplicate results", FigureUnit.COUNT);
-  static final Figure LOST = new Figure("lostResults", "lost results", FigureUnit.COUNT);
-  private static final Figure COUNTED_TWICE =
-      new Figure("recordsCountedTwice", "records counted twice", FigureUnit.COUNT);
-  private static final Figure LATE = new Figure("lateRecords", "late records", FigureUnit.COUNT);
-  private static final Figure RESULTS = new Figure("results", "results read", FigureUnit.COUNT);
-  static final List<Figure> FIGURES = List.of(DUPLICATES, LOST, COUNTED_TWICE, LATE, RESULTS);
+  private static final Metric DUPLICATES =
+      new Metric("duplicateResults", "duplicate results", MetricUnit.COUNT);
+  static final Metric LOST = new Metric("lostResults", "lost results", MetricUnit.COUNT);
+  private static final Metric COUNTED_TWICE =
+      new Metric("recordsCountedTwice", "records counted twice", MetricUnit.COUNT);
+  private static final Metric LATE = new Metric("lateRecords", "late records", MetricUnit.COUNT);
+  private static final Metric RESULTS = new Metric("results", "results read", MetricUnit.COUNT);
+  static final List<Metric> FIGURES = List.of(DUPLICATES, LOST, COUNTED_TWICE, LATE, RESULTS);
 
   /** A result that only checkpoints after {@code afterCheckpoint} cover. */
   private record Written(long attempt, long afterCheckpoint, WindowResult result, long time) {}
@@ -178,7 +178,7 @@ final class OutputMeter {
         .toList();
   }
 
-  List<FigureValue> values(TopicHistory topics, boolean hasRecovered, boolean hasReadAll) {
+  List<MetricValue> values(TopicHistory topics, boolean hasRecovered, boolean hasReadAll) {
     long lost = lost(topics).size();
     long unread = written.stream().filter(each -> !read.containsAll(each.result())).count();
     long dropped =

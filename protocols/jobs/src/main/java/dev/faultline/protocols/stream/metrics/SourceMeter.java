@@ -1,10 +1,10 @@
 package dev.faultline.protocols.stream.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
-import dev.faultline.figures.FigureValue.Exact;
-import dev.faultline.figures.FigureValue.Unmeasured;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.MetricValue.Exact;
+import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.kafka.metrics.LagSeries;
 import dev.faultline.protocols.stream.Setup;
@@ -25,13 +25,13 @@ import java.util.stream.IntStream;
 
 /** The lag of the sources, what they read again after a restart, and their back pressure. */
 final class SourceMeter {
-  private static final Figure REPLAYED =
-      new Figure("recordsReplayed", "records replayed", FigureUnit.COUNT);
-  private static final Figure MAX_LAG = new Figure("maxLag", "largest lag", FigureUnit.COUNT);
-  private static final Figure FINAL_LAG = new Figure("finalLag", "final lag", FigureUnit.COUNT);
-  private static final Figure BACK_PRESSURE =
-      new Figure("backPressure", "time back-pressured", FigureUnit.SHARE);
-  static final List<Figure> FIGURES = List.of(REPLAYED, MAX_LAG, FINAL_LAG, BACK_PRESSURE);
+  private static final Metric REPLAYED =
+      new Metric("recordsReplayed", "records replayed", MetricUnit.COUNT);
+  private static final Metric MAX_LAG = new Metric("maxLag", "largest lag", MetricUnit.COUNT);
+  private static final Metric FINAL_LAG = new Metric("finalLag", "final lag", MetricUnit.COUNT);
+  private static final Metric BACK_PRESSURE =
+      new Metric("backPressure", "time back-pressured", MetricUnit.SHARE);
+  static final List<Metric> FIGURES = List.of(REPLAYED, MAX_LAG, FINAL_LAG, BACK_PRESSURE);
 
   private static final long NOT_BLOCKED = Long.MAX_VALUE;
 
@@ -123,7 +123,7 @@ final class SourceMeter {
         .allMatch(partition -> offsets[partition] == topics.endOffset(partition));
   }
 
-  List<FigureValue> values(long end) {
+  List<MetricValue> values(long end) {
     long blocked =
         IntStream.range(0, blockedNanos.length)
             .mapToLong(source -> blockedNanos[source] + period.overlap(blockedSince[source], end))
@@ -138,7 +138,7 @@ final class SourceMeter {
         ofPeriod(BACK_PRESSURE, (double) blocked / (double) period.overlap(0, end), end));
   }
 
-  private FigureValue ofPeriod(Figure figure, double amount, long end) {
+  private MetricValue ofPeriod(Metric figure, double amount, long end) {
     return period.overlap(0, end) == 0
         ? new Unmeasured(figure, "the run ended within the warm-up")
         : new Exact(figure, amount);
@@ -153,6 +153,6 @@ final class SourceMeter {
             points.add(new Panel.Point((double) sample.time(), (double) sample.records())));
     points.add(new Panel.Point((double) until, Double.NaN));
     return new Panel.TimeSeries(
-        "Lag of the sources", FigureUnit.COUNT, List.of(new Panel.Line("unread records", points)));
+        "Lag of the sources", MetricUnit.COUNT, List.of(new Panel.Line("unread records", points)));
   }
 }

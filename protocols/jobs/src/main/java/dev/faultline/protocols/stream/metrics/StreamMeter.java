@@ -1,12 +1,12 @@
 package dev.faultline.protocols.stream.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureValue;
-import dev.faultline.figures.FigureValue.AtLeast;
-import dev.faultline.figures.FigureValue.Exact;
-import dev.faultline.figures.FigureValue.Unmeasured;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.figures.MetricValue.AtLeast;
+import dev.faultline.figures.MetricValue.Exact;
+import dev.faultline.figures.MetricValue.Unmeasured;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.kafka.KafkaFact;
@@ -53,7 +53,7 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return Stream.of(
             LatencyMeter.FIGURES, SourceMeter.FIGURES, OutputMeter.FIGURES, CheckpointMeter.FIGURES)
         .flatMap(List::stream)
@@ -61,7 +61,7 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
   }
 
   @Override
-  public Figure lostWrites() {
+  public Metric lostWrites() {
     return OutputMeter.LOST;
   }
 
@@ -107,7 +107,7 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
 
   @Override
   public Measurements measure(long end) {
-    List<FigureValue> values = new ArrayList<>();
+    List<MetricValue> values = new ArrayList<>();
     List<Panel> panels = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     checkpoints.outage(end).ifPresent(problems::add);
@@ -140,7 +140,7 @@ public final class StreamMeter implements LostWritesMeter, TopicHistory.Listener
         problems);
   }
 
-  static FigureValue count(Figure figure, long count, boolean isFinal) {
+  static MetricValue count(Metric figure, long count, boolean isFinal) {
     return isFinal
         ? new Exact(figure, (double) count)
         : new AtLeast(figure, (double) count, "the job had not caught up when the run ended");

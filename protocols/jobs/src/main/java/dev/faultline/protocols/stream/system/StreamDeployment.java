@@ -2,7 +2,7 @@ package dev.faultline.protocols.stream.system;
 
 import dev.faultline.check.Sign;
 import dev.faultline.disk.Disk;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 final class StreamDeployment
     implements DeclaredDeployment<StreamMessage>,
         ReplicaSet.Provider,
-        Meter.Provider,
+        MetricCollector.Provider,
         NominalServiceTime {
   /** How often the job may restart in the recovery phase, as earlier faults are detected. */
   private static final int RECOVERY_ROUNDS = 4;
@@ -109,7 +109,7 @@ final class StreamDeployment
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(new StreamMeter(setup, warmUpNanos, durationNanos));
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.stream.taskmanager;
 
 import dev.faultline.flow.Activity;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact.LateRecord;
 import dev.faultline.protocols.stream.StreamFact.RecordProcessed;
@@ -39,7 +39,7 @@ final class WindowTask implements InputGate.Task {
   private final WindowOperator operator;
   private final KafkaSink sink;
   private final InputGate gate;
-  private final Alarms<Long> uploads;
+  private final TimerQueue<Long> uploads;
   private final Deque<Snapshot> unacknowledged = new ArrayDeque<>();
 
   /** Whether the task is restoring, computing, or waiting for its sink. */
@@ -57,7 +57,8 @@ final class WindowTask implements InputGate.Task {
     this.sink =
         KafkaSink.create(environment.kafka(), setup.cluster(), attempt, index, onSinkFailure);
     this.uploads =
-        new Alarms<>(environment.context(), "snapshot upload", checkpoint -> acknowledgeFinished());
+        new TimerQueue<>(
+            environment.context(), "snapshot upload", checkpoint -> acknowledgeFinished());
     this.gate =
         new InputGate(
             IntStream.range(0, setup.parallelism())

@@ -2,7 +2,7 @@ package dev.faultline.protocols.blocks.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.network.Bandwidth;
 import dev.faultline.network.Locality;
@@ -55,7 +55,7 @@ class BlockInvariantsTest {
   private static final Fact STORED = new ReplicaStored(FIRST, Optional.empty());
   private static final long SECOND_NANOS = 1_000_000_000;
 
-  private Judges judges = judges(Placement.RACK_AWARE);
+  private InvariantRunner judges = judges(Placement.RACK_AWARE);
   private int events;
   private int seen;
 
@@ -165,7 +165,8 @@ class BlockInvariantsTest {
 
   @Test
   void copiesKeepTheirLimits() {
-    judges = new Judges(List.of(new RepairLimits(config(Placement.RANDOM, Optional.of(5)))));
+    judges =
+        new InvariantRunner(List.of(new RepairLimits(config(Placement.RANDOM, Optional.of(5)))));
     accepts("m1", scheduled(2, 2, 5), scheduled(1, 4, 5));
     finds("m1", scheduled(2, 3, 5), "the limit is 2");
     finds("m1", scheduled(1, 5, 5), "the limit is 4");
@@ -266,9 +267,9 @@ class BlockInvariantsTest {
         base.rpcRetry());
   }
 
-  private static Judges judges(Placement placement) {
-    Judges judges =
-        new Judges(
+  private static InvariantRunner judges(Placement placement) {
+    InvariantRunner judges =
+        new InvariantRunner(
             BlockInvariants.all(
                 new BlockCluster(
                     config(placement, Optional.empty()),

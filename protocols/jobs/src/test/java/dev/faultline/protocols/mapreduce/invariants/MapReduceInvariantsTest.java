@@ -3,7 +3,7 @@ package dev.faultline.protocols.mapreduce.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.Block;
@@ -330,7 +330,7 @@ class MapReduceInvariantsTest {
                 input(N1, N1)));
     Stream.of(N1, N2, N3).forEach(worker -> all.add(new WorkerRegistered(MASTER, worker)));
     all.addAll(List.of(facts));
-    Judges judges = new Judges(List.of(invariant));
+    InvariantRunner judges = new InvariantRunner(List.of(invariant));
     for (int event = 0; event < all.size(); event++) {
       assertThat(judges.violations()).isEmpty();
       judges.on(all.get(event), N1, event, event);

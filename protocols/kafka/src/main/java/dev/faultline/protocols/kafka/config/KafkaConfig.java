@@ -2,7 +2,7 @@ package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -30,7 +30,7 @@ public record KafkaConfig(
     @About("The time that a broker needs to apply a change of leaders.") Distribution leaderChange,
     @About("How long a transactional producer keeps a transaction open.") Duration commitInterval,
     @About("The share of transactions that producers abort on purpose; at most 50%.") Share aborts)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
 
   /** From the logs of real brokers; see docs/reference/calibration.md. */
   private static final Distribution MEASURED_LEADER_CHANGE =

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.group;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceCompleted;
 import dev.faultline.protocols.kafka.KafkaFact.RebalanceStarted;
 import dev.faultline.protocols.kafka.Setup;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /** KIP-848: the coordinator computes a target, and moves each member towards it on its own. */
 final class ConsumerGroup extends Group {
-  private final Alarms<Long> revocations;
+  private final TimerQueue<Long> revocations;
 
   /** The static members that have left, and whose assignment waits for their return. */
   private final Set<Long> absent = new HashSet<>();
@@ -34,7 +34,7 @@ final class ConsumerGroup extends Group {
 
   ConsumerGroup(Context<?> context, Setup setup, GroupPlan plan, GroupStore store) {
     super(context, setup, plan, store, setup.broker().groupConsumerSessionTimeout());
-    this.revocations = new Alarms<>(context, "rebalance timeout", this::fenceIfRevoking);
+    this.revocations = new TimerQueue<>(context, "rebalance timeout", this::fenceIfRevoking);
     this.target = assign(GroupMember::assigned);
     // The target is not stored, and a recomputed one may differ, so it needs an epoch of its own.
     if (!isFullyAssigned()) {

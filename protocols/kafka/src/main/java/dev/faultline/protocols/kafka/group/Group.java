@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.group;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kafka.KafkaFact.MemberSessionExpired;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.GroupPlan;
@@ -36,7 +36,7 @@ abstract sealed class Group permits ClassicGroup, ConsumerGroup {
 
   private final Assignor assignor;
   private final Duration sessionTimeout;
-  private final Alarms<Long> sessions;
+  private final TimerQueue<Long> sessions;
 
   Group(
       Context<?> context, Setup setup, GroupPlan plan, GroupStore store, Duration sessionTimeout) {
@@ -46,7 +46,7 @@ abstract sealed class Group permits ClassicGroup, ConsumerGroup {
     this.sessionTimeout = sessionTimeout;
     this.assignor =
         new Assignor(plan.consumer().assignor(), setup.layout().partitions(plan.topic().name()));
-    this.sessions = new Alarms<>(context, "session timeout", this::expire);
+    this.sessions = new TimerQueue<>(context, "session timeout", this::expire);
     this.generation = store.metadata().generation();
     store.metadata().members().forEach(this::add);
   }

@@ -62,7 +62,7 @@ public final class KafkaInvariants implements SharedChecker {
           CATCHES_UP ->
           true;
       case ACKNOWLEDGED_IS_COMMITTED -> producer.acks() == Acks.ALL;
-      case NO_DUPLICATES -> Promises.writesOnce(producer);
+      case NO_DUPLICATES -> ConfiguredGuarantees.writesOnce(producer);
       case PARTITION_ORDER -> producer.isIdempotent();
       case ATOMIC_TRANSACTIONS -> hasTransactions && setup.broker().bumpsEpochPerTransaction();
       case NO_HANGING_TRANSACTION -> hasTransactions;

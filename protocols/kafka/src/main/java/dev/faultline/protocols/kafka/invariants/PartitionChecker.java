@@ -70,7 +70,7 @@ final class PartitionChecker {
             .filter(group -> group.output().equals(topic))
             .findFirst()
             .map(GroupPlan::exactlyOnce)
-            .orElse(Promises.writesOnce(producer));
+            .orElse(ConfiguredGuarantees.writesOnce(producer));
   }
 
   boolean isIntact() {

@@ -117,7 +117,7 @@ final class ProgressChecker {
 
   void checkCaughtUp() {
     // An open transaction in the offsets topic blocks new owners, and is reported by itself.
-    if (!(group.async() || Promises.finishesPollsInTime(group))
+    if (!(group.async() || ConfiguredGuarantees.finishesPollsInTime(group))
         || (group.exactlyOnce() && !offsets.isIntact())
         || offsets.hasOpenTransaction()) {
       return;

@@ -50,7 +50,7 @@ record Waivers(Setup setup, ClusterChecker cluster, boolean sawQuiescence) {
   private Optional<String> slowPolls() {
     return when(
         setup.plan().groups().stream()
-            .anyMatch(group -> !group.async() && !Promises.finishesPollsInTime(group)),
+            .anyMatch(group -> !group.async() && !ConfiguredGuarantees.finishesPollsInTime(group)),
         "a full poll may outlast a timeout");
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.figures.FigureUnit;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.kafka.config.GroupPlan;
-import dev.faultline.protocols.kafka.invariants.Promises;
+import dev.faultline.protocols.kafka.invariants.ConfiguredGuarantees;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,7 +15,7 @@ record GroupBottleneck(GroupPlan group, int partitions) {
   }
 
   private String pollInterval(long evictions) {
-    Duration perRecord = Promises.meanProcessingTime(group);
+    Duration perRecord = ConfiguredGuarantees.meanProcessingTime(group);
     int records = group.consumer().maxPollRecords();
     return "consumers were evicted "
         + (evictions == 1 ? "once" : evictions + " times")
@@ -31,15 +31,16 @@ record GroupBottleneck(GroupPlan group, int partitions) {
 
   private Optional<String> capacity(double recordsPerSecond) {
     int active = Math.min(group.members().size(), partitions);
-    double capacity = active * 1e9 / (double) Promises.meanProcessingTime(group).toNanos();
+    double capacity =
+        active * 1e9 / (double) ConfiguredGuarantees.meanProcessingTime(group).toNanos();
     if (!(capacity < recordsPerSecond)) {
       return Optional.empty();
     }
     return Optional.of(
         "its consumers can process "
-            + FigureUnit.PER_SECOND.format(capacity)
+            + MetricUnit.PER_SECOND.format(capacity)
             + " of the "
-            + FigureUnit.PER_SECOND.format(recordsPerSecond)
+            + MetricUnit.PER_SECOND.format(recordsPerSecond)
             + " that arrive. "
             + (active < partitions
                 ? "Add consumers, up to one for each of the " + partitions + " partitions"

@@ -9,7 +9,7 @@ import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionOutcome;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
-import dev.faultline.protocols.kafka.invariants.Promises;
+import dev.faultline.protocols.kafka.invariants.ConfiguredGuarantees;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
@@ -84,7 +84,7 @@ public final class KafkaMeter implements LogMeter {
   public LogFigures figures(long end) {
     partitions.forEach(partition -> partition.runEnded(end));
     return new LogFigures(
-        Promises.of(layout.plan()),
+        ConfiguredGuarantees.of(layout.plan()),
         layout.plan().topics().stream()
             .filter(topic -> !topic.isInternal())
             .map(topic -> topic(topic).figures(topic.name(), partitionsOf(topic)))

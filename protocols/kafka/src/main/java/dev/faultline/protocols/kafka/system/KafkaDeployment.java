@@ -24,8 +24,8 @@ import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.protocols.kafka.consumer.ConsumerNode;
 import dev.faultline.protocols.kafka.controller.ControllerNode;
+import dev.faultline.protocols.kafka.invariants.ConfiguredGuarantees;
 import dev.faultline.protocols.kafka.invariants.KafkaInvariants;
-import dev.faultline.protocols.kafka.invariants.Promises;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.metrics.KafkaMeter;
 import dev.faultline.protocols.kafka.producer.ProducerNode;
@@ -205,7 +205,7 @@ public final class KafkaDeployment
     Duration groups =
         total(plan.groups().stream().flatMap(this::groupTimeouts)).multipliedBy(RECOVERY_ROUNDS);
     Duration processing =
-        total(plan.groups().stream().map(Promises::meanProcessingTime))
+        total(plan.groups().stream().map(ConfiguredGuarantees::meanProcessingTime))
             .multipliedBy(RECOVERY_ROUNDS);
     int servers = plan.brokers().size() + plan.controllers().size() + plan.consumers().size();
     return new Recovery(new Distribution.Constant(RECOVERY_LATENCY), writes, servers)

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.protocols.kafka.fixtures.FactScript;
 import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
@@ -20,7 +20,7 @@ abstract class InvariantFixture {
   }
 
   final Set<Property> violationsAtRest() {
-    Judges judges = replay();
+    InvariantRunner judges = replay();
     judges.atRest(0, 0);
     return violated(judges);
   }
@@ -29,7 +29,7 @@ abstract class InvariantFixture {
     return result(replay(), property);
   }
 
-  private static CheckResult result(Judges judges, Property property) {
+  private static CheckResult result(InvariantRunner judges, Property property) {
     return judges.results().stream()
         .filter(each -> each.name().equals(property.checkName()))
         .findFirst()
@@ -37,20 +37,20 @@ abstract class InvariantFixture {
   }
 
   final Optional<String> waiverAtRest(Property property) {
-    Judges judges = replay();
+    InvariantRunner judges = replay();
     judges.atRest(0, 0);
     return result(judges, property).why();
   }
 
-  final Judges replay() {
-    Judges judges = new Judges(KafkaInvariants.of(settings.build()));
+  final InvariantRunner replay() {
+    InvariantRunner judges = new InvariantRunner(KafkaInvariants.of(settings.build()));
     script
         .sightings()
         .forEach(seen -> judges.on(seen.fact(), seen.node(), seen.time(), seen.event()));
     return judges;
   }
 
-  private static Set<Property> violated(Judges judges) {
+  private static Set<Property> violated(InvariantRunner judges) {
     Set<Property> violated = EnumSet.noneOf(Property.class);
     for (Violation violation : judges.violations()) {
       violated.add(

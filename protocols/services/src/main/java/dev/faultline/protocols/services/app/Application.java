@@ -8,7 +8,7 @@ import dev.faultline.node.Shutdown;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.balancer.DuplicateFilter;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.GoAway;
@@ -109,7 +109,7 @@ public final class Application
             release,
             callers,
             tracer,
-            new Alarms<>(context, "wait", Runnable::run),
+            new TimerQueue<>(context, "wait", Runnable::run),
             service.spec().cache().map(spec -> new KeyCache(context, spec, isWarm)));
   }
 

@@ -14,7 +14,7 @@ import dev.faultline.protocols.balancer.Upstreams;
 import dev.faultline.protocols.balancer.health.HostSet;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Policy;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.Request;
@@ -58,7 +58,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
   /** The calls that wait for a connection, in order. */
   private final SequencedSet<Call> waiting = new LinkedHashSet<>();
 
-  private final Alarms<Call> waitTimeouts;
+  private final TimerQueue<Call> waitTimeouts;
 
   /** The oldest call that has not ended, and all later calls. */
   private final Deque<Call> sinceOldestOpen = new ArrayDeque<>();
@@ -122,7 +122,7 @@ final class EdgeClient implements Transport<EdgeClient.Call>, HostSet {
             idle == null ? policy : idle,
             this);
     this.caller = new RetryingCaller<>(context, sender, edge.calls());
-    this.waitTimeouts = new Alarms<>(context, "connection wait", this::stopWaiting);
+    this.waitTimeouts = new TimerQueue<>(context, "connection wait", this::stopWaiting);
   }
 
   void call(CallPlan plan, RequestContext request, Consumer<Answer> done) {

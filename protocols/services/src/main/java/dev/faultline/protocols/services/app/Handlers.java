@@ -3,7 +3,7 @@ package dev.faultline.protocols.services.app;
 import dev.faultline.node.ContainerProcess;
 import dev.faultline.node.Context;
 import dev.faultline.order.Release;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.ServicesMessage;
 import java.util.Optional;
 
@@ -18,5 +18,5 @@ record Handlers(
     Release release,
     Callers callers,
     Tracer tracer,
-    Alarms<Runnable> waits,
+    TimerQueue<Runnable> waits,
     Optional<KeyCache> cache) {}

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.protocols.services.control.CommandFact.CommandEnded;
@@ -23,11 +23,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Times the rollouts and drains of the fault phase. */
-public final class CommandMeter implements Meter {
-  private static final Figure ROLLOUT_TIME =
-      new Figure("rolloutTime", "longest rollout", FigureUnit.NANOSECONDS);
-  private static final Figure DRAIN_TIME =
-      new Figure("drainTime", "longest drain", FigureUnit.NANOSECONDS);
+public final class CommandMeter implements MetricCollector {
+  private static final Metric ROLLOUT_TIME =
+      new Metric("rolloutTime", "longest rollout", MetricUnit.NANOSECONDS);
+  private static final Metric DRAIN_TIME =
+      new Metric("drainTime", "longest drain", MetricUnit.NANOSECONDS);
 
   private record Command(CommandStarted started, long from, long to, boolean completed) {
     long nanos(long end) {
@@ -43,7 +43,7 @@ public final class CommandMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(ROLLOUT_TIME, DRAIN_TIME);
   }
 
@@ -60,11 +60,11 @@ public final class CommandMeter implements Meter {
   @Override
   public Measurements measure(long endOfRun) {
     long end = Math.min(endOfRun, durationNanos);
-    List<FigureValue> values = new ArrayList<>();
-    List<Figure> unused = new ArrayList<>();
+    List<MetricValue> values = new ArrayList<>();
+    List<Metric> unused = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (Kind kind : Kind.values()) {
-      Figure figure = kind == Kind.ROLLOUT ? ROLLOUT_TIME : DRAIN_TIME;
+      Metric figure = kind == Kind.ROLLOUT ? ROLLOUT_TIME : DRAIN_TIME;
       Optional<Command> longest = longest(ofKind(kind), end);
       Optional<Command> incomplete = longest(ofKind(kind).filter(each -> !each.completed()), end);
       if (longest.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.control;
 
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.Telemetry;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.DeploymentStatus;
 import dev.faultline.protocols.services.ApiObject.Lifecycle;
@@ -40,9 +40,9 @@ final class DeploymentController {
   private final BitSet dirty = new BitSet();
 
   /** Fires when a pod has been ready for {@code minReadySeconds}. */
-  private final Alarms<Integer> availability;
+  private final TimerQueue<Integer> availability;
 
-  private final Alarms<Integer> progressDeadlines;
+  private final TimerQueue<Integer> progressDeadlines;
 
   /** The state of each rollout when it was last reconciled; never iterated. */
   private final Map<Integer, Progress> progress = new HashMap<>();
@@ -59,8 +59,9 @@ final class DeploymentController {
 
   DeploymentController(ControlLoop loop) {
     this.loop = loop;
-    this.availability = new Alarms<>(loop.context(), "minReadySeconds", this::reconcile);
-    this.progressDeadlines = new Alarms<>(loop.context(), "progress deadline", this::reportStall);
+    this.availability = new TimerQueue<>(loop.context(), "minReadySeconds", this::reconcile);
+    this.progressDeadlines =
+        new TimerQueue<>(loop.context(), "progress deadline", this::reportStall);
   }
 
   /** Returns a pending pod. A database's pod starts as a standby. */

@@ -5,7 +5,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.Lifecycle;
 import dev.faultline.protocols.services.ApiObject.Pod;
@@ -44,7 +44,7 @@ public final class Prometheus implements Node<ServicesMessage> {
   private final boolean isFirstIncarnation;
 
   private final List<AlertState> alerts;
-  private final Alarms<NodeId> scrapes;
+  private final TimerQueue<NodeId> scrapes;
   private final Timer evaluation;
 
   /** The jobs by the name of their service, or {@code ingress}. */
@@ -65,7 +65,7 @@ public final class Prometheus implements Node<ServicesMessage> {
     this.watch = new ApiWatch(context, Scope.ALL, this::changed);
     this.isFirstIncarnation = watch.isSynced();
 
-    this.scrapes = new Alarms<>(context, "scrape", this::scrape);
+    this.scrapes = new TimerQueue<>(context, "scrape", this::scrape);
     this.evaluation = context.timer("evaluate", this::evaluate);
     this.alerts = Rules.of(plan).stream().map(rule -> new AlertState(context, rule, spec)).toList();
   }

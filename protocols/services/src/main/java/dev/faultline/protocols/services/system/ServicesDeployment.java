@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 final class ServicesDeployment
     implements Deployment<ServicesMessage>,
         Orchestration.Provider,
-        Meter.Provider,
+        MetricCollector.Provider,
         StandaloneServers {
 
   /** Limits memory: each client has a watch, and state for each pod that it calls. */
@@ -161,7 +161,7 @@ final class ServicesDeployment
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(new CommandMeter(durationNanos));
   }
 

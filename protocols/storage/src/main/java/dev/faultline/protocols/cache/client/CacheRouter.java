@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.cache.CacheFact.CacheUnreachable;
 import dev.faultline.protocols.cache.CacheMessage;
 import dev.faultline.protocols.cache.CacheSetup;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 final class CacheRouter {
   private final Context<CacheMessage> context;
   private final CacheSetup setup;
-  private final Alarms<Long> timeouts;
-  private final Alarms<NodeId> ejections;
+  private final TimerQueue<Long> timeouts;
+  private final TimerQueue<NodeId> ejections;
 
   /** The requests that await a reply, by number; never iterated. */
   private final Map<Long, Pending> pending = new HashMap<>();
@@ -25,8 +25,8 @@ final class CacheRouter {
   CacheRouter(Context<CacheMessage> context, CacheSetup setup) {
     this.context = context;
     this.setup = setup;
-    this.timeouts = new Alarms<>(context, "cache timeout", this::fail);
-    this.ejections = new Alarms<>(context, "cache ejection", node -> {});
+    this.timeouts = new TimerQueue<>(context, "cache timeout", this::fail);
+    this.ejections = new TimerQueue<>(context, "cache ejection", node -> {});
   }
 
   NodeId nodeOf(String key) {

@@ -4,7 +4,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.cache.CacheFact.DatabaseCalled;
 import dev.faultline.protocols.cache.CacheFact.DatabaseReturned;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 final class Database {
   private final Context<?> context;
   private final Client<?, Object, Object> client;
-  private final Alarms<RequestId> deadlines;
+  private final TimerQueue<RequestId> deadlines;
 
   /** The callbacks of the open operations; never iterated. */
   private final Map<RequestId, Consumer<Outcome<Object>>> open = new HashMap<>();
@@ -25,7 +25,7 @@ final class Database {
     this.context = context;
     this.client = client;
     this.deadlines =
-        new Alarms<>(context, "database timeout", id -> complete(id, new Outcome.Unknown<>()));
+        new TimerQueue<>(context, "database timeout", id -> complete(id, new Outcome.Unknown<>()));
   }
 
   /** Calls {@code then} exactly once, at the call's deadline at the latest. */

@@ -12,8 +12,8 @@ import dev.faultline.protocols.cache.CacheMessage.CacheRelease;
 import dev.faultline.protocols.cache.CacheMessage.CacheSet;
 import dev.faultline.protocols.cache.CacheSetup;
 import dev.faultline.protocols.cache.CachedValue;
-import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.SingleFlight;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,8 +25,8 @@ final class ReadPath {
   private final CacheSetup setup;
   private final CacheRouter router;
   private final Database database;
-  private final Alarms<Runnable> leaseWaits;
-  private final Alarms<Runnable> recomputations;
+  private final TimerQueue<Runnable> leaseWaits;
+  private final TimerQueue<Runnable> recomputations;
   private final SingleFlight<String, Outcome<Object>> loads;
 
   ReadPath(Context<CacheMessage> context, CacheSetup setup, CacheRouter router, Database database) {
@@ -34,8 +34,8 @@ final class ReadPath {
     this.setup = setup;
     this.router = router;
     this.database = database;
-    this.leaseWaits = new Alarms<>(context, "lease wait", Runnable::run);
-    this.recomputations = new Alarms<>(context, "recomputation", Runnable::run);
+    this.leaseWaits = new TimerQueue<>(context, "lease wait", Runnable::run);
+    this.recomputations = new TimerQueue<>(context, "recomputation", Runnable::run);
     this.loads = new SingleFlight<>();
   }
 

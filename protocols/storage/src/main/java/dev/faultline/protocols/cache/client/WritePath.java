@@ -9,7 +9,7 @@ import dev.faultline.protocols.cache.CacheMessage;
 import dev.faultline.protocols.cache.CacheMessage.CacheInvalidate;
 import dev.faultline.protocols.cache.CacheSetup;
 import dev.faultline.protocols.cache.CachedValue;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.random.Distribution;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class WritePath {
   private final CacheSetup setup;
   private final CacheRouter router;
   private final Database database;
-  private final Alarms<Runnable> delayed;
+  private final TimerQueue<Runnable> delayed;
 
   WritePath(
       Context<CacheMessage> context, CacheSetup setup, CacheRouter router, Database database) {
@@ -28,7 +28,7 @@ final class WritePath {
     this.setup = setup;
     this.router = router;
     this.database = database;
-    this.delayed = new Alarms<>(context, "invalidation delay", Runnable::run);
+    this.delayed = new TimerQueue<>(context, "invalidation delay", Runnable::run);
   }
 
   void write(Call call, String key) {

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.cache.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
 import dev.faultline.protocols.cache.CacheFact.CallFinished;
@@ -23,15 +23,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Measures how many reads the cache answers, and what reaches the database. */
-public final class DatabaseLoadMeter implements Meter {
+public final class DatabaseLoadMeter implements MetricCollector {
   private static final long SECOND = 1_000_000_000;
   private static final int MAX_POINTS = 1_000;
-  private static final Figure HIT_RATE =
-      new Figure("cacheHitRate", "cache hit rate", FigureUnit.SHARE);
-  private static final Figure READS =
-      new Figure("databaseReads", "database reads", FigureUnit.COUNT);
-  private static final Figure PEAK =
-      new Figure("peakDatabaseReads", "database reads at the peak", FigureUnit.PER_SECOND);
+  private static final Metric HIT_RATE =
+      new Metric("cacheHitRate", "cache hit rate", MetricUnit.SHARE);
+  private static final Metric READS =
+      new Metric("databaseReads", "database reads", MetricUnit.COUNT);
+  private static final Metric PEAK =
+      new Metric("peakDatabaseReads", "database reads at the peak", MetricUnit.PER_SECOND);
 
   private final StoreAdapter store;
   private final MeasuredPeriod period;
@@ -84,7 +84,7 @@ public final class DatabaseLoadMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(HIT_RATE, READS, PEAK);
   }
 
@@ -123,15 +123,15 @@ public final class DatabaseLoadMeter implements Meter {
   @Override
   public Measurements measure(long end) {
     long until = Math.min(end, period.until());
-    FigureValue hitRate = HIT_RATE.ratio(hits, lookups.measured, "no read used the cache");
-    FigureValue peakRate =
+    MetricValue hitRate = HIT_RATE.ratio(hits, lookups.measured, "no read used the cache");
+    MetricValue peakRate =
         until - period.from() < SECOND
-            ? new FigureValue.Unmeasured(PEAK, "less than a second was measured")
-            : new FigureValue.Exact(PEAK, peak);
+            ? new MetricValue.Unmeasured(PEAK, "less than a second was measured")
+            : new MetricValue.Exact(PEAK, peak);
     Panel load =
         new Panel.TimeSeries(
             "Requests",
-            FigureUnit.PER_SECOND,
+            MetricUnit.PER_SECOND,
             Stream.of(
                     lookups.line("cache lookups", until),
                     reads.line("database reads", until),
@@ -139,7 +139,7 @@ public final class DatabaseLoadMeter implements Meter {
                 .filter(line -> line.points().stream().anyMatch(point -> point.y() > 0))
                 .toList());
     return new Measurements(
-        List.of(hitRate, new FigureValue.Exact(READS, (double) reads.measured), peakRate),
+        List.of(hitRate, new MetricValue.Exact(READS, (double) reads.measured), peakRate),
         List.of(load),
         notes);
   }

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.cache.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.cache.CacheFact.CallFinished;
 import dev.faultline.protocols.cache.CacheFact.DatabaseCalled;
 import dev.faultline.protocols.cache.CacheFact.DatabaseReturned;
@@ -17,11 +17,11 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** Counts the overwritten values that cache nodes store and serve. */
-public final class StaleEntryMeter implements Meter {
-  private static final Figure SETS = new Figure("staleSets", "stale sets", FigureUnit.COUNT);
-  private static final Figure HITS = new Figure("staleHits", "stale hits", FigureUnit.COUNT);
-  private static final Figure LONGEST =
-      new Figure("longestStaleHit", "longest time served stale", FigureUnit.NANOSECONDS);
+public final class StaleEntryMeter implements MetricCollector {
+  private static final Metric SETS = new Metric("staleSets", "stale sets", MetricUnit.COUNT);
+  private static final Metric HITS = new Metric("staleHits", "stale hits", MetricUnit.COUNT);
+  private static final Metric LONGEST =
+      new Metric("longestStaleHit", "longest time served stale", MetricUnit.NANOSECONDS);
 
   private final StoreAdapter store;
   private final WriteOrder order;
@@ -44,10 +44,10 @@ public final class StaleEntryMeter implements Meter {
       }
     }
 
-    FigureValue value(Figure figure, long amount) {
+    MetricValue value(Metric figure, long amount) {
       return uncertain == 0
-          ? new FigureValue.Exact(figure, (double) amount)
-          : new FigureValue.AtLeast(
+          ? new MetricValue.Exact(figure, (double) amount)
+          : new MetricValue.AtLeast(
               figure,
               (double) amount,
               "clients cannot tell the order of concurrent writes for " + uncertain + " more");
@@ -61,7 +61,7 @@ public final class StaleEntryMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(SETS, HITS, LONGEST);
   }
 
@@ -95,7 +95,7 @@ public final class StaleEntryMeter implements Meter {
         inapplicable());
   }
 
-  private List<Figure> inapplicable() {
+  private List<Metric> inapplicable() {
     if (!sawWrite) {
       return figures();
     }

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.cache.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.cache.CacheFact.DatabaseCalled;
 import dev.faultline.protocols.cache.CacheFact.EntryMissed;
 import dev.faultline.protocols.cache.CacheFact.EntryStored;
@@ -22,9 +22,9 @@ import java.util.Map;
  * Measures the mean size of a stampede: the database reads of the misses between an entry's expiry,
  * or its first early recomputation, and its replacement.
  */
-public final class StampedeMeter implements Meter {
-  private static final Figure PER_EXPIRY =
-      new Figure("recomputationsPerExpiry", "recomputations per expiry", FigureUnit.RATIO);
+public final class StampedeMeter implements MetricCollector {
+  private static final Metric PER_EXPIRY =
+      new Metric("recomputationsPerExpiry", "recomputations per expiry", MetricUnit.RATIO);
 
   private final MeasuredPeriod period;
   private final Map<NodeId, Map<String, Stampede>> ongoing = new HashMap<>();
@@ -41,7 +41,7 @@ public final class StampedeMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(PER_EXPIRY);
   }
 
@@ -79,10 +79,10 @@ public final class StampedeMeter implements Meter {
   @Override
   public Measurements measure(long end) {
     long reads = ended.stream().mapToLong(stampede -> stampede.reads).sum();
-    FigureValue value =
+    MetricValue value =
         ended.isEmpty()
-            ? new FigureValue.Unmeasured(PER_EXPIRY, "no expired entry was refilled")
-            : new FigureValue.Exact(PER_EXPIRY, (double) reads / ended.size());
+            ? new MetricValue.Unmeasured(PER_EXPIRY, "no expired entry was refilled")
+            : new MetricValue.Exact(PER_EXPIRY, (double) reads / ended.size());
     return new Measurements(
         List.of(value),
         List.of(),

@@ -6,7 +6,7 @@ import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sometimes;
 import dev.faultline.check.Validation;
 import dev.faultline.disk.Disk;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Incarnations;
 import dev.faultline.node.Node;
@@ -53,7 +53,7 @@ import java.util.stream.Stream;
 record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, CacheSetup cache)
     implements Deployment<Object>,
         LayeredDeployment,
-        Meter.Provider,
+        MetricCollector.Provider,
         ServiceConfigurer,
         SpareFormatter,
         StandaloneServers {
@@ -138,11 +138,11 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
 
   @Override
   public List<Sometimes> sometimes() {
-    return concat(backend.sometimes(), CacheCampaign.goals());
+    return concat(backend.sometimes(), CacheConfigGenerator.goals());
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     MeasuredPeriod period = new MeasuredPeriod(warmUpNanos, durationNanos);
     String promise =
         "Reads through the cache have no consistency model: a hit returns a value that the database held, for up to "
@@ -153,7 +153,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
             new DatabaseLoadMeter(cache.store(), period, List.of(promise)),
             new StampedeMeter(period),
             new StaleEntryMeter(cache.store(), period)),
-        backend instanceof Meter.Provider store
+        backend instanceof MetricCollector.Provider store
             ? store.meters(warmUpNanos, durationNanos)
             : List.of());
   }

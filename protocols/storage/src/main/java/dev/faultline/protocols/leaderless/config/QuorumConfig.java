@@ -1,10 +1,10 @@
 package dev.faultline.protocols.leaderless.config;
 
 import dev.faultline.protocols.cache.CacheConfig;
-import dev.faultline.protocols.cache.system.CacheCampaign;
+import dev.faultline.protocols.cache.system.CacheConfigGenerator;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
@@ -35,7 +35,7 @@ public record QuorumConfig(
             "The delays after each acknowledged write at which its client reads it back, to measure freshness; 0s is always added.")
         List<Duration> freshnessProbe,
     @About(CacheConfig.ABOUT) Optional<CacheConfig> cache)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   public static final QuorumConfig DEFAULT = fitting(Duration.ZERO);
 
   public enum Mode {
@@ -189,7 +189,7 @@ public record QuorumConfig(
 
   @Override
   public List<NodeId> drawServers(List<NodeId> servers, Luck luck) {
-    return CacheCampaign.drawServers(servers, luck);
+    return CacheConfigGenerator.drawServers(servers, luck);
   }
 
   @Override

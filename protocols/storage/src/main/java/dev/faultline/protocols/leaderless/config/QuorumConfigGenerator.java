@@ -1,7 +1,7 @@
 package dev.faultline.protocols.leaderless.config;
 
 import dev.faultline.network.Bandwidth;
-import dev.faultline.protocols.cache.system.CacheCampaign;
+import dev.faultline.protocols.cache.system.CacheConfigGenerator;
 import dev.faultline.random.Luck;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
@@ -30,7 +30,7 @@ record QuorumConfigGenerator(QuorumConfig base, int servers, Luck luck) {
         new DataSize(pick("valueSize", List.of(100, 1000, 40_000))),
         List.of(),
         /* freshnessProbe= */ List.of(),
-        CacheCampaign.draw(allTiers, server().writeRequestTimeout(), luck.at("cache")));
+        CacheConfigGenerator.draw(allTiers, server().writeRequestTimeout(), luck.at("cache")));
   }
 
   private int replicas() {

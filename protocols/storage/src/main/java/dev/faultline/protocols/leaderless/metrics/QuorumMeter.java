@@ -1,11 +1,11 @@
 package dev.faultline.protocols.leaderless.metrics;
 
 import dev.faultline.check.Sighting;
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.leaderless.QuorumFact;
@@ -57,7 +57,7 @@ public final class QuorumMeter implements LostWritesMeter {
   private enum Measure {
     LOST_WRITES("lostWrites", "acknowledged writes lost"),
     LOST_UPDATES("lostUpdates", "acknowledged appends lost"),
-    LOST_UPDATE_SHARE("lostUpdateShare", "share of appends lost", FigureUnit.SHARE),
+    LOST_UPDATE_SHARE("lostUpdateShare", "share of appends lost", MetricUnit.SHARE),
     RESURRECTED("resurrectedDeletes", "deletes undone"),
     DIVERGENT("divergentKeys", "divergent keys at the end"),
     MAX_SIBLINGS("maxSiblings", "most versions in one read"),
@@ -72,27 +72,27 @@ public final class QuorumMeter implements LostWritesMeter {
     HINT_REPAIRS("hintRepairs", "rows repaired by hints"),
     READ_REPAIRS("readRepairs", "rows repaired by reads"),
     ANTI_ENTROPY_REPAIRS("antiEntropyRepairs", "rows repaired by anti-entropy"),
-    REPAIR_BYTES("repairBytes", "data sent by anti-entropy", FigureUnit.BYTES),
+    REPAIR_BYTES("repairBytes", "data sent by anti-entropy", MetricUnit.BYTES),
     PURGED("tombstonesPurged", "tombstones purged"),
-    BYTES_MOVED("bytesMoved", "bytes moved", FigureUnit.BYTES),
-    MOVE_TIME("moveTime", "longest range movement", FigureUnit.NANOSECONDS);
+    BYTES_MOVED("bytesMoved", "bytes moved", MetricUnit.BYTES),
+    MOVE_TIME("moveTime", "longest range movement", MetricUnit.NANOSECONDS);
 
     private final String key;
     private final String description;
-    private final FigureUnit unit;
+    private final MetricUnit unit;
 
     Measure(String key, String description) {
-      this(key, description, FigureUnit.COUNT);
+      this(key, description, MetricUnit.COUNT);
     }
 
-    Measure(String key, String description, FigureUnit unit) {
+    Measure(String key, String description, MetricUnit unit) {
       this.key = key;
       this.description = description;
       this.unit = unit;
     }
 
-    Figure figure() {
-      return new Figure(key, description, unit);
+    Metric figure() {
+      return new Metric(key, description, unit);
     }
   }
 
@@ -146,12 +146,12 @@ public final class QuorumMeter implements LostWritesMeter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return Stream.of(Measure.values()).map(Measure::figure).toList();
   }
 
   @Override
-  public Figure lostWrites() {
+  public Metric lostWrites() {
     return Measure.LOST_WRITES.figure();
   }
 
@@ -260,7 +260,7 @@ public final class QuorumMeter implements LostWritesMeter {
             : List.of(
                 new Panel.TimeSeries(
                     "Undelivered hints",
-                    FigureUnit.COUNT,
+                    MetricUnit.COUNT,
                     List.of(new Panel.Line("all servers", List.copyOf(pendingHints)))));
     return new Measurements(
         Stream.of(Measure.values()).map(measure -> value(measure, end)).toList(),
@@ -320,8 +320,8 @@ public final class QuorumMeter implements LostWritesMeter {
     };
   }
 
-  private FigureValue value(Measure measure, long end) {
-    Figure figure = measure.figure();
+  private MetricValue value(Measure measure, long end) {
+    Metric figure = measure.figure();
     return switch (measure) {
       case LOST_UPDATES, LOST_UPDATE_SHARE ->
           measure == Measure.LOST_UPDATES && appends > 0
@@ -329,24 +329,24 @@ public final class QuorumMeter implements LostWritesMeter {
               : figure.ratio(
                   (long) amount(Measure.LOST_UPDATES), appends, "no append was acknowledged");
       case MOVE_TIME -> moveTime(figure, end);
-      default -> new FigureValue.Exact(figure, amount(measure));
+      default -> new MetricValue.Exact(figure, amount(measure));
     };
   }
 
-  private FigureValue moveTime(Figure figure, long end) {
+  private MetricValue moveTime(Metric figure, long end) {
     double longest = amount(Measure.MOVE_TIME);
     if (blockedChange.outlastedLoad()) {
-      return new FigureValue.Unmeasured(
+      return new MetricValue.Unmeasured(
           figure, "it was stuck until the recovery phase restarted a dead server");
     }
     if (movingSince.isPresent()) {
-      return new FigureValue.AtLeast(
+      return new MetricValue.AtLeast(
           figure,
           Math.max(longest, (double) (Math.min(end, durationNanos) - movingSince.getAsLong())),
           "a range movement had not finished when the load ended; raise duration");
     }
     return amounts.containsKey(Measure.MOVE_TIME)
-        ? new FigureValue.Exact(figure, longest)
-        : new FigureValue.Unmeasured(figure, "no server joined or left during the load");
+        ? new MetricValue.Exact(figure, longest)
+        : new MetricValue.Unmeasured(figure, "no server joined or left during the load");
   }
 }

@@ -22,10 +22,10 @@ import java.util.Set;
 final class AntiEntropy {
   private static final int MAX_DEPTH = 15;
 
-  private final Server server;
+  private final ServerContext server;
   private final ChunkSender sender;
 
-  AntiEntropy(Server server, ChunkSender sender) {
+  AntiEntropy(ServerContext server, ChunkSender sender) {
     this.server = server;
     this.sender = sender;
   }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.leaderless.server;
 
 import dev.faultline.network.Bandwidth;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.QuorumFact.ChunkSent;
 import dev.faultline.protocols.leaderless.QuorumMessage.Chunk;
 import dev.faultline.protocols.leaderless.Source;
@@ -41,17 +41,17 @@ final class ChunkSender {
 
   private record InFlight(NodeId to, Dot id) {}
 
-  private final Server server;
+  private final ServerContext server;
   private final Supplier<Bandwidth> rate;
   private final SequencedMap<NodeId, Lane> lanes = new LinkedHashMap<>();
   private final Timer throttle;
-  private final Alarms<InFlight> retries;
+  private final TimerQueue<InFlight> retries;
 
-  ChunkSender(Server server, String name, Supplier<Bandwidth> rate) {
+  ChunkSender(ServerContext server, String name, Supplier<Bandwidth> rate) {
     this.server = server;
     this.rate = rate;
     this.throttle = server.context.timer(name + " throttle", this::sendNext);
-    this.retries = new Alarms<>(server.context, name + " retry", this::retry);
+    this.retries = new TimerQueue<>(server.context, name + " retry", this::retry);
   }
 
   /** Queues rows; {@code delivered} gets those of each chunk when it is acknowledged. */

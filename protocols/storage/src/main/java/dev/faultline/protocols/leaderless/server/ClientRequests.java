@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Passes the requests of clients to the coordinators, each at most once. */
 final class ClientRequests {
-  private final Server server;
+  private final ServerContext server;
   private final ReadCoordinator reads;
   private final WriteCoordinator writes;
 
@@ -26,7 +26,7 @@ final class ClientRequests {
    */
   private final Map<Long, BitSet> seen = new HashMap<>();
 
-  ClientRequests(Server server, ReadCoordinator reads, WriteCoordinator writes) {
+  ClientRequests(ServerContext server, ReadCoordinator reads, WriteCoordinator writes) {
     this.server = server;
     this.reads = reads;
     this.writes = writes;

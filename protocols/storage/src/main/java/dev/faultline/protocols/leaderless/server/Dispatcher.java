@@ -31,7 +31,7 @@ import dev.faultline.values.NodeId;
  * Wires the parts of a recovered server, runs their periodic tasks, and passes messages to them.
  */
 final class Dispatcher {
-  final Server server;
+  final ServerContext server;
   private final ChunkSender streams;
   private final ChunkSender hintSender;
   private final HintedHandoff hints;
@@ -42,7 +42,7 @@ final class Dispatcher {
   private final AntiEntropy antiEntropy;
   private final RangeMovement movement;
 
-  Dispatcher(Server server) {
+  Dispatcher(ServerContext server) {
     this.server = server;
     ServerSettings settings = server.config.server();
     streams = new ChunkSender(server, "stream", settings::streamThroughputOutbound);

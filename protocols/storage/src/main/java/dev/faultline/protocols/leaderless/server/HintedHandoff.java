@@ -17,10 +17,10 @@ import java.util.TreeMap;
 
 /** Keeps writes for replicas that missed them, and delivers them once those are up. */
 final class HintedHandoff {
-  private final Server server;
+  private final ServerContext server;
   private final ChunkSender sender;
 
-  HintedHandoff(Server server, ChunkSender sender) {
+  HintedHandoff(ServerContext server, ChunkSender sender) {
     this.server = server;
     this.sender = sender;
   }

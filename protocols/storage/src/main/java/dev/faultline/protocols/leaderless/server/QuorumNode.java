@@ -41,7 +41,7 @@ public final class QuorumNode implements Node<QuorumMessage> {
   }
 
   private void serve() {
-    dispatcher = new Dispatcher(new Server(context, setup, storage));
+    dispatcher = new Dispatcher(new ServerContext(context, setup, storage));
     dispatcher.start();
     earlyMessages.forEach(Runnable::run);
     earlyMessages.clear();

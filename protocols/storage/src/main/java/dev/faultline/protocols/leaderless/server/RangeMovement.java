@@ -16,12 +16,12 @@ import java.util.TreeMap;
  * gives up. After a restart it streams them again.
  */
 final class RangeMovement {
-  private final Server server;
+  private final ServerContext server;
   private final ChunkSender sender;
   private long startedEpoch;
   private int undelivered;
 
-  RangeMovement(Server server, ChunkSender sender) {
+  RangeMovement(ServerContext server, ChunkSender sender) {
     this.server = server;
     this.sender = sender;
   }

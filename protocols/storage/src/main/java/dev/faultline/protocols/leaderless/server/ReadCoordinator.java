@@ -1,7 +1,7 @@
 package dev.faultline.protocols.leaderless.server;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.AuditFact.ReadResolved;
 import dev.faultline.protocols.leaderless.AuditFact.ReadStarted;
 import dev.faultline.protocols.leaderless.AuditFact.RequestClosed;
@@ -39,12 +39,12 @@ import java.util.function.BiConsumer;
  * Cassandra asks the nearest that are just enough, and one more if they are slow.
  */
 final class ReadCoordinator {
-  private final Server server;
+  private final ServerContext server;
   private final Context<QuorumMessage> context;
   private final QuorumConfig config;
   private final Map<Dot, Attempt> open = new HashMap<>();
-  private final Alarms<Attempt> timeouts;
-  private final Alarms<Attempt> retryTimers;
+  private final TimerQueue<Attempt> timeouts;
+  private final TimerQueue<Attempt> retryTimers;
   private final SpeculationDelay speculation;
 
   /** The replicas that left a read unanswered and have been silent since. They are asked last. */
@@ -52,13 +52,13 @@ final class ReadCoordinator {
 
   private final Comparator<NodeId> proximity;
 
-  ReadCoordinator(Server server) {
+  ReadCoordinator(ServerContext server) {
     this.server = server;
     this.context = server.context;
     this.config = server.config;
-    this.timeouts = new Alarms<>(context, "read timeout", Attempt::timeOut);
+    this.timeouts = new TimerQueue<>(context, "read timeout", Attempt::timeOut);
     this.retryTimers =
-        new Alarms<>(
+        new TimerQueue<>(
             context, "read retry", config.isDynamo() ? Attempt::useFallbacks : Attempt::speculate);
     this.speculation =
         new SpeculationDelay(

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class Replica implements Jobs<Replica.Job> {
   record Job(NodeId coordinator, ReplicaRequest request) {}
 
-  private final Server server;
+  private final ServerContext server;
   private final Context<QuorumMessage> context;
 
   /** Created on demand, so that a run without service times reports no idle workers. */
   private @Nullable Workers<Job> workers;
 
-  Replica(Server server) {
+  Replica(ServerContext server) {
     this.server = server;
     this.context = server.context;
   }

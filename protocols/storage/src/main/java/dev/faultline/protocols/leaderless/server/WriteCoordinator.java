@@ -1,7 +1,7 @@
 package dev.faultline.protocols.leaderless.server;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.AuditFact.RequestClosed;
 import dev.faultline.protocols.leaderless.AuditFact.WriteStarted;
 import dev.faultline.protocols.leaderless.Query;
@@ -33,12 +33,12 @@ import java.util.function.BiConsumer;
  * Sends each write to all replicas, answers at its quorum, and stores hints for those that miss it.
  */
 final class WriteCoordinator {
-  private final Server server;
+  private final ServerContext server;
   private final Context<QuorumMessage> context;
   private final HintedHandoff hints;
   private final Map<Dot, Attempt> open = new HashMap<>();
-  private final Alarms<Attempt> timeouts;
-  private final Alarms<Attempt> fallbackTimers;
+  private final TimerQueue<Attempt> timeouts;
+  private final TimerQueue<Attempt> fallbackTimers;
 
   /**
    * The siblings that this incarnation has created for each key. A vector clock that includes a dot
@@ -46,12 +46,12 @@ final class WriteCoordinator {
    */
   private final Map<String, Row> ownSiblings = new HashMap<>();
 
-  WriteCoordinator(Server server, HintedHandoff hints) {
+  WriteCoordinator(ServerContext server, HintedHandoff hints) {
     this.server = server;
     this.context = server.context;
     this.hints = hints;
-    this.timeouts = new Alarms<>(context, "write timeout", Attempt::timeOut);
-    this.fallbackTimers = new Alarms<>(context, "write fallback", Attempt::useFallbacks);
+    this.timeouts = new TimerQueue<>(context, "write timeout", Attempt::timeOut);
+    this.fallbackTimers = new TimerQueue<>(context, "write fallback", Attempt::useFallbacks);
   }
 
   void write(Query query, Version proposed, BiConsumer<Status, Version> done) {

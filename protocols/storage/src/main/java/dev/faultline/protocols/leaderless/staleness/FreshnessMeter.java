@@ -1,10 +1,10 @@
 package dev.faultline.protocols.leaderless.staleness;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -20,11 +20,11 @@ import java.util.TreeMap;
  * Quorums", VLDB 2012): the share of fresh reads among those that start t after a write's
  * acknowledgement.
  */
-public final class FreshnessMeter implements Meter {
-  private static final Figure AT_ZERO =
-      new Figure("freshAtZero", "fresh at t = 0", FigureUnit.SHARE);
-  private static final Figure TIME_TO_FRESH =
-      new Figure("timeToFresh", "t for 99.9 % fresh", FigureUnit.NANOSECONDS);
+public final class FreshnessMeter implements MetricCollector {
+  private static final Metric AT_ZERO =
+      new Metric("freshAtZero", "fresh at t = 0", MetricUnit.SHARE);
+  private static final Metric TIME_TO_FRESH =
+      new Metric("timeToFresh", "t for 99.9 % fresh", MetricUnit.NANOSECONDS);
 
   private static final double STALE_TARGET = 0.001;
 
@@ -47,7 +47,7 @@ public final class FreshnessMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(AT_ZERO, TIME_TO_FRESH);
   }
 
@@ -71,21 +71,21 @@ public final class FreshnessMeter implements Meter {
     if (failed > 0) {
       notes.add(
           "freshness leaves out the probe reads that failed: "
-              + FigureUnit.COUNT.format((double) failed));
+              + MetricUnit.COUNT.format((double) failed));
     }
-    FigureValue timeToFresh = timeToFresh(notes);
+    MetricValue timeToFresh = timeToFresh(notes);
     return new Measurements(List.of(freshAtZero(), timeToFresh), curve(), notes);
   }
 
-  private FigureValue freshAtZero() {
+  private MetricValue freshAtZero() {
     Tally first = byDelay.firstEntry().getValue();
     return first.reads() < MIN_READS_FOR_SHARE
         ? tooFewReads(AT_ZERO, first, MIN_READS_FOR_SHARE)
-        : new FigureValue.Exact(AT_ZERO, first.freshShare());
+        : new MetricValue.Exact(AT_ZERO, first.freshShare());
   }
 
   /** Finds the time from which all delays meet the target, and notes the counts behind it. */
-  private FigureValue timeToFresh(List<String> notes) {
+  private MetricValue timeToFresh(List<String> notes) {
     Tally later = null;
     for (Tally tally : byDelay.reversed().values()) {
       if (tally.reads() < MIN_READS_FOR_TARGET) {
@@ -93,7 +93,7 @@ public final class FreshnessMeter implements Meter {
       }
       if (tally.staleShare() > STALE_TARGET) {
         if (later == null) {
-          return new FigureValue.AtLeast(
+          return new MetricValue.AtLeast(
               TIME_TO_FRESH, (double) tally.delay, "freshnessProbe has no longer delay");
         }
         notes.add(
@@ -101,11 +101,11 @@ public final class FreshnessMeter implements Meter {
                 + tally.describe()
                 + " and "
                 + later.describe());
-        return new FigureValue.Exact(TIME_TO_FRESH, crossing(tally, later));
+        return new MetricValue.Exact(TIME_TO_FRESH, crossing(tally, later));
       }
       later = tally;
     }
-    return new FigureValue.Exact(TIME_TO_FRESH, 0);
+    return new MetricValue.Exact(TIME_TO_FRESH, 0);
   }
 
   /** Interpolates the stale share as an exponential decay. A count of zero is taken as a half. */
@@ -128,20 +128,20 @@ public final class FreshnessMeter implements Meter {
             new Panel.Curve(
                 "Fresh reads",
                 "time since the write's acknowledgement",
-                FigureUnit.NANOSECONDS,
-                FigureUnit.SHARE,
+                MetricUnit.NANOSECONDS,
+                MetricUnit.SHARE,
                 points));
   }
 
-  private static FigureValue tooFewReads(Figure figure, Tally tally, int needed) {
-    return new FigureValue.Unmeasured(
+  private static MetricValue tooFewReads(Metric figure, Tally tally, int needed) {
+    return new MetricValue.Unmeasured(
         figure,
         "needs "
-            + FigureUnit.COUNT.format(needed)
+            + MetricUnit.COUNT.format(needed)
             + " probe reads at t = "
-            + FigureUnit.NANOSECONDS.format((double) tally.delay)
+            + MetricUnit.NANOSECONDS.format((double) tally.delay)
             + ", got "
-            + FigureUnit.COUNT.format((double) tally.reads()));
+            + MetricUnit.COUNT.format((double) tally.reads()));
   }
 
   /** The answered reads at one delay. */
@@ -167,11 +167,11 @@ public final class FreshnessMeter implements Meter {
     }
 
     String describe() {
-      return FigureUnit.NANOSECONDS.format((double) delay)
+      return MetricUnit.NANOSECONDS.format((double) delay)
           + " ("
-          + FigureUnit.COUNT.format((double) stale)
+          + MetricUnit.COUNT.format((double) stale)
           + " of "
-          + FigureUnit.COUNT.format((double) reads())
+          + MetricUnit.COUNT.format((double) reads())
           + " stale)";
     }
   }

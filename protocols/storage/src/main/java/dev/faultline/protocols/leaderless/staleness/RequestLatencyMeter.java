@@ -1,21 +1,21 @@
 package dev.faultline.protocols.leaderless.staleness;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Latencies;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** Measures the latency of successful reads and of successful writes, at the clients. */
-public final class RequestLatencyMeter implements Meter {
-  private static final Figure READ =
-      new Figure("readP99", "read latency, p99", FigureUnit.NANOSECONDS);
-  private static final Figure WRITE =
-      new Figure("writeP99", "write latency, p99", FigureUnit.NANOSECONDS);
+public final class RequestLatencyMeter implements MetricCollector {
+  private static final Metric READ =
+      new Metric("readP99", "read latency, p99", MetricUnit.NANOSECONDS);
+  private static final Metric WRITE =
+      new Metric("writeP99", "write latency, p99", MetricUnit.NANOSECONDS);
 
   /** The 99th percentile of fewer requests is only their maximum. */
   private static final int MIN_REQUESTS = 100;
@@ -32,7 +32,7 @@ public final class RequestLatencyMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(READ, WRITE);
   }
 
@@ -50,9 +50,9 @@ public final class RequestLatencyMeter implements Meter {
     return new Measurements(List.of(p99(READ, reads), p99(WRITE, writes)), List.of(), List.of());
   }
 
-  private static FigureValue p99(Figure figure, Latencies latencies) {
+  private static MetricValue p99(Metric figure, Latencies latencies) {
     return latencies.count() < MIN_REQUESTS
-        ? new FigureValue.Unmeasured(
+        ? new MetricValue.Unmeasured(
             figure, "needs " + MIN_REQUESTS + " successful requests, got " + latencies.count())
         : figure.percentile(99, latencies.percentile(99), latencies.count());
   }

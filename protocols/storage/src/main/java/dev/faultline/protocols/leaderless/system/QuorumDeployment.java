@@ -2,7 +2,7 @@ package dev.faultline.protocols.leaderless.system;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Sign;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.gossip.GossipSettings;
@@ -45,7 +45,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The servers, clients and checks of one cluster. */
-final class QuorumDeployment implements DeclaredDeployment<QuorumMessage>, Meter.Provider {
+final class QuorumDeployment
+    implements DeclaredDeployment<QuorumMessage>, MetricCollector.Provider {
   /** How often each timeout or interval may pass in the recovery. */
   private static final int RECOVERY_ROUNDS = 10;
 
@@ -124,8 +125,8 @@ final class QuorumDeployment implements DeclaredDeployment<QuorumMessage>, Meter
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
-    List<Meter> meters = new ArrayList<>();
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
+    List<MetricCollector> meters = new ArrayList<>();
     if (!config.freshnessProbe().isEmpty()) {
       meters.add(new FreshnessMeter(config.freshnessProbe(), warmUpNanos, durationNanos));
     }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.sharded.client;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.sharded.ShardMessage;
 import dev.faultline.protocols.sharded.ShardMessage.Lookup;
@@ -37,8 +37,8 @@ final class ShardCaller {
   private final RequestIds ids;
   private final BiConsumer<ShardCall, TableResult> answered;
   private final Optional<HedgeDelay> hedgeDelay;
-  private final Alarms<ShardCall> retries;
-  private final Alarms<ShardCall> hedges;
+  private final TimerQueue<ShardCall> retries;
+  private final TimerQueue<ShardCall> hedges;
 
   // Neither map is iterated.
   private final Map<RequestId, ShardCall> calls = new HashMap<>();
@@ -59,8 +59,8 @@ final class ShardCaller {
     this.ids = ids;
     this.answered = answered;
     this.hedgeDelay = config.hedging().filter(any -> config.replicas() > 1).map(HedgeDelay::new);
-    this.retries = new Alarms<>(context, "retry", this::retry);
-    this.hedges = new Alarms<>(context, "hedge", this::hedge);
+    this.retries = new TimerQueue<>(context, "retry", this::retry);
+    this.hedges = new TimerQueue<>(context, "hedge", this::hedge);
   }
 
   void scatter(TableOperation operation, OpenOperation parent) {

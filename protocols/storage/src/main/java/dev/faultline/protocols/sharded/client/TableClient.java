@@ -2,7 +2,7 @@ package dev.faultline.protocols.sharded.client;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.sharded.ShardMessage;
 import dev.faultline.protocols.sharded.ShardMessage.Response;
 import dev.faultline.protocols.sharded.ShardMessage.Routes;
@@ -29,8 +29,8 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
   private final ShardedConfig config;
   private final RequestIds ids;
   private final ShardCaller caller;
-  private final Alarms<OpenOperation> timeouts;
-  private final Alarms<OpenOperation> partialDeadlines;
+  private final TimerQueue<OpenOperation> timeouts;
+  private final TimerQueue<OpenOperation> partialDeadlines;
   private int openOperations;
 
   /** Creates a client whose cache holds the initial shards, however old they are by now. */
@@ -43,8 +43,8 @@ public final class TableClient implements Client<ShardMessage, TableOperation, T
     this.config = config;
     this.ids = new RequestIds(context);
     this.caller = new ShardCaller(context, config, directory, initialShards, ids, this::onAnswer);
-    this.timeouts = new Alarms<>(context, "operation timeout", this::close);
-    this.partialDeadlines = new Alarms<>(context, "partial answer", this::onPartialDeadline);
+    this.timeouts = new TimerQueue<>(context, "operation timeout", this::close);
+    this.partialDeadlines = new TimerQueue<>(context, "partial answer", this::onPartialDeadline);
   }
 
   @Override

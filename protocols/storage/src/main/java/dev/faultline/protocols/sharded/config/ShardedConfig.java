@@ -1,12 +1,12 @@
 package dev.faultline.protocols.sharded.config;
 
 import dev.faultline.protocols.cache.CacheConfig;
-import dev.faultline.protocols.cache.system.CacheCampaign;
+import dev.faultline.protocols.cache.system.CacheConfigGenerator;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
-import dev.faultline.simulation.GeneratedConfig;
+import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
@@ -48,7 +48,7 @@ public record ShardedConfig(
     @About(LogSettings.SNAPSHOTS) int snapshotEvery,
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(CacheConfig.ABOUT) Optional<CacheConfig> cache)
-    implements GeneratedConfig {
+    implements RandomizableConfig {
   public static final ShardedConfig DEFAULT = fitting(Duration.ZERO);
 
   public ShardedConfig {
@@ -106,11 +106,11 @@ public record ShardedConfig(
   @Override
   public Record draw(List<NodeId> servers, Luck luck) {
     return new ConfigGenerator(this, Tier.SERVERS.among(servers), luck)
-        .draw(CacheCampaign.draw(servers, timeScale(), luck.at("cache")));
+        .draw(CacheConfigGenerator.draw(servers, timeScale(), luck.at("cache")));
   }
 
   @Override
   public List<NodeId> drawServers(List<NodeId> servers, Luck luck) {
-    return CacheCampaign.drawServers(servers, luck);
+    return CacheConfigGenerator.drawServers(servers, luck);
   }
 }

@@ -21,7 +21,7 @@ import java.util.Set;
  * Checks that at rest no range of several rows exceeds the split size. After a replica's crash a
  * range is exempt until its next write, since its log may have no leader until then.
  */
-final class LargeRangesSplit extends RestInvariant {
+final class LargeRangesSplit extends QuiescenceInvariant {
   private final DataSize limit;
   private final long valueBytes;
   private final ReferenceTable reference;

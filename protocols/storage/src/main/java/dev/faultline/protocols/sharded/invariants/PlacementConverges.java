@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * Checks that at rest every change has ended, removed nodes hold no shard, and the shards are
  * balanced, unless a scheduled move came after the last reason to rebalance.
  */
-final class PlacementConverges extends RestInvariant {
+final class PlacementConverges extends QuiescenceInvariant {
   private final ShardedConfig config;
   private final ShardMap routes = new ShardMap(List.of());
   private final SortedMap<Long, Sighting> unfinished = new TreeMap<>();

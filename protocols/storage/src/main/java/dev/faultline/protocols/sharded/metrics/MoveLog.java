@@ -1,6 +1,6 @@
 package dev.faultline.protocols.sharded.metrics;
 
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.sharded.ShardFact.ChunkSent;
 import dev.faultline.protocols.sharded.ShardFact.MoveFinished;
@@ -86,7 +86,7 @@ final class MoveLog {
     return period != null && period.getValue() >= from;
   }
 
-  List<FigureValue> values(long storedBytes, long end) {
+  List<MetricValue> values(long storedBytes, long end) {
     boolean isFinal = running == 0;
     long finished =
         moves.values().stream().filter(move -> move.finished != NEVER && !move.isAborted).count();
@@ -110,7 +110,7 @@ final class MoveLog {
             move -> Math.min(end, move.activated)));
   }
 
-  private FigureValue longest(
+  private MetricValue longest(
       ShardFigure figure, ToLongFunction<Move> from, ToLongFunction<Move> to) {
     OptionalLong longest =
         moves.values().stream()

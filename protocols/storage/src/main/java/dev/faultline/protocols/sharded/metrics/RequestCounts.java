@@ -1,7 +1,7 @@
 package dev.faultline.protocols.sharded.metrics;
 
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.sharded.ShardFact.Redirected;
 import dev.faultline.protocols.sharded.ShardFact.RequestServed;
@@ -59,7 +59,7 @@ final class RequestCounts {
     return queries > 0;
   }
 
-  List<FigureValue> values() {
+  List<MetricValue> values() {
     long total = served.values().stream().mapToLong(Long::longValue).sum();
     return List.of(
         ShardFigure.REDIRECTS.exactly(redirects),
@@ -73,7 +73,7 @@ final class RequestCounts {
   Panel bars() {
     return new Panel.Bars(
         "Requests per server",
-        FigureUnit.COUNT,
+        MetricUnit.COUNT,
         served.entrySet().stream()
             .map(load -> new Panel.Bar(load.getKey().name(), load.getValue().doubleValue()))
             .toList());

@@ -1,14 +1,14 @@
 package dev.faultline.protocols.sharded.metrics;
 
-import static dev.faultline.figures.FigureUnit.BYTES;
-import static dev.faultline.figures.FigureUnit.COUNT;
-import static dev.faultline.figures.FigureUnit.NANOSECONDS;
-import static dev.faultline.figures.FigureUnit.RATIO;
-import static dev.faultline.figures.FigureUnit.SHARE;
+import static dev.faultline.figures.MetricUnit.BYTES;
+import static dev.faultline.figures.MetricUnit.COUNT;
+import static dev.faultline.figures.MetricUnit.NANOSECONDS;
+import static dev.faultline.figures.MetricUnit.RATIO;
+import static dev.faultline.figures.MetricUnit.SHARE;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 
 /** The figures of a sharded store; its manual page defines them. */
 enum ShardFigure {
@@ -30,34 +30,34 @@ enum ShardFigure {
 
   private final String key;
   private final String description;
-  private final FigureUnit unit;
+  private final MetricUnit unit;
 
-  ShardFigure(String key, String description, FigureUnit unit) {
+  ShardFigure(String key, String description, MetricUnit unit) {
     this.key = key;
     this.description = description;
     this.unit = unit;
   }
 
-  Figure figure() {
-    return new Figure(key, description, unit);
+  Metric figure() {
+    return new Metric(key, description, unit);
   }
 
-  FigureValue exactly(Number amount) {
+  MetricValue exactly(Number amount) {
     return figure().exactly(amount);
   }
 
   /** Returns a lower bound if the amount was still growing when the load ended. */
-  FigureValue soFar(Number amount, boolean isFinal) {
+  MetricValue soFar(Number amount, boolean isFinal) {
     return isFinal
         ? exactly(amount)
         : figure().atLeast(amount, "a move had not finished when the load ended");
   }
 
-  FigureValue unmeasured(String reason) {
+  MetricValue unmeasured(String reason) {
     return figure().unmeasured(reason);
   }
 
-  FigureValue ratio(long numerator, long denominator, String reasonIfZero) {
+  MetricValue ratio(long numerator, long denominator, String reasonIfZero) {
     return figure().ratio(numerator, denominator, reasonIfZero);
   }
 }

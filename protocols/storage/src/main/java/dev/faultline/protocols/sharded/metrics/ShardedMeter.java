@@ -1,10 +1,10 @@
 package dev.faultline.protocols.sharded.metrics;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.history.Latencies;
 import dev.faultline.protocols.sharded.ShardFact.MembersChanged;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Measures changes of shards from the start, and requests after the warm-up. Both stop with the
  * load, because the recovery phase lifts the limits of the network.
  */
-public final class ShardedMeter implements Meter {
+public final class ShardedMeter implements MetricCollector {
   private static final int WINDOWS = 40;
 
   private final ShardedConfig config;
@@ -59,7 +59,7 @@ public final class ShardedMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return Stream.of(ShardFigure.values()).map(ShardFigure::figure).toList();
   }
 
@@ -96,7 +96,7 @@ public final class ShardedMeter implements Meter {
   @Override
   public Measurements measure(long endOfRun) {
     long end = Math.min(endOfRun, durationNanos);
-    List<FigureValue> values = new ArrayList<>(moves.values(storedBytes, end));
+    List<MetricValue> values = new ArrayList<>(moves.values(storedBytes, end));
     values.add(
         p99(
             ShardFigure.P99_DURING_MOVES,
@@ -168,13 +168,13 @@ public final class ShardedMeter implements Meter {
                 + ".");
   }
 
-  private static FigureValue p99(
+  private static MetricValue p99(
       ShardFigure figure, Latencies latencies, long failed, String reasonIfEmpty) {
     if (latencies.count() == 0) {
       return figure.unmeasured(reasonIfEmpty);
     }
     return failed * 100 > latencies.count()
-        ? new FigureValue.AtLeast(
+        ? new MetricValue.AtLeast(
             figure.figure(),
             (double) latencies.percentile(99),
             "more than 1% of the operations did not succeed")
@@ -183,7 +183,7 @@ public final class ShardedMeter implements Meter {
 
   private Panel latencyOverTime() {
     return new Panel.TimeSeries(
-        "Latency around moves", FigureUnit.NANOSECONDS, List.of(line(50), line(99)));
+        "Latency around moves", MetricUnit.NANOSECONDS, List.of(line(50), line(99)));
   }
 
   private Panel.Line line(int percentile) {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.sharded.system;
 import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.order.Administrator;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -45,7 +45,10 @@ import java.util.function.Predicate;
 
 /** A sharded store. It tolerates the failure of a minority of each log, and assumes no timing. */
 record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster cluster)
-    implements DeclaredDeployment<ShardMessage>, ServiceConfigurer, Meter.Provider, SpareFormatter {
+    implements DeclaredDeployment<ShardMessage>,
+        ServiceConfigurer,
+        MetricCollector.Provider,
+        SpareFormatter {
   static ShardedDeployment of(ShardedCluster cluster) {
     ShardedConfig config = cluster.config();
     List<NodeId> directory = cluster.directory();
@@ -148,7 +151,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return List.of(
         new ShardedMeter(cluster.config(), cluster.servers(), warmUpNanos, durationNanos));
   }

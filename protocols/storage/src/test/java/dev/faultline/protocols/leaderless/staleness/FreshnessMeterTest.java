@@ -2,8 +2,8 @@ package dev.faultline.protocols.leaderless.staleness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.figures.FigureValue;
 import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class FreshnessMeterTest {
   }
 
   private static List<Double> amounts(Measurements measured) {
-    return measured.values().stream().map(value -> ((FigureValue.Exact) value).amount()).toList();
+    return measured.values().stream().map(value -> ((MetricValue.Exact) value).amount()).toList();
   }
 
   @Test
@@ -52,16 +52,16 @@ class FreshnessMeterTest {
   void givesALowerBoundIfTheLongestDelayIsTooShort() {
     assertThat(measure(10_000, 90, 50, 11).values().getLast())
         .isInstanceOfSatisfying(
-            FigureValue.AtLeast.class, bound -> assertThat(bound.amount()).isEqualTo(200));
+            MetricValue.AtLeast.class, bound -> assertThat(bound.amount()).isEqualTo(200));
   }
 
   @Test
   void measuresEachFigureOnlyWithEnoughReads() {
     Measurements few = measure(999, 0, 0, 0);
-    assertThat(few.values()).hasOnlyElementsOfType(FigureValue.Unmeasured.class);
+    assertThat(few.values()).hasOnlyElementsOfType(MetricValue.Unmeasured.class);
     assertThat(few.panels()).isEmpty();
     assertThat(measure(9_000, 0, 0, 0).values())
-        .hasExactlyElementsOfTypes(FigureValue.Exact.class, FigureValue.Unmeasured.class);
+        .hasExactlyElementsOfTypes(MetricValue.Exact.class, MetricValue.Unmeasured.class);
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.faultline.protocols.sharded.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Judges;
+import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Topology;
@@ -42,7 +42,7 @@ class ShardInvariantsTest {
   private final Shard first = shards.getFirst();
 
   private String violations(Fact... facts) {
-    Judges judges = new Judges(ShardInvariants.of(cluster));
+    InvariantRunner judges = new InvariantRunner(ShardInvariants.of(cluster));
     judges.on(new ServerStarted(shards, Locality.NOWHERE), NODES.getFirst(), 0, 0);
     for (int i = 0; i < facts.length; i++) {
       judges.on(facts[i], NODES.get(i), i, i);

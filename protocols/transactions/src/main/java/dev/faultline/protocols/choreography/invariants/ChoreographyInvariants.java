@@ -24,7 +24,7 @@ public final class ChoreographyInvariants {
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));
     rules.removeIf(rule -> rule.observes().contains(Asked.class));
-    rules.add(new SafeBeforeTold(protocol));
+    rules.add(new DurableBeforePublishInvariant(protocol));
     rules.add(
         new SyncBeforeAckInvariant(
             protocol,

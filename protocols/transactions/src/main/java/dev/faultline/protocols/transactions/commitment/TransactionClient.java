@@ -2,7 +2,7 @@ package dev.faultline.protocols.transactions.commitment;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Asking;
+import dev.faultline.protocols.client.FailoverRetryLoop;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private final Context<M> context;
-  private final Asking<M> asking;
+  private final FailoverRetryLoop<M> asking;
   private final TransactionWire<M> wire;
   private final Patience patience;
   private final Translation<O, R> translation;
@@ -58,7 +58,7 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
       Patience patience,
       Translation<O, R> translation) {
     this.context = context;
-    this.asking = new Asking<>(context, coordinators, patience.silence());
+    this.asking = new FailoverRetryLoop<>(context, coordinators, patience.silence());
     this.wire = wire;
     this.patience = patience;
     this.translation = translation;

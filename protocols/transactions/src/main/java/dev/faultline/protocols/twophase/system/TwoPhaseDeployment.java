@@ -3,7 +3,7 @@ package dev.faultline.protocols.twophase.system;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Sign;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.business.Step;
@@ -47,7 +47,9 @@ record TwoPhaseDeployment(
     TwoPhaseConfig config,
     List<NodeId> coordinators,
     Optional<Workflow> workflow)
-    implements DeclaredDeployment<TwoPhaseMessage>, ConsistencyGuarantees, Meter.Provider {
+    implements DeclaredDeployment<TwoPhaseMessage>,
+        ConsistencyGuarantees,
+        MetricCollector.Provider {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   /**
@@ -114,7 +116,7 @@ record TwoPhaseDeployment(
   }
 
   @Override
-  public List<Meter> meters(long warmUpNanos, long durationNanos) {
+  public List<MetricCollector> meters(long warmUpNanos, long durationNanos) {
     return workflow
         .map(own ->
             List.of(

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.twophase.system;
 
-import dev.faultline.figures.Figure;
-import dev.faultline.figures.FigureUnit;
 import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Meter;
+import dev.faultline.figures.Metric;
+import dev.faultline.figures.MetricCollector;
+import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.business.HalfDoneMeter;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
@@ -25,15 +25,15 @@ import java.util.Set;
  * Measures what locking costs a workflow after the warm-up, and whether an order took effect only
  * in part. It ignores the probes of the recovery phase, which all contend for one key.
  */
-final class WorkflowMeter implements Meter {
-  private static final Figure RETRIES =
-      new Figure("retries", "aborted attempts that were retried", FigureUnit.COUNT);
-  private static final Figure LOCK_WAITS =
-      new Figure("lockWaits", "waits for a lock", FigureUnit.COUNT);
-  private static final Figure MEAN_LOCK_TIME =
-      new Figure("meanLockTime", "mean lock time of committed orders", FigureUnit.NANOSECONDS);
-  private static final Figure LONGEST_LOCK_TIME =
-      new Figure("longestLockTime", "longest lock time", FigureUnit.NANOSECONDS);
+final class WorkflowMeter implements MetricCollector {
+  private static final Metric RETRIES =
+      new Metric("retries", "aborted attempts that were retried", MetricUnit.COUNT);
+  private static final Metric LOCK_WAITS =
+      new Metric("lockWaits", "waits for a lock", MetricUnit.COUNT);
+  private static final Metric MEAN_LOCK_TIME =
+      new Metric("meanLockTime", "mean lock time of committed orders", MetricUnit.NANOSECONDS);
+  private static final Metric LONGEST_LOCK_TIME =
+      new Metric("longestLockTime", "longest lock time", MetricUnit.NANOSECONDS);
 
   private final long warmUpNanos;
   private final RecoveryProbes probes;
@@ -63,7 +63,7 @@ final class WorkflowMeter implements Meter {
   }
 
   @Override
-  public List<Figure> figures() {
+  public List<Metric> figures() {
     return List.of(HalfDoneMeter.HALF_DONE, RETRIES, LOCK_WAITS, MEAN_LOCK_TIME, LONGEST_LOCK_TIME);
   }
 

@@ -2,8 +2,8 @@ package dev.faultline.cli.command.check;
 
 import dev.faultline.campaign.publish.JUnitXml;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.record.WholeFile;
 import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.FileErrors;
@@ -71,7 +71,7 @@ final class CheckFiles {
           continue;
         }
         if (Files.isSymbolicLink(target)) {
-          WholeFile.write(target, "");
+          AtomicFileWriter.write(target, "");
         } else {
           Files.deleteIfExists(target);
         }
@@ -170,7 +170,7 @@ final class CheckFiles {
 
   private static void replace(Path file, String text) throws IOException {
     try {
-      WholeFile.write(file, text);
+      AtomicFileWriter.write(file, text);
     } catch (IOException e) {
       throw FileErrors.cannotWrite(file, e);
     }

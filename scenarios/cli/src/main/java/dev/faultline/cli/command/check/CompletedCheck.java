@@ -6,7 +6,7 @@ import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.StalenessText;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.histories.HistoryFormat;
@@ -182,7 +182,7 @@ record CompletedCheck(
     input.scope().ifPresent(scope -> notes.add(new Note("checked", scope)));
     String counts =
         input.outcomes().entrySet().stream()
-            .map(each -> Figures.count(each.getValue()) + " " + each.getKey())
+            .map(each -> NumberFormats.count(each.getValue()) + " " + each.getKey())
             .collect(Collectors.joining(" · "));
     notes.add(new Note("operations", counts));
     staleness

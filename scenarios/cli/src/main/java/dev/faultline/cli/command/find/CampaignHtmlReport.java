@@ -6,8 +6,8 @@ import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.cli.record.PageRuns;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.MemoryReserve;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Reserve;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
@@ -49,10 +49,10 @@ final class CampaignHtmlReport {
           WatchdogTaskRunner.call(
               hangTimeout, vigil -> execution.watchedBy(vigil).record(Progress.NONE));
       CompletedRun run = recorded.run();
-      if (Reserve.isNeededAfter(run.result())) {
+      if (MemoryReserve.isNeededAfter(run.result())) {
         return;
       }
-      if (Reserve.isNeededAfter(failure.result()) || isSame(failure.result(), run.result())) {
+      if (MemoryReserve.isNeededAfter(failure.result()) || isSame(failure.result(), run.result())) {
         String mark = BudgetExcess.of(failure, protocols).isPresent() ? BudgetExcess.MARK : "";
         PageRun page = PageRuns.of(recorded, version, replay);
         runs.add(PackedRun.of(page.labelled(name + mark), shown));

@@ -17,8 +17,8 @@ import dev.faultline.cli.fuzz.FailureText;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Protocols;
@@ -147,7 +147,7 @@ record FindingWriter(
     rows.whole("replay", finding.replay());
     if (minimal.isPresent()) {
       rows.row("shrunk", steps(minimal.get()));
-      rows.row("runs", Figures.count(minimal.get().runs()));
+      rows.row("runs", NumberFormats.count(minimal.get().runs()));
       finding.goOn().ifPresent(command -> rows.whole("shrink more", command));
       found.ifPresent(file -> rows.whole("as found", command("replay", file)));
     } else {
@@ -159,8 +159,8 @@ record FindingWriter(
   private static String steps(Minimal minimal) {
     String steps =
         (minimal.keepsLoad()
-                ? Figures.count(minimal.after().operations(), "operation")
-                : Figures.count(minimal.steps().size(), "step"))
+                ? NumberFormats.count(minimal.after().operations(), "operation")
+                : NumberFormats.count(minimal.steps().size(), "step"))
             + " in the smallest scenario";
     return minimal.isCutShort() ? steps + " so far; the search was cut short" : steps;
   }
@@ -211,7 +211,7 @@ record FindingWriter(
           "first in event "
               + different.event()
               + " at "
-              + Figures.moment(different.time())
+              + NumberFormats.moment(different.time())
               + ": "
               + different.what()
               + "\n  here   "

@@ -23,7 +23,7 @@ import dev.faultline.cli.fuzz.CampaignFolders;
 import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
 import dev.faultline.cli.fuzz.OverrideWarnings;
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.shard.Cluster;
 import dev.faultline.cli.shard.Mergeable;
 import dev.faultline.cli.shard.Part;
@@ -381,7 +381,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
   static void prepareJUnitXml(Path file) throws IOException {
     try {
       Path real = Files.exists(file) ? file.toRealPath() : file;
-      WholeFile.tryOut(real);
+      AtomicFileWriter.tryOut(real);
       if (Files.isRegularFile(real)) {
         Files.delete(real);
       }
@@ -392,7 +392,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
 
   private static void writeJUnitXml(Path file, String text) throws IOException {
     try {
-      WholeFile.write(file, text);
+      AtomicFileWriter.write(file, text);
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(file, e);
     }

@@ -14,8 +14,8 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.CampaignBar;
-import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NumberFormats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -81,10 +81,10 @@ final class FuzzShard implements FuzzListener {
   private String summary(String scenario, RangeResult range) {
     Ink ink = environment.ink();
     String seeds = range.seeds().first() + ".." + range.seeds().last();
-    String ran = Figures.count(range.counts().total(), "seed") + " of " + seeds;
-    String failed = Figures.count(range.counts().failed()) + " failed";
+    String ran = NumberFormats.count(range.counts().total(), "seed") + " of " + seeds;
+    String failed = NumberFormats.count(range.counts().failed()) + " failed";
     String end = range.end() == RangeResult.End.TIME_UP ? "; time limit reached" : "";
-    String result = ran + " in " + Figures.span(range.wallNanos()) + " · " + failed + end;
+    String result = ran + " in " + NumberFormats.span(range.wallNanos()) + " · " + failed + end;
     return ink.legible("shard " + shard + "  " + ink.strong(scenario) + "  " + result) + "\n";
   }
 

@@ -14,13 +14,13 @@ import dev.faultline.campaign.score.ScoreTable;
 import dev.faultline.campaign.score.Scorer;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
@@ -181,14 +181,14 @@ public final class ScoreCommand implements Callable<Integer> {
     BooleanSupplier interruption = environment::isCancelled;
     environment.interruption().listen();
     DefaultScore first;
-    try (LateBar bar = environment.startTask("default campaign")) {
+    try (DelayedProgressBar bar = environment.startTask("default campaign")) {
       first =
           new DefaultCampaigns(
                   ordinary, new Swarm(protocols)::draw, new SeedRunner(protocols), interruption)
               .score(bar);
     }
     Score score;
-    try (LateBar bar = environment.startTask("scoring")) {
+    try (DelayedProgressBar bar = environment.startTask("scoring")) {
       score =
           new Scorer(
                   plan,
@@ -217,8 +217,8 @@ public final class ScoreCommand implements Callable<Integer> {
           "faultline: interrupted: the score covers only the completed work"
               + (out == null ? "" : "; " + out + " is unchanged"));
     } else if (out != null) {
-      WholeFile.write(out.resolve(protocol + ".md"), table);
-      WholeFile.write(out.resolve(protocol + ".json"), data);
+      AtomicFileWriter.write(out.resolve(protocol + ".md"), table);
+      AtomicFileWriter.write(out.resolve(protocol + ".json"), data);
     }
   }
 

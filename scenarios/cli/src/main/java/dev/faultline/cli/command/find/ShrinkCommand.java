@@ -7,7 +7,7 @@ import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalText;
 import dev.faultline.campaign.shrink.Shrinker;
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -15,7 +15,7 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.ShrinkSummary;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -94,7 +94,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     if (problem.isPresent()) {
       return notReproduced(problem.get(), source);
     }
-    WholeFile.write(destination, text);
+    AtomicFileWriter.write(destination, text);
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
     environment
         .out()
@@ -107,7 +107,7 @@ public final class ShrinkCommand implements Callable<Integer> {
       String text, Path destination, Minimal minimal, ScenarioSource source) throws IOException {
     Path draft = destination.resolveSibling(".shrink-" + ProcessHandle.current().pid() + ".yaml");
     try {
-      WholeFile.write(draft, text);
+      AtomicFileWriter.write(draft, text);
       return new ReplayCheck(source.protocols(), hangTimeout.duration())
           .problem(draft, minimal.result());
     } finally {
@@ -129,7 +129,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   /** Checks that the output can be written before the long search starts. */
   private void tryOut(Path file) throws IOException {
     try {
-      WholeFile.tryOut(environment.folder().resolve(file));
+      AtomicFileWriter.tryOut(environment.folder().resolve(file));
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(file, e);
     }
@@ -142,7 +142,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     CancellableTasks tasks =
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.LONG_GRACE);
-    try (LateBar bar = environment.startTask("shrinking")) {
+    try (DelayedProgressBar bar = environment.startTask("shrinking")) {
       return tasks
           .one(vigil -> shrinker.watchedBy(vigil).shrink(source.scenario(), bar))
           .flatMap(minimal -> minimal);

@@ -7,13 +7,13 @@ import dev.faultline.campaign.tolerance.Cell;
 import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.campaign.tolerance.ToleranceCampaign;
 import dev.faultline.campaign.tolerance.Trials;
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.ToleranceMatrix;
 import dev.faultline.scenario.Expectation;
@@ -147,10 +147,10 @@ public final class ToleratesCommand implements Callable<Integer> {
         "%s  %s  %s in %s · %s of %s for each condition\n",
         verdict(rows),
         environment.ink().strong(protocol),
-        Figures.count(calm.system().nodes().size(), "server"),
-        Figures.duration(nanos),
-        Figures.count(seeds, "seed"),
-        Figures.duration(calm.duration().toNanos()));
+        NumberFormats.count(calm.system().nodes().size(), "server"),
+        NumberFormats.duration(nanos),
+        NumberFormats.count(seeds, "seed"),
+        NumberFormats.duration(calm.duration().toNanos()));
   }
 
   private String verdict(List<Row> rows) {
@@ -187,7 +187,7 @@ public final class ToleratesCommand implements Callable<Integer> {
   /** Writes an example, and returns why its file does not reproduce the violation. */
   private Optional<String> write(ToleranceCampaign.Example example, Path file, ReplayCheck check)
       throws IOException {
-    WholeFile.write(file, text(example, command(example, file), check.protocols()));
+    AtomicFileWriter.write(file, text(example, command(example, file), check.protocols()));
     return check.problem(file, example.violation().check());
   }
 

@@ -7,7 +7,7 @@ import dev.faultline.cli.debug.Prompt;
 import dev.faultline.cli.debug.Screen;
 import dev.faultline.cli.debug.Session;
 import dev.faultline.cli.debug.Stuck;
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -94,11 +94,11 @@ public final class DebugCommand implements Callable<Integer> {
   private String save(String name, String text) throws IOException {
     Path file = Path.of(name);
     try {
-      WholeFile.tryOut(file);
+      AtomicFileWriter.tryOut(file);
       if (Files.exists(file) && !saved.contains(file)) {
         throw new FileSystemException(name, null, "it is already there");
       }
-      WholeFile.write(file, text);
+      AtomicFileWriter.write(file, text);
     } catch (IOException e) {
       throw FileErrors.cannotWrite(file, e);
     }

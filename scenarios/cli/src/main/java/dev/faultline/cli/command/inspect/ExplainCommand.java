@@ -9,16 +9,16 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.ProgramText;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.StoryText;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.LogExcerpt;
 import dev.faultline.reports.story.Story;
-import dev.faultline.reports.story.Storyteller;
 import dev.faultline.values.NodeNames;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -61,7 +61,7 @@ public final class ExplainCommand implements Callable<Integer> {
     String replay =
         ShellCommand.run(environment.command(), options, source.scenario().seed(), false);
     String explanation;
-    try (LateBar bar = environment.startTask("running")) {
+    try (DelayedProgressBar bar = environment.startTask("running")) {
       Execution execution = new Execution(source.scenario(), source.protocols(), false);
       RunRecording recorded =
           WatchdogTaskRunner.call(
@@ -77,7 +77,7 @@ public final class ExplainCommand implements Callable<Integer> {
   }
 
   private String explain(Account account, NodeNames names) {
-    Story story = Storyteller.of(account);
+    Story story = ExplanationBuilder.of(account);
     return StoryText.of(story, account.result(), names, environment.ink())
         + ProgramText.logs(LogExcerpt.of(account, story), environment.ink());
   }

@@ -7,9 +7,9 @@ import dev.faultline.recording.Happening;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.FaultEvents;
 import dev.faultline.reports.story.Story;
-import dev.faultline.reports.story.Storyteller;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -25,7 +25,7 @@ final class ExplanationSteps {
   static List<TraceEntry> of(Execution execution, Progress progress) {
     RunRecording recorded = execution.record(progress);
     Recording recording = recorded.recording();
-    Story.Picture picture = Storyteller.of(recorded.account()).picture();
+    Story.Picture picture = ExplanationBuilder.of(recorded.account()).picture();
     Set<Long> events = new HashSet<>(picture.events());
     picture.faults().forEach(fault -> events.add(FaultEvents.of(recording, fault)));
     Set<Long> messages = new HashSet<>();

@@ -8,8 +8,8 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.cli.support.VirtualTimeConverter;
-import dev.faultline.cli.terminal.Figures;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.execution.Execution;
 import dev.faultline.trace.TraceEntry;
 import java.io.IOException;
@@ -124,7 +124,7 @@ public final class TraceCommand implements Callable<Integer> {
     TraceFilter filter = new TraceFilter(from, to, nodes, types, hidden);
     boolean explainOnly = explain || story;
     List<TraceEntry> entries = new ArrayList<>();
-    try (LateBar bar = environment.startTask("running")) {
+    try (DelayedProgressBar bar = environment.startTask("running")) {
       WatchdogTaskRunner.call(
           hangTimeout.duration(),
           vigil -> {
@@ -175,11 +175,11 @@ public final class TraceCommand implements Callable<Integer> {
     if (text.length() > most.getAsInt()) {
       environment.warn(
           "the diagram has "
-              + Figures.count(text.length(), "character")
+              + NumberFormats.count(text.length(), "character")
               + ", and "
               + format.name().toLowerCase(Locale.ROOT)
               + " refuses more than "
-              + Figures.count(most.getAsInt())
+              + NumberFormats.count(most.getAsInt())
               + " by default; choose fewer steps with --explain, --from, --to, --node or --without");
     }
   }

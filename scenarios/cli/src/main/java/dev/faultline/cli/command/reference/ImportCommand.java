@@ -2,7 +2,7 @@ package dev.faultline.cli.command.reference;
 
 import dev.faultline.cli.importer.ScenarioImporter;
 import dev.faultline.cli.importer.traces.TraceReader;
-import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
@@ -146,7 +146,7 @@ public final class ImportCommand implements Callable<Integer> {
         environment.print(imported.text());
         return ExitCode.AS_EXPECTED;
       }
-      WholeFile.write(file, imported.text());
+      AtomicFileWriter.write(file, imported.text());
       Rows rows = new Rows(environment.ink());
       environment.print(
           rows.whole("wrote", file.toString())

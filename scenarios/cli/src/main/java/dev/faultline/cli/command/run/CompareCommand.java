@@ -10,7 +10,7 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.SeedConverter;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.ComparisonSummary;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Circumstances;
 import dev.faultline.comparison.ComparedScenarios;
@@ -187,7 +187,7 @@ public final class CompareCommand implements Callable<Integer> {
     CancellableTasks tasks =
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.SHORT_GRACE);
-    try (LateBar bar = environment.startTask("running " + name)) {
+    try (DelayedProgressBar bar = environment.startTask("running " + name)) {
       return tasks.one(vigil -> execution.watchedBy(vigil).run(bar));
     }
   }

@@ -8,7 +8,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
@@ -53,7 +53,7 @@ record ComparisonFiles(
     Map<Path, List<NodeLog>> logs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
     List<String> divergences = new ArrayList<>();
-    try (LateBar bar = environment.startTask("recording")) {
+    try (DelayedProgressBar bar = environment.startTask("recording")) {
       for (int i = 0; i < sides.size(); i++) {
         Side side = sides.get(i);
         Path place = ComparisonFolder.ofRun(folder, i + 1, folderNames.get(i));
@@ -93,7 +93,7 @@ record ComparisonFiles(
     return side.doesDifferentWork() ? side.name() + " (different work)" : side.name();
   }
 
-  private RunFolder.Contents contents(CompletedRun run, Path place, LateBar bar) {
+  private RunFolder.Contents contents(CompletedRun run, Path place, DelayedProgressBar bar) {
 
     String replay = environment.commandLine(classPath, "replay", place);
     Execution execution = new Execution(run.scenario(), protocols, run.keepGoing());

@@ -9,8 +9,8 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.Figures;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.Summary;
 import dev.faultline.execution.CompletedRun;
@@ -187,7 +187,7 @@ public final class ReplayCommand implements Callable<Integer> {
     recorded
         .traceComparison()
         .ifPresent(comparison -> {
-          try (LateBar bar = environment.startTask("comparing")) {
+          try (DelayedProgressBar bar = environment.startTask("comparing")) {
             execution.run(RunRequest.tracedTo(comparison), bar);
           }
           comparison.difference().ifPresent(found -> lines.addAll(describe(found)));
@@ -202,16 +202,16 @@ public final class ReplayCommand implements Callable<Integer> {
     return "after event "
         + parting.same().events()
         + " at "
-        + Figures.moment(parting.same().time())
+        + NumberFormats.moment(parting.same().time())
         + ", by event "
         + parting.different().events()
         + " at "
-        + Figures.moment(parting.different().time());
+        + NumberFormats.moment(parting.different().time());
   }
 
   private static List<String> describe(TraceComparison.Difference found) {
     return List.of(
-        "first in event " + found.event() + " at " + Figures.moment(found.time()) + ":",
+        "first in event " + found.event() + " at " + NumberFormats.moment(found.time()) + ":",
         "recorded  " + found.recorded(),
         "now       " + found.now());
   }

@@ -11,8 +11,8 @@ import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.Clients;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.ClientLoadWarnings;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SessionPoolText;
 import dev.faultline.cli.terminal.Summary;
@@ -133,7 +133,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private RunFolder.Contents record(CompletedRun run, Execution execution, String replay) {
-    try (LateBar bar = environment.startTask("recording")) {
+    try (DelayedProgressBar bar = environment.startTask("recording")) {
       return RunRecorder.record(run, execution, trace, environment.version(), replay, bar);
     }
   }
@@ -142,7 +142,7 @@ public final class RunCommand implements Callable<Integer> {
     if (json) {
       environment.print(ResultJson.of(run, environment.version(), replay));
       SessionPoolText.warning(run.result()).ifPresent(environment::warn);
-      Clients.warning(run.result()).ifPresent(environment::warn);
+      ClientLoadWarnings.warning(run.result()).ifPresent(environment::warn);
     } else {
       environment.print(Summary.of(run, environment.ink()));
     }

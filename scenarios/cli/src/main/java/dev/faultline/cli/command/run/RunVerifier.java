@@ -4,8 +4,8 @@ import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.terminal.Figures;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -46,7 +46,7 @@ public final class RunVerifier {
         options.arguments(
             VerificationRerunCommand.NAME, scenario.toString(), options.seed(), keepGoing);
     Verification verification = new Verification(execution, arguments, RunVerifier::comparable);
-    try (LateBar bar = environment.startTask("verifying")) {
+    try (DelayedProgressBar bar = environment.startTask("verifying")) {
       return report(verification.verify(bar));
     } catch (IOException e) {
       environment.complain("faultline: cannot verify: " + e.getMessage());
@@ -60,7 +60,7 @@ public final class RunVerifier {
         rows.row(
             "verified",
             "a second JVM with other hash codes, locale, time zone, collector and heap gave the same "
-                + Figures.count(events, "event"));
+                + NumberFormats.count(events, "event"));
         yield ExitCode.AS_EXPECTED;
       }
       case Finding.Different different -> {
@@ -68,7 +68,7 @@ public final class RunVerifier {
             "faultline: nondeterminism: the first event that differs in a second JVM is event "
                 + different.event()
                 + " at "
-                + Figures.moment(different.time())
+                + NumberFormats.moment(different.time())
                 + ": "
                 + different.what());
         rows.row(

@@ -19,7 +19,7 @@ import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.cli.sweep.SweepJson;
 import dev.faultline.cli.sweep.SweepReport;
 import dev.faultline.cli.sweep.SweepSummary;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
@@ -271,7 +271,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
         + IntStream.range(0, axes.size())
             .mapToObj(i -> sweep.grid().name(axes.get(i)) + "=" + values.get(i))
             .collect(Collectors.joining(", "))
-        + (others == 0 ? "" : " and at " + Figures.count(others, "more point"))
+        + (others == 0 ? "" : " and at " + NumberFormats.count(others, "more point"))
         + ": ";
   }
 
@@ -323,7 +323,7 @@ public final class SweepCommand implements Callable<Integer>, Mergeable {
       throws IOException {
     Rows rows = new Rows(environment.ink());
     if (runner.reused() > 0) {
-      rows.row("reused", Figures.count(runner.reused(), "run") + " from before");
+      rows.row("reused", NumberFormats.count(runner.reused(), "run") + " from before");
     }
     if (environment.isCancelled()) {
       rows.row("interrupted", "repeat the command to resume");

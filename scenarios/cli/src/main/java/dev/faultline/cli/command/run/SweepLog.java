@@ -1,8 +1,8 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.Figures;
-import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Sweep;
@@ -32,12 +32,12 @@ final class SweepLog implements SweepRunner.Listener {
   }
 
   @Override
-  public synchronized LateBar started(int runs) {
+  public synchronized DelayedProgressBar started(int runs) {
     total += runs;
     if (runs > 0) {
       print("");
     }
-    return environment.startTask(Figures.count(runs, "run"));
+    return environment.startTask(NumberFormats.count(runs, "run"));
   }
 
   @Override
@@ -62,7 +62,7 @@ final class SweepLog implements SweepRunner.Listener {
 
   private void print(String detail) {
     if (!environment.interactive() && System.nanoTime() - began >= quiet.toNanos()) {
-      environment.complain(PREFIX + done + " of " + Figures.count(total, "run") + detail);
+      environment.complain(PREFIX + done + " of " + NumberFormats.count(total, "run") + detail);
     }
   }
 }

@@ -6,7 +6,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.sweep.CodeDigest;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -120,15 +120,16 @@ final class SweepOptions {
 
   private void requireWithinRunLimit(BigInteger runs) {
     if (runs.compareTo(BigInteger.valueOf(yes ? MAX_RUNS : MAX_WITHOUT_YES)) > 0) {
-      String count = runs.bitLength() < Long.SIZE ? Figures.count(runs.longValue()) : "over 10^18";
+      String count =
+          runs.bitLength() < Long.SIZE ? NumberFormats.count(runs.longValue()) : "over 10^18";
       throw new ParameterException(
           spec.commandLine(),
           "this sweep has "
               + count
               + " runs; expected at most "
-              + Figures.count(MAX_WITHOUT_YES)
+              + NumberFormats.count(MAX_WITHOUT_YES)
               + ", or "
-              + Figures.count(MAX_RUNS)
+              + NumberFormats.count(MAX_RUNS)
               + " with --yes");
     }
   }

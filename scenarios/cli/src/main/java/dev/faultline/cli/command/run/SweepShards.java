@@ -6,7 +6,7 @@ import dev.faultline.cli.shard.Parts;
 import dev.faultline.cli.shard.Shard;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.sweep.SweepFolder;
-import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepRunner;
@@ -28,7 +28,7 @@ final class SweepShards {
   }
 
   static String summary(Shard shard, Sweep sweep, long done, long size) {
-    String runs = Figures.count(done) + " of " + Figures.count(size, "run");
+    String runs = NumberFormats.count(done) + " of " + NumberFormats.count(size, "run");
     return "shard " + shard + "  " + sweep.name() + "  " + runs + "\n";
   }
 

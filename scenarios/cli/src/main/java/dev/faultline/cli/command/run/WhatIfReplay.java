@@ -7,8 +7,8 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CounterfactualSummary;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.DifferentWorkText;
-import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
@@ -79,7 +79,7 @@ record WhatIfReplay(
   }
 
   private Optional<FirstDifference> firstDifference(CompletedRun recorded, Scenario changed) {
-    try (LateBar bar = environment.startTask("comparing")) {
+    try (DelayedProgressBar bar = environment.startTask("comparing")) {
       bar.at(0);
       return FirstDifference.between(recorded.scenario(), changed, recorded.keepGoing(), protocols);
     }

@@ -1,0 +1,74 @@
+package dev.faultline.protocols.raft.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
+import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
+import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
+import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
+import dev.faultline.protocols.raft.RaftFact.Appended;
+import dev.faultline.protocols.raft.RaftFact.BecameLeader;
+import dev.faultline.protocols.raft.RaftFact.Matched;
+import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a lagging server can catch up: it is told of a newer term (paper, section 5.1), gets
+ * a snapshot if it needs compacted entries (section 7), and can append after that snapshot (figure
+ * 13, step 7). Without this check, such a bug would show only when other servers fail too.
+ */
+public class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause {
+  public FollowerCatchUpInvariant() {
+    super(
+        "raft/nobody-left",
+        "A server that is left behind may never catch up, which goes unnoticed until another"
+            + " one fails.",
+        FollowerCatchUpInvariant::extractClaim,
+        // Observes BecameLeader only because a check that sees no facts counts as undecided.
+        List.of(BecameLeader.class, LeftBehind.class, LeftUnanswered.class, KeptOwnEntry.class));
+  }
+
+  private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
+    return switch (fact) {
+      case KeptOwnEntry kept -> RaftClaimExtractor.termOfEntry(fact, node);
+      case Appended appended -> RaftClaimExtractor.termOfEntry(fact, node);
+      case SnapshotInstalled installed -> RaftClaimExtractor.termOfEntry(fact, node);
+      case LeftBehind left -> RaftClaimExtractor.endOfLog(fact, node);
+      case Matched matched -> RaftClaimExtractor.endOfLog(fact, node);
+      default -> RaftClaimExtractor.termOfServer(fact, node);
+    };
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof LeftBehind left) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s, leader of term %d, sends %s no snapshot, which needs entry %d",
+          node,
+          left.term(),
+          left.follower(),
+          left.nextIndex());
+    } else if (fact instanceof LeftUnanswered left) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s does not tell %s, which is in term %d, of term %d",
+          node,
+          left.asking(),
+          left.requestTerm(),
+          left.term());
+    } else if (fact instanceof KeptOwnEntry kept) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s keeps its entry %d of term %d though the leader's snapshot ends with one of term %d:"
+              + " the entries that follow do not fit",
+          node,
+          kept.index(),
+          kept.term(),
+          kept.snapshotTerm());
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package dev.faultline.protocols.raft.invariants;
+
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.consensus.common.ConsensusInvariant;
+import dev.faultline.protocols.raft.RaftConduct.HeededRival;
+import dev.faultline.protocols.raft.RaftFact.BecameLeader;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/**
+ * Checks leader stickiness, where it is enabled: a server with a live leader ignores candidates,
+ * except in a leadership transfer (dissertation, sections 4.2.3 and 9.6). Without this check, such
+ * a bug would show only in the runs where it costs availability.
+ */
+public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
+  public LeaderStickinessInvariant() {
+    super(
+        "raft/leaders-heeded",
+        "Replacing a healthy leader interrupts the service, and if it keeps happening, clients"
+            + " get no responses.",
+        RaftClaimExtractor::leaderOfTerm,
+        // Observes BecameLeader only because a check that sees no facts counts as undecided.
+        List.of(BecameLeader.class, HeededRival.class));
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof HeededRival rival && !rival.transfer()) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s helps %s to replace the leader of term %d, which it hears",
+          node,
+          rival.candidate(),
+          rival.term());
+    }
+  }
+}

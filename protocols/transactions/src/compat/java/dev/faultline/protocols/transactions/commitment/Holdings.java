@@ -1,0 +1,7 @@
+package dev.faultline.protocols.transactions.commitment;
+
+/**
+ * @deprecated Use {@link ParticipantState}.
+ */
+@Deprecated
+public final class Holdings extends ParticipantState {}

@@ -1,0 +1,159 @@
+package dev.faultline.protocols.business;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.orders.OrdersOperation.Order;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.testkit.FakeContext;
+import dev.faultline.values.Share;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Two customers want the last piece of something. */
+class StepExecutorTest {
+  private static final Step RESERVE =
+      Step.plain("reserve", Optional.of("release"), "stock")
+          .taking(new Amount(1, "piece"), Owner.ITEM);
+  private static final Order ORDER = new Order("k1", "k2");
+  private static final String SHELF = "stock/piece of item k2";
+  private static final Txid FIRST = new Txid(1, 1);
+  private static final Txid SECOND = new Txid(1, 2);
+
+  private final Books books = new Books(1);
+
+  private StepExecutor desk(Countermeasure... measures) {
+    return new StepExecutor(
+        new FakeContext<>("n2"), books, new StepRules(), List.of(measures), books::enter);
+  }
+
+  private Optional<State> state(Txid id) {
+    return books.entry(id, RESERVE.name()).map(Books.Entry::state);
+  }
+
+  @Test
+  @DisplayName("who finds nothing because of an open order waits, and gets what that gives back")
+  void semanticLock() {
+    StepExecutor desk = desk(Countermeasure.values());
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    desk.carryOut(SECOND, ORDER, RESERVE);
+    assertThat(state(SECOND)).isEmpty();
+    desk.undo(FIRST, ORDER, RESERVE, false);
+    assertThat(state(SECOND)).contains(State.DONE);
+    assertThat(books.left(SHELF)).isZero();
+  }
+
+  @Test
+  @DisplayName("who waits for an order that is completed is refused then")
+  void soldOut() {
+    StepExecutor desk = desk(Countermeasure.values());
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    desk.carryOut(SECOND, ORDER, RESERVE);
+    desk.settle(FIRST);
+    assertThat(state(SECOND)).contains(State.REFUSED);
+    assertThat(books.held()).isZero();
+  }
+
+  @Test
+  @DisplayName(
+      "what is left of orders that are over is undone, and nobody gets it who waited for one")
+  void over() {
+    StepExecutor desk = desk(Countermeasure.values());
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    desk.carryOut(SECOND, ORDER, RESERVE);
+    desk.undoBefore(new Txid(2, 1));
+    assertThat(state(SECOND)).isEmpty();
+    assertThat(books.left(SHELF)).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("without the lock, an order is refused for want of what comes back")
+  void dirtyRead() {
+    StepExecutor desk = desk(Countermeasure.COMMUTATIVE_UPDATE);
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    desk.carryOut(SECOND, ORDER, RESERVE);
+    assertThat(state(SECOND)).contains(State.REFUSED);
+  }
+
+  private long leftAfterUndoingTheFirstOfTwo(Countermeasure... measures) {
+    Books plenty = new Books(10);
+    StepExecutor desk =
+        new StepExecutor(
+            new FakeContext<>("n2"), plenty, new StepRules(), List.of(measures), plenty::enter);
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    desk.carryOut(SECOND, ORDER, RESERVE);
+    desk.undo(FIRST, ORDER, RESERVE, false);
+    return plenty.left(SHELF);
+  }
+
+  @Test
+  @DisplayName("adding what was taken, or looking before writing, keeps what others took meanwhile")
+  void lostUpdate() {
+    assertThat(leftAfterUndoingTheFirstOfTwo(Countermeasure.COMMUTATIVE_UPDATE)).isEqualTo(9);
+    assertThat(leftAfterUndoingTheFirstOfTwo(Countermeasure.RE_READ)).isEqualTo(9);
+    assertThat(leftAfterUndoingTheFirstOfTwo(Countermeasure.SEMANTIC_LOCK)).isEqualTo(10);
+  }
+
+  @Test
+  @DisplayName("what is undone before it was done gives nothing back, and is never done")
+  void undoneFirst() {
+    StepExecutor desk = desk(Countermeasure.values());
+    desk.undo(FIRST, ORDER, RESERVE, false);
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    assertThat(state(FIRST)).contains(State.UNDONE);
+    assertThat(books.left(SHELF)).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("who gives an order up refuses what waits, and leaves alone what is done")
+  void givenUp() {
+    StepExecutor desk = desk(Countermeasure.values());
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    desk.carryOut(SECOND, ORDER, RESERVE);
+    desk.refuse(FIRST, ORDER, RESERVE);
+    desk.refuse(SECOND, ORDER, RESERVE);
+    desk.undo(FIRST, ORDER, RESERVE, false);
+    assertThat(state(SECOND)).contains(State.REFUSED);
+    assertThat(books.left(SHELF)).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("whatever is asked for twice happens once")
+  void repeated() {
+    StepExecutor desk = desk(Countermeasure.values());
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    desk.carryOut(FIRST, ORDER, RESERVE);
+    assertThat(books.left(SHELF)).isZero();
+    desk.undo(FIRST, ORDER, RESERVE, false);
+    desk.undo(FIRST, ORDER, RESERVE, false);
+    assertThat(books.left(SHELF)).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("what cannot be undone stays taken until somebody has mended it")
+  void stuck() {
+    Step sticky =
+        new Step(
+            RESERVE.name(),
+            RESERVE.undo(),
+            RESERVE.at(),
+            RESERVE.after(),
+            RESERVE.take(),
+            RESERVE.of(),
+            RESERVE.refuses(),
+            Optional.of(Share.ALL),
+            RESERVE.pivot(),
+            RESERVE.within());
+    StepExecutor desk = desk(Countermeasure.values());
+    desk.carryOut(FIRST, ORDER, sticky);
+    desk.undo(FIRST, ORDER, sticky, false);
+    desk.undo(FIRST, ORDER, sticky, false);
+    assertThat(state(FIRST)).contains(State.STUCK);
+    assertThat(books.held()).isEqualTo(1);
+    desk.undo(FIRST, ORDER, sticky, true);
+    assertThat(books.left(SHELF)).isEqualTo(1);
+    assertThat(books.held()).isZero();
+  }
+}

@@ -1,0 +1,243 @@
+package dev.faultline.reports;
+
+import dev.faultline.partitioned.KafkaMetric;
+import dev.faultline.partitioned.LogAnalysis;
+import dev.faultline.partitioned.LogFigures.GroupFigures;
+import dev.faultline.partitioned.LogFigures.LagSample;
+import dev.faultline.partitioned.LogFigures.PartitionSpan;
+import dev.faultline.partitioned.LogFigures.TopicFigures;
+import dev.faultline.partitioned.LogValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words the figures of a partitioned log for the terminal and the report page. */
+public final class KafkaSummaryText {
+  private static final int MAX_NAMES = 3;
+
+  /** A labelled answer, whose items each fit on a line or two. */
+  public record Row(String name, List<String> items) {}
+
+  private final LogAnalysis log;
+  private final List<Row> rows = new ArrayList<>();
+
+  private KafkaSummaryText(LogAnalysis log) {
+    this.log = log;
+  }
+
+  /** Returns the answers of a run. Their number does not depend on the size of the system. */
+  public static List<Row> rows(LogAnalysis log) {
+    KafkaSummaryText text = new KafkaSummaryText(log);
+    text.records();
+    text.partitions();
+    text.consumers();
+    return List.copyOf(text.rows);
+  }
+
+  /** Formats a figure for a table: {@code >=} marks a lower bound, and a dash a missing value. */
+  public static String cell(KafkaMetric measure, Map<KafkaMetric, LogValue> values) {
+    LogValue value = values.get(measure);
+    if (value == null) {
+      return "-";
+    }
+    return (value.caveat().isPresent() ? ">= " : "") + amount(measure, value.amount());
+  }
+
+  /** Formats a figure for a sentence. */
+  static String words(LogAnalysis log, KafkaMetric measure) {
+    return words(log, measure, "");
+  }
+
+  private static String words(LogAnalysis log, KafkaMetric measure, String suffix) {
+    return log.value(measure)
+        .map(value -> value.qualify(amount(measure, value.amount()) + suffix))
+        .orElse("not measured");
+  }
+
+  private static String amount(KafkaMetric measure, long amount) {
+    if (!measure.isDuration()) {
+      return Units.count(amount);
+    }
+    return amount == 0 ? "0 s" : Units.duration(amount);
+  }
+
+  private void records() {
+    answer(
+        "records lost",
+        KafkaMetric.LOST,
+        " of " + Units.count(log.acknowledged()) + " acknowledged" + shares(KafkaMetric.LOST),
+        List.of());
+    internalLoss();
+    List<String> duplicates = new ArrayList<>();
+    count(KafkaMetric.DUPLICATED, " in the log").ifPresent(duplicates::add);
+    count(KafkaMetric.REPROCESSED, " processed again").ifPresent(duplicates::add);
+    rows.add(new Row("duplicates", duplicates.isEmpty() ? List.of("not measured") : duplicates));
+    unlessZero("reordered", KafkaMetric.REORDERED, " behind a later record of the same producer");
+    unlessZero("aborted", KafkaMetric.ABORTED_VISIBLE, " visible as committed");
+    unlessZero("skipped", KafkaMetric.SKIPPED, " passed over without being processed");
+  }
+
+  private void internalLoss() {
+    List<String> items = new ArrayList<>();
+    log.coordinatorLost()
+        .forEach(
+            (topic, lost) -> items.add(Units.count(lost, "committed record") + " of " + topic));
+    if (!items.isEmpty()) {
+      rows.add(new Row("internal loss", items));
+    }
+  }
+
+  private void unlessZero(String name, KafkaMetric measure, String suffix) {
+    if (log.amount(measure) > 0) {
+      rows.add(new Row(name, count(measure, suffix).stream().toList()));
+    }
+  }
+
+  private Optional<String> count(KafkaMetric measure, String suffix) {
+    return log.value(measure).map(value -> words(log, measure, suffix) + shares(measure));
+  }
+
+  /** Names the topics or groups that contribute most to a count, if there are several. */
+  private String shares(KafkaMetric measure) {
+    record Part(String name, long count) {}
+    List<Part> all =
+        measure.isOfGroups()
+            ? log.figures().groups().stream()
+                .map(GroupFigures::name)
+                .map(name -> new Part(name, log.ofGroup(name).amount(measure)))
+                .toList()
+            : log.figures().topics().stream()
+                .map(TopicFigures::name)
+                .map(name -> new Part(name, log.ofTopic(name).amount(measure)))
+                .toList();
+    List<Part> affected = all.stream().filter(part -> part.count() > 0).toList();
+    if (all.size() == 1 || affected.isEmpty()) {
+      return "";
+    }
+    return affected.stream()
+        .sorted(Comparator.comparingLong(Part::count).reversed())
+        .limit(MAX_NAMES)
+        .map(part -> part.name() + ": " + Units.count(part.count()))
+        .collect(Collectors.joining(", ", " (", affected.size() > MAX_NAMES ? ", …)" : ")"));
+  }
+
+  private void partitions() {
+    List<PartitionSpan> leaderless = log.leaderless();
+    answer("no leader", KafkaMetric.LEADERLESS, place(leaderless), extent(leaderless));
+    longest("below min ISR", "", log.belowMinInSync());
+    longest("coordinator", "no leader for ", log.coordinatorLeaderless());
+    longest("coordinator", "below min ISR for ", log.coordinatorBelowMinInSync());
+  }
+
+  private void longest(String name, String prefix, List<PartitionSpan> spans) {
+    LogAnalysis.longest(spans)
+        .ifPresent(span -> {
+          Optional<String> limit = log.cutOffBy(span);
+          List<String> items = new ArrayList<>();
+          items.add(
+              prefix
+                  + (limit.isPresent() ? "at least " : "")
+                  + Units.duration(span.length())
+                  + place(spans));
+          items.addAll(extent(spans));
+          limit.ifPresent(what -> items.add("not over when the " + what + " ended"));
+          rows.add(new Row(name, items));
+        });
+  }
+
+  private static String place(List<PartitionSpan> spans) {
+    return LogAnalysis.longest(spans)
+        .map(span ->
+            " on "
+                + span.partition()
+                + " from "
+                + (span.from() == 0 ? "the start" : moment(span.from())))
+        .orElse("");
+  }
+
+  private static List<String> extent(List<PartitionSpan> spans) {
+    long partitions = spans.stream().map(PartitionSpan::partition).distinct().count();
+    if (spans.size() < 2) {
+      return List.of();
+    }
+    return List.of(
+        partitions == 1
+            ? "the longest of " + Units.count(spans.size(), "period")
+            : "the worst of " + Units.count(partitions, "affected partition"));
+  }
+
+  private void consumers() {
+    if (log.figures().groups().isEmpty()) {
+      rows.add(new Row("consumers", List.of("none, so no stall and no lag")));
+      return;
+    }
+    answer("longest stall", KafkaMetric.STALL, place(log.stalls()), worstGroup(KafkaMetric.STALL));
+    LagSample peak = log.groupsBy(KafkaMetric.LAG).getFirst().peakLag();
+    answer(
+        "peak lag",
+        KafkaMetric.LAG,
+        (peak.records() == 1 ? " record" : " records")
+            + (peak.records() == 0 ? "" : " at " + moment(peak.time())),
+        worstGroup(KafkaMetric.LAG));
+    if (log.amount(KafkaMetric.REBALANCES) > 0 || log.amount(KafkaMetric.UNASSIGNED) > 0) {
+      rebalances();
+    }
+    unlessZero("evictions", KafkaMetric.EVICTIONS, " for exceeding max.poll.interval.ms");
+  }
+
+  private List<String> worstGroup(KafkaMetric measure) {
+    List<GroupFigures> groups = log.groupsBy(measure);
+    return groups.size() == 1 || log.amount(measure) == 0
+        ? List.of()
+        : List.of("group " + groups.getFirst().name() + ", the worst of " + groups.size());
+  }
+
+  private void rebalances() {
+    List<GroupFigures> groups = log.groupsBy(KafkaMetric.PAUSED);
+    GroupFigures worst = groups.getFirst();
+    long late =
+        groups.stream()
+            .flatMap(group -> log.rebalances(group).stream())
+            .filter(each -> each.from() >= log.faultsEnd())
+            .count();
+    List<String> items = new ArrayList<>();
+    items.add(
+        Units.count(log.amount(KafkaMetric.REBALANCES))
+            + shares(KafkaMetric.REBALANCES)
+            + (late == 0 ? "" : ", " + Units.count(late) + " of them in the recovery phase"));
+    if (log.amount(KafkaMetric.PAUSED) > 0) {
+      items.add(
+          "paused up to "
+              + Units.count(log.amount(KafkaMetric.PAUSED))
+              + " of "
+              + Units.count(worst.partitions(), "partition")
+              + " ("
+              + (groups.size() == 1 ? "" : worst.name() + ", ")
+              + worst.protocol()
+              + ")");
+    }
+    items.add(words(log, KafkaMetric.UNASSIGNED, " unassigned") + ", summed over partitions");
+    rows.add(new Row("rebalances", items));
+  }
+
+  /** Adds a figure with its caveat, or the reason that it has no value. */
+  private void answer(String name, KafkaMetric measure, String suffix, List<String> details) {
+    List<String> items = new ArrayList<>();
+    Optional<LogValue> value = log.value(measure);
+    if (value.isPresent()) {
+      items.add(words(log, measure, suffix));
+      items.addAll(details);
+      value.get().caveat().ifPresent(items::add);
+    } else {
+      items.add("not measured: " + log.whyUnmeasured(measure).orElseThrow());
+    }
+    rows.add(new Row(name, items));
+  }
+
+  private static String moment(long nanos) {
+    return Units.plain(Math.floor(nanos / 1e7) / 100) + " s";
+  }
+}

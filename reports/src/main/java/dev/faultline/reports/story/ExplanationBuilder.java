@@ -1,0 +1,92 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.metrics.Availability;
+import dev.faultline.partitioned.KafkaMetric;
+import dev.faultline.reports.Units;
+import dev.faultline.simulation.ProgramSystem;
+import dev.faultline.simulation.RunResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Builds the {@link Story} that explains a run. */
+public class ExplanationBuilder {
+  /** The check name that a violation has if a handler never returned. */
+  public static final String HANG = "hang";
+
+  ExplanationBuilder() {}
+
+  /** Explains the first violation, or summarizes a run without one. */
+  public static Story of(Account account) {
+    Optional<Violation> violation = account.violation();
+    if (violation.isEmpty()) {
+      String incomplete =
+          new ClusterSentences(account.result())
+              .log().incomplete().stream()
+                  .findFirst()
+                  .map(event -> ", but " + event.text())
+                  .orElse("");
+      return listingFaults(account, headlineWithoutViolation(account) + incomplete, "");
+    }
+    Violation broken = violation.get();
+    if (isProgramFailure(broken) && account.recording().step(broken.event()).isPresent()) {
+      return new ProgramFailureStory(account, broken).story();
+    }
+    if (broken.stack().isPresent()) {
+      return new ExceptionStory(account, broken).story();
+    }
+    if (!broken.operations().isEmpty()) {
+      return new OperationConflictStory(account, broken).story();
+    }
+    if (!broken.evidence().isEmpty()) {
+      return new FactConflictStory(account, broken).story();
+    }
+    if (OverloadStory.appliesTo(account, broken)) {
+      return new OverloadStory(account, broken).story();
+    }
+    if (StallStory.appliesTo(account, broken)) {
+      return new StallStory(account, broken).story();
+    }
+    // Without evidence, as from a user's own check, the cause is unknown.
+    return listingFaults(
+        account, ViolationHeadline.of(broken.message()), account.reason(broken.check()));
+  }
+
+  /** Returns whether a program failed by itself, in which case any stacks are the program's. */
+  public static boolean isProgramFailure(Violation violation) {
+    return violation.check().startsWith(ProgramSystem.FAILURE_PREFIX);
+  }
+
+  private static Story listingFaults(Account account, String headline, String reason) {
+    Story.Picture faults = Story.Picture.of(new TreeSet<>(), List.of(), account.faults());
+    return new Story(Story.Opening.FAULTS, headline, reason, "", List.of(), faults);
+  }
+
+  private static String headlineWithoutViolation(Account account) {
+    if (account.result().verdict() == Verdict.UNDECIDED) {
+      return "Undecided: " + whyUndecided(account.result());
+    }
+    long lost = account.result().log().map(log -> log.amount(KafkaMetric.LOST)).orElse(0L);
+    if (lost > 0) {
+      return "No rule was broken, but acknowledged records were lost";
+    }
+    Availability availability = account.result().availability();
+    if (availability.due() == 0 || (account.faults().isEmpty() && availability.share() == 1)) {
+      return "No rule was broken";
+    }
+    return "No rule was broken; availability was " + Units.percent(availability.share());
+  }
+
+  private static String whyUndecided(RunResult result) {
+    Stream<String> ofChecks =
+        result.checks().stream()
+            .filter(check -> check.verdict() == Verdict.UNDECIDED)
+            .map(check -> check.name() + check.why().map(why -> ", " + why).orElse(""));
+    return Stream.concat(result.undecided().stream(), ofChecks)
+        .findFirst()
+        .orElse("nothing was checked");
+  }
+}

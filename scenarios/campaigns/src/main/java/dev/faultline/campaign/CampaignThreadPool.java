@@ -1,0 +1,64 @@
+package dev.faultline.campaign;
+
+import dev.faultline.execution.Vigil;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * A worker pool. Tasks start in the order of submission. The workers are daemon threads, so one
+ * that is in an endless loop can be abandoned.
+ */
+public class CampaignThreadPool implements AutoCloseable {
+  private final ThreadPoolExecutor threads;
+  private volatile boolean dismissed;
+
+  /** Creates a pool of {@code jobs} threads; at least 1. */
+  public CampaignThreadPool(int jobs) {
+    this.threads =
+        new ThreadPoolExecutor(
+            jobs, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named());
+  }
+
+  private static ThreadFactory named() {
+    AtomicInteger number = new AtomicInteger();
+    return work -> {
+      Thread thread = new Thread(work, "campaign-" + number.incrementAndGet());
+      thread.setDaemon(true);
+      return thread;
+    };
+  }
+
+  /**
+   * Submits a task. The task must report each simulation that it runs to the {@link Vigil} that it
+   * is passed, so that hangs can be detected.
+   */
+  public <T> Shift<T> submit(Function<Vigil, T> work) {
+    return submit(work, () -> false);
+  }
+
+  /** Submits a task that is skipped if {@code cancelled} returns true when its turn comes. */
+  <T> Shift<T> submit(Function<Vigil, T> work, BooleanSupplier cancelled) {
+    return new Shift<>(work, () -> dismissed || cancelled.getAsBoolean(), threads);
+  }
+
+  /** Adds a thread to replace one that was abandoned with a hung task. */
+  public void replaceOne() {
+    threads.setCorePoolSize(threads.getCorePoolSize() + 1);
+  }
+
+  /** Skips all tasks that have not started yet. */
+  public void dismiss() {
+    dismissed = true;
+  }
+
+  @Override
+  public void close() {
+    dismissed = true;
+    threads.shutdownNow();
+  }
+}

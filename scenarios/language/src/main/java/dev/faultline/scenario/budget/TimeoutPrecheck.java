@@ -1,0 +1,128 @@
+package dev.faultline.scenario.budget;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.network.LinkClass;
+import dev.faultline.network.LinkSettings;
+import dev.faultline.network.NetworkSettings;
+import dev.faultline.network.RoundTrips;
+import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.GuardedDeployment;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Timeout;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Precheck that responses can arrive before the protocol's timeouts expire. It warns only if even
+ * the best-placed node would always time out.
+ */
+public final class TimeoutPrecheck {
+  /** The shortest plausible round-trip time between regions: 100 km of fiber. */
+  private static final Duration NEAREST_REGIONS = Duration.ofMillis(1);
+
+  private final RunSettings settings;
+  private final RoundTrips network;
+
+  private TimeoutPrecheck(RunSettings settings) {
+    this.settings = settings;
+    this.network = new RoundTrips(settings.network(), settings.placement());
+  }
+
+  public static List<String> warnings(RunSettings settings, Deployment<?> deployment) {
+    TimeoutPrecheck precheck = new TimeoutPrecheck(settings);
+    RenamedKeys renamed = RenamedKeys.of(GuardedDeployment.typeOf(deployment));
+    return Stream.of(
+            precheck.implausibleDistance().stream(),
+            precheck.ignoredByTcp(),
+            deployment.timeouts().stream()
+                .flatMap(timeout -> precheck.warning(timeout).stream())
+                .map(renamed::inMessage),
+            deployment.misfits(settings).stream().map(Misfit::sentence).map(renamed::inMessage))
+        .flatMap(all -> all)
+        .toList();
+  }
+
+  private Stream<String> ignoredByTcp() {
+    NetworkSettings given = settings.network();
+    if (given.tcp().isEmpty()) {
+      return Stream.of();
+    }
+    List<LinkSettings> links =
+        Stream.concat(Stream.of(given.link()), given.classes().stream().map(LinkClass::settings))
+            .toList();
+    List<String> ignored = new ArrayList<>();
+    if (links.stream().anyMatch(LinkSettings::fifo)) {
+      ignored.add("network.fifo has no effect with network.tcp, which keeps the order anyway");
+    }
+    if (links.stream().anyMatch(link -> !link.duplicate().isNone()) || duplicatesByFault()) {
+      ignored.add("duplicate has no effect with network.tcp, which discards copies");
+    }
+    return ignored.stream();
+  }
+
+  private boolean duplicatesByFault() {
+    return Stream.concat(
+            settings.actions().stream().map(FaultAction::effect),
+            settings.rules().stream().map(FaultRule::effect))
+        .anyMatch(effect ->
+            effect.kind().equals("duplicate")
+                || (effect instanceof Effect.Noise noise && noise.duplicate().isPresent()));
+  }
+
+  /**
+   * Returns a warning if the round-trip time between two regions is implausibly short. Such a value
+   * is usually a placeholder, or seconds that were read as milliseconds.
+   */
+  private Optional<String> implausibleDistance() {
+    return settings.network().geography().matrix().stream()
+        .filter(cell -> !cell.from().equals(cell.to()))
+        .filter(cell -> cell.time().compareTo(NEAREST_REGIONS) < 0)
+        .findFirst()
+        .map(cell ->
+            "network.matrix: the round trip between "
+                + cell.from()
+                + " and "
+                + cell.to()
+                + " is "
+                + Durations.format(cell.time())
+                + ", less than between any real regions; check the figure and its unit");
+  }
+
+  private Optional<String> warning(Timeout timeout) {
+    List<NodeId> waiting = waiting(timeout);
+    if (waiting.isEmpty()) {
+      return Optional.empty();
+    }
+    Duration soonest = network.until(timeout.answers(), waiting, settings.nodes()).getFirst();
+    return soonest.compareTo(timeout.longest()) < 0
+        ? Optional.empty()
+        : Optional.of(sentence(timeout, soonest));
+  }
+
+  private static String sentence(Timeout timeout, Duration soonest) {
+    return "a round trip takes "
+        + Durations.format(soonest)
+        + ", "
+        + timeout.setting()
+        + " is at most "
+        + Durations.format(timeout.longest())
+        + ": "
+        + timeout.otherwise();
+  }
+
+  private List<NodeId> waiting(Timeout timeout) {
+    return switch (timeout.waiting()) {
+      case SERVERS -> settings.nodes();
+      case CLIENTS -> settings.clients();
+    };
+  }
+}

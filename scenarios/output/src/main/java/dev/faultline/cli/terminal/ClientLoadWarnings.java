@@ -1,0 +1,111 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.Tally.Span;
+import dev.faultline.metrics.ClientLoad;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.work.Period;
+import dev.faultline.workload.WorkloadSettings;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Optional;
+
+/**
+ * Warnings for runs in which the clients did not send the requested load, or the servers could not
+ * serve it. Each names the bottleneck.
+ */
+public class ClientLoadWarnings {
+  private static final String ADVICE = "Set workload.open to unlimited to apply the whole load";
+
+  private static final double NOTABLE_WAIT = 0.05;
+
+  ClientLoadWarnings() {}
+
+  /** Warns if open-loop load saturated a server; a closed loop does so by design. */
+  static Optional<String> saturation(CompletedRun run) {
+    if (run.scenario().workload().filter(WorkloadSettings::isClosedLoop).isPresent()) {
+      return Optional.empty();
+    }
+    return run.result()
+        .readings()
+        .saturated()
+        .map(server ->
+            run.names().of(server.server())
+                + " is "
+                + Math.round(100 * server.utilisation())
+                + " % busy: the load is at or above its capacity, so raising workload.clients would not help");
+  }
+
+  /** Warns if closed-loop clients were blocked notably longer than the reported outages lasted. */
+  static Optional<String> closedLoop(RunResult result) {
+    int loops = result.readings().ledger().closedLoops();
+    Period period = result.readings().period();
+    Span measured = new Span(period.from(), Math.min(period.until(), result.end()));
+    double share = loops == 0 ? 0 : result.traffic().disruptions().blocked().share(measured, loops);
+    long outages =
+        result.availability().outages().stream().mapToLong(each -> each.to() - each.from()).sum();
+    return share - (double) outages / (double) (measured.to() - measured.from()) >= NOTABLE_WAIT
+        ? Optional.of(
+            "the closed loop waited "
+                + Math.round(100 * share)
+                + " % of its time for operations that hung or failed, and sent nothing else meanwhile."
+                + " Set workload.rate to measure what users would see")
+        : Optional.empty();
+  }
+
+  /** Warns if the clients fell behind, unless a server or the session pool was the bottleneck. */
+  public static Optional<String> warning(RunResult result) {
+    if (result.readings().saturated().isPresent() || SessionPoolText.warning(result).isPresent()) {
+      return Optional.empty();
+    }
+    return warning(result.clientLoad())
+        .or(() ->
+            inAll(result.traffic().classes().of(OperationClass.NEVER_STARTED))
+                .map(busy -> busy + ". " + ADVICE));
+  }
+
+  /** Warns if the clients fell behind. */
+  public static Optional<String> warning(ClientLoad load) {
+    return load.isTooMuch()
+        ? Optional.of(sentence(load))
+        : inAll(load.neverStarted()).map(busy -> busy + ". " + ADVICE);
+  }
+
+  /** Returns a shorter warning, for one run of a comparison. */
+  static Optional<String> briefly(RunResult result) {
+    if (result.readings().saturated().isPresent()) {
+      return Optional.empty();
+    }
+    ClientLoad load = result.clientLoad();
+    return load.isTooMuch()
+        ? Optional.of("the clients did not keep up; set workload.open to unlimited")
+        : inAll(load.neverStarted());
+  }
+
+  /** Describes the operations that never started because their clients were busy, if any. */
+  public static Optional<String> inAll(long neverStarted) {
+    return neverStarted == 0
+        ? Optional.empty()
+        : Optional.of(
+            NumberFormats.count(neverStarted, "operation")
+                + " never started: their clients were busy with others");
+  }
+
+  private static String sentence(ClientLoad load) {
+    return NumberFormats.count(load.clients(), "client")
+        + " did not keep up with "
+        + rate(load.rate())
+        + ": either they or the system are the bottleneck. "
+        + ADVICE;
+  }
+
+  /** Formats a rate with two significant digits. */
+  private static String rate(double perSecond) {
+    return BigDecimal.valueOf(perSecond)
+            .round(new MathContext(2))
+            .stripTrailingZeros()
+            .toPlainString()
+        + "/s";
+  }
+}

@@ -1,0 +1,109 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.FaultTimes;
+import dev.faultline.history.Latencies;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Operation;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Slots;
+import dev.faultline.history.Tally;
+import dev.faultline.work.Period;
+import dev.faultline.workload.Counter;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** An operation counter: it summarizes operations as they end, in constant space. */
+public class StreamingOperationStats implements Counter {
+  private final Period period;
+  private final OperationStatsAccumulator totals;
+  private final OperationKindCounter kinds = new OperationKindCounter();
+  private final WindowedOperationCounter windows;
+  private final Latencies[] latencyPerWindow;
+  private final Slots slots;
+
+  /**
+   * Creates a counter for a fault-free run.
+   *
+   * @param severalOpen has no effect: metrics are defined identically for all clients
+   */
+  public StreamingOperationStats(Period period, boolean severalOpen) {
+    this(period, new OperationStatsAccumulator(period, new FaultTimes()));
+  }
+
+  /** Creates a counter that adds to these totals, and also counts over time and by kind. */
+  public StreamingOperationStats(Period period, OperationStatsAccumulator totals) {
+    int count = period.windowsBefore(period.until());
+    this.period = period;
+    this.windows =
+        new WindowedOperationCounter(new Windows(period.window(), count), period.until());
+    this.latencyPerWindow =
+        Stream.generate(Latencies::coarse).limit(count).toArray(Latencies[]::new);
+    this.totals = totals;
+    this.slots = new Slots(period);
+  }
+
+  @Override
+  public void started(long now) {}
+
+  @Override
+  public void ended(Operation operation, boolean started) {
+    add(LedgerEntry.of(operation));
+  }
+
+  @Override
+  public void ended(LedgerEntry entry, boolean started) {
+    add(entry);
+  }
+
+  /** Counts an operation that has ended; operations must be added in order of completion. */
+  public void add(LedgerEntry entry) {
+    long due = entry.operation().intended();
+    if (due >= period.until()) {
+      return;
+    }
+    totals.add(entry);
+    int window = windows.add(entry);
+    if (entry.succeeded()) {
+      latencyPerWindow[window].add(entry.latency());
+    }
+    if (due >= period.from()) {
+      kinds.add(entry);
+    }
+    slots.add(entry);
+  }
+
+  /** Returns the summary of a fault-free run that ended at {@code end}, in virtual nanoseconds. */
+  public Tally tally(long end) {
+    return tally(end, FaultTimes.NEVER);
+  }
+
+  /**
+   * Returns the summary of the finished run. Times are virtual nanoseconds.
+   *
+   * @param firstEffectiveFault when the first fault began that had an effect
+   */
+  public Tally tally(long end, long firstEffectiveFault) {
+    int count = period.windowsBefore(end);
+    List<Availability.Counts> counts = windows.counts();
+    Tally.Breakdown breakdown =
+        totals.breakdown(end, firstEffectiveFault, windows.business().subList(0, count));
+    OperationStats measured = breakdown.measured();
+    return new Tally(
+        breakdown.outcomes(),
+        breakdown.answers(),
+        measured.counts().counted(),
+        measured.latencies(),
+        measured.counts().of(OperationClass.NEVER_STARTED),
+        IntStream.range(0, count)
+            .mapToObj(i ->
+                new Tally.Window(
+                    counts.get(i).due(), latencyPerWindow[i], counts.get(i).completed()))
+            .toList(),
+        breakdown.disruptions().outages(),
+        slots,
+        kinds.counts(),
+        breakdown);
+  }
+}
