@@ -142,7 +142,8 @@ class ReferencesTest {
       String pom = Files.readString(Page.ROOT.resolve(folder).resolve("pom.xml"));
       ARTIFACT.matcher(pom).results().forEach(artifact -> artifacts.add(artifact.group(1)));
     }
-    artifacts.removeIf(name -> name.matches("(faultline|protocols|scenarios)-.*|testkit"));
+    artifacts.removeIf(
+        name -> name.matches("(faultline|simulator|protocols|scenarios)-.*|testkit"));
     assertThat(artifacts).contains("picocli", "spotless-maven-plugin");
     assertThat(missing(artifacts, "ARCHITECTURE.md")).isEmpty();
   }

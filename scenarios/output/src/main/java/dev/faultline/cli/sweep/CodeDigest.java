@@ -36,7 +36,13 @@ import java.util.zip.ZipFile;
 public final class CodeDigest {
   /** One class from each module that affects runs but contains no protocol. */
   private static final List<Class<?>> OURS =
-      List.of(Engine.class, Invariant.class, Simulation.class, StateMachine.class, Scenario.class, Sweep.class);
+      List.of(
+          Engine.class,
+          Invariant.class,
+          Simulation.class,
+          StateMachine.class,
+          Scenario.class,
+          Sweep.class);
 
   private static final Pattern METADATA = Pattern.compile("META-INF/(MANIFEST\\.MF|maven/.*)");
 
