@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -132,7 +133,7 @@ record AnnotationLaneLayout(
         shown.forEach(this::addGauge);
       }
       if (curves.size() > maxGauges) {
-        names.add("+ " + Units.count(curves.size() - maxGauges, "gauge"));
+        names.add("+ " + NumberFormats.count(curves.size() - maxGauges, "gauge"));
       }
       addCrowded("outages", only(spans, SpanType.OUTAGE), 1);
       addCrowded("violations", only(spans, SpanType.VIOLATION), MAX_VIOLATION_LANES);
@@ -233,7 +234,7 @@ record AnnotationLaneLayout(
     }
 
     private static String caption(List<GaugeLane> curves) {
-      return String.join(Units.DOT, curves.stream().map(GaugeLane::inWords).toList());
+      return String.join(ChartStyle.DOT, curves.stream().map(GaugeLane::inWords).toList());
     }
 
     private void addCaption(String text) {

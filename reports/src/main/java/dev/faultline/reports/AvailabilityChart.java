@@ -6,6 +6,8 @@ import dev.faultline.reports.ChartThresholds.CheckedLimit;
 import dev.faultline.reports.StepRenderer.SeriesStyle;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.awt.Color;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
@@ -88,7 +90,7 @@ final class AvailabilityChart {
         .flatMap(CheckedLimit::ofWorstSpan)
         .orElseGet(() ->
             "availability "
-                + Units.percent(result.availability().share())
+                + NumberFormats.percent(result.availability().share(), Rounding.DOWN)
                 + ", "
                 + worst.map(CheckedLimit::inWords).orElseGet(this::outagesInWords));
   }
@@ -203,8 +205,8 @@ final class AvailabilityChart {
       return "no operations";
     }
     return "availability "
-        + Units.percent(result.availability().share())
-        + Units.DOT
+        + NumberFormats.percent(result.availability().share(), Rounding.DOWN)
+        + ChartStyle.DOT
         + outagesInWords();
   }
 
@@ -213,8 +215,8 @@ final class AvailabilityChart {
     return switch (outages.size()) {
       case 0 ->
           result.traffic().disruptions().measuresOutages() ? "no outage" : "outages not measured";
-      case 1 -> "one outage, " + Units.duration(longest);
-      default -> outages.size() + " outages, the longest " + Units.duration(longest);
+      case 1 -> "one outage, " + NumberFormats.scaledDuration(longest);
+      default -> outages.size() + " outages, the longest " + NumberFormats.scaledDuration(longest);
     };
   }
 
@@ -223,7 +225,7 @@ final class AvailabilityChart {
       return List.of();
     }
     List<LegendItem> legend = new ArrayList<>();
-    String windows = Units.windows(timeline.windows());
+    String windows = ChartLayout.windowLength(timeline.windows());
     legend.add(ChartLayout.line("success share" + windows, SHARE.color(), 2.5));
     if (!outcomes.isEmpty()) {
       outcomes.forEach(outcome -> legend.add(ChartLayout.area(outcome.label(), color(outcome))));

@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.values.NumberFormats;
 import java.awt.Graphics2D;
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Rectangle2D;
@@ -40,7 +41,7 @@ final class AxisTicks {
     double step = step(top, most);
     List<Tick> ticks = new ArrayList<>();
     for (int i = 0; i * step <= top; i++) {
-      ticks.add(new Tick(i * step, Units.plain(i * step)));
+      ticks.add(new Tick(i * step, NumberFormats.plain(i * step)));
     }
     return ticks;
   }

@@ -1,6 +1,8 @@
 package dev.faultline.reports;
 
+import dev.faultline.metrics.Windows;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.Shape;
@@ -117,7 +119,7 @@ final class ChartLayout {
   static String withoutOperations(RunResult result) {
     long faults = result.faults().stream().filter(fault -> fault.skipped().isEmpty()).count();
     return "no operations, "
-        + (faults == 0 ? "no faults" : Units.count(faults, "fault"))
+        + (faults == 0 ? "no faults" : NumberFormats.count(faults, "fault"))
         + result.violations().stream()
             .findFirst()
             .map(violation -> ", " + violation.check() + " broken")
@@ -175,7 +177,9 @@ final class ChartLayout {
     chart.addSubtitle(text(title(), ChartStyle.TITLE_FONT, ChartStyle.BLACK));
     chart.addSubtitle(
         text(
-            subtitlePrefix + Units.DOT + numbers, ChartStyle.SUBTITLE_FONT, ChartStyle.MUTED_TEXT));
+            subtitlePrefix + ChartStyle.DOT + numbers,
+            ChartStyle.SUBTITLE_FONT,
+            ChartStyle.MUTED_TEXT));
     chart.addSubtitle(legend(combined));
     return chart;
   }
@@ -226,7 +230,7 @@ final class ChartLayout {
 
   private static String subtitle(RunResult result) {
     String verdict = result.verdict().name().toLowerCase(Locale.ROOT);
-    return "seed " + result.seed() + Units.DOT + "verdict: " + verdict;
+    return "seed " + result.seed() + ChartStyle.DOT + "verdict: " + verdict;
   }
 
   private LegendItemCollection items(List<LegendItem> data) {
@@ -254,5 +258,10 @@ final class ChartLayout {
 
   private static LegendItem shape(String label, Shape shape, Color color) {
     return new LegendItem(label, null, null, null, shape, color);
+  }
+
+  /** Returns a label suffix that gives the window length: {@code " (1 s windows)"}. */
+  static String windowLength(Windows windows) {
+    return " (" + NumberFormats.scaledDuration(windows.length()) + " windows)";
   }
 }

@@ -11,6 +11,10 @@ import java.awt.Font;
  * kind of colour blindness can tell apart. What surrounds the data is grey.
  */
 final class ChartStyle {
+
+  /** Separates the parts of a title or label. */
+  static final String DOT = " · ";
+
   /** The default size of a chart, in pixels. */
   static final int WIDTH = 1200;
 

@@ -9,6 +9,7 @@ import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.reports.SweepView.Gate;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +45,8 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
         availability.add(new Line(check.name(), share, label + scope(check)));
       } else if (gate instanceof LatencyThreshold most) {
         double nanos = most.threshold().limit();
-        String label = most.quantile().key() + " limit " + Units.duration((long) nanos);
+        String label =
+            most.quantile().key() + " limit " + NumberFormats.scaledDuration((long) nanos);
         latency.add(new Line(check.name(), nanos, label + scope(check)));
       }
     }
@@ -61,7 +63,7 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
         String where =
             scoped
                 .window()
-                .map(length -> " in the worst " + Units.duration(length.toNanos()))
+                .map(length -> " in the worst " + NumberFormats.scaledDuration(length.toNanos()))
                 .orElse(" during the worst fault");
         if (scoped.gate() instanceof AvailabilityThreshold least) {
           String heading =
@@ -82,7 +84,7 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
     }
     return scoped
         .window()
-        .map(length -> " in any " + Units.duration(length.toNanos()))
+        .map(length -> " in any " + NumberFormats.scaledDuration(length.toNanos()))
         .orElse(" during faults");
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.reports;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ final class ComparisonChart {
     String subtitlePrefix =
         LabelTextFitter.shorten(
                 LabelTextFitter.printable(title), 2 * MAX_NAME_LENGTH, String::length)
-            + Units.DOT
+            + ChartStyle.DOT
             + "seed "
             + subjects.getFirst().result().seed();
     List<XYPlot> plots = new ArrayList<>();
@@ -82,7 +83,9 @@ final class ComparisonChart {
     }
     return new ChartLayout(ComparisonHeadline.of(subjects), subtitlePrefix, annotations)
         .chart(
-            "values of " + Units.duration(chart.timeline.windows().length()) + " windows",
+            "values of "
+                + NumberFormats.scaledDuration(chart.timeline.windows().length())
+                + " windows",
             plots,
             legend(subjects));
   }

@@ -2,6 +2,8 @@ package dev.faultline.reports;
 
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +58,7 @@ final class ComparisonHeadline {
         served.stream()
             .filter(subject -> !isClearlyBelow(subject.result().availability(), highest))
             .toList();
-    String shares = range(best, share, Units::percent);
+    String shares = range(best, share, fraction -> NumberFormats.percent(fraction, Rounding.DOWN));
     if (best.size() < subjects.size()) {
       return "Highest availability, " + shares + ": " + names(best);
     }
@@ -96,7 +98,7 @@ final class ComparisonHeadline {
         subjects.stream()
             .filter(subject -> (double) quantile.applyAsLong(latency(subject)) <= limit)
             .toList();
-    String lowest = Units.duration(least);
+    String lowest = NumberFormats.scaledDuration(least);
     String time = times(best, quantile).equals(lowest) ? lowest : "from " + lowest;
     return best.size() == subjects.size()
         ? Optional.empty()
@@ -111,7 +113,7 @@ final class ComparisonHeadline {
     return range(
         subjects,
         subject -> (double) quantile.applyAsLong(latency(subject)),
-        nanos -> Units.duration((long) nanos));
+        nanos -> NumberFormats.scaledDuration((long) nanos));
   }
 
   private static String range(

@@ -6,6 +6,7 @@ import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.Rebalance;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
@@ -63,10 +64,10 @@ record ConsumersChart(LogAnalysis log, LogPlots plots) {
 
   private String heading(GroupFigures group) {
     return String.join(
-        Units.DOT,
+        ChartStyle.DOT,
         "group " + group.name(),
         group.protocol(),
-        Units.count(group.partitions(), "partition"),
+        NumberFormats.count(group.partitions(), "partition"),
         finding(log.ofGroup(group.name())));
   }
 

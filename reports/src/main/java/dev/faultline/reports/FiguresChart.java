@@ -6,6 +6,7 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.Panel;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
@@ -85,7 +86,8 @@ final class FiguresChart {
       return Optional.of(layout.stack(verdict, above, below, List.of()));
     }
     ChartWithHeight chart =
-        layout.stack(Units.count(runs.size(), "run"), above, below, ComparisonChart.legend(runs));
+        layout.stack(
+            NumberFormats.count(runs.size(), "run"), above, below, ComparisonChart.legend(runs));
     // The image is tall, and only their colours name the runs of the first bars.
     chart.getLegend().setPosition(RectangleEdge.TOP);
     return Optional.of(chart);
@@ -189,7 +191,7 @@ final class FiguresChart {
     List<ChartLayout.Panel> panels = new ArrayList<>();
     if (isComparison() && byLine.size() <= MAX_OVERLAID) {
       byLine.forEach((name, lines) -> {
-        panels.add(LogPlots.heading(title.contains(name) ? title : title + Units.DOT + name));
+        panels.add(LogPlots.heading(title.contains(name) ? title : title + ChartStyle.DOT + name));
         panels.add(plots.overlay(lines, axis.unit()));
       });
     } else {
@@ -219,6 +221,6 @@ final class FiguresChart {
   }
 
   private String ofRun(String title, int run) {
-    return isComparison() ? title + Units.DOT + runs.get(run).name() : title;
+    return isComparison() ? title + ChartStyle.DOT + runs.get(run).name() : title;
   }
 }

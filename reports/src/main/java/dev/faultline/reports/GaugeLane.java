@@ -3,6 +3,7 @@ package dev.faultline.reports;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.LevelCurve.Change;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -40,7 +41,11 @@ record GaugeLane(String name, String greatest, List<Step> steps, List<Step> line
       }
     }
     return new GaugeLane(
-        level.name(), Units.count(greatest), steps(columns, Math.max(1, greatest)), List.of(), "");
+        level.name(),
+        NumberFormats.count(greatest),
+        steps(columns, Math.max(1, greatest)),
+        List.of(),
+        "");
   }
 
   static GaugeLane of(LoadCurve load, RunResult result, TimeScale scale) {

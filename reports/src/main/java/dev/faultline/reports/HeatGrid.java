@@ -1,6 +1,7 @@
 package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.work.ServerLoad;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,7 +84,7 @@ public record HeatGrid(
       return measure.label() + " of each server";
     }
     String which = measure == LoadMeasure.QUEUE ? ": the highest of " : ": the mean of ";
-    return measure.label() + which + Units.count(serversPerRow, "server") + " in each row";
+    return measure.label() + which + NumberFormats.count(serversPerRow, "server") + " in each row";
   }
 
   DoubleStream values() {

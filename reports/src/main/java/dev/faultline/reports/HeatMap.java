@@ -28,7 +28,7 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
    */
   String caption() {
     boolean allUp = grid.rows().stream().allMatch(row -> row.down().isEmpty());
-    return grid.caption() + (allUp ? "" : Units.DOT + "grey: down");
+    return grid.caption() + (allUp ? "" : ChartStyle.DOT + "grey: down");
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.faultline.partitioned.LogFigures.LagSample;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.partitioned.LogFigures.TopicFigures;
 import dev.faultline.partitioned.LogValue;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,16 +60,19 @@ public final class KafkaSummaryText {
 
   private static String amount(KafkaMetric measure, long amount) {
     if (!measure.isDuration()) {
-      return Units.count(amount);
+      return NumberFormats.count(amount);
     }
-    return amount == 0 ? "0 s" : Units.duration(amount);
+    return amount == 0 ? "0 s" : NumberFormats.scaledDuration(amount);
   }
 
   private void records() {
     answer(
         "records lost",
         KafkaMetric.LOST,
-        " of " + Units.count(log.acknowledged()) + " acknowledged" + shares(KafkaMetric.LOST),
+        " of "
+            + NumberFormats.count(log.acknowledged())
+            + " acknowledged"
+            + shares(KafkaMetric.LOST),
         List.of());
     internalLoss();
     List<String> duplicates = new ArrayList<>();
@@ -83,8 +87,8 @@ public final class KafkaSummaryText {
   private void internalLoss() {
     List<String> items = new ArrayList<>();
     log.coordinatorLost()
-        .forEach(
-            (topic, lost) -> items.add(Units.count(lost, "committed record") + " of " + topic));
+        .forEach((topic, lost) ->
+            items.add(NumberFormats.count(lost, "committed record") + " of " + topic));
     if (!items.isEmpty()) {
       rows.add(new Row("internal loss", items));
     }
@@ -120,7 +124,7 @@ public final class KafkaSummaryText {
     return affected.stream()
         .sorted(Comparator.comparingLong(Part::count).reversed())
         .limit(MAX_NAMES)
-        .map(part -> part.name() + ": " + Units.count(part.count()))
+        .map(part -> part.name() + ": " + NumberFormats.count(part.count()))
         .collect(Collectors.joining(", ", " (", affected.size() > MAX_NAMES ? ", …)" : ")"));
   }
 
@@ -140,7 +144,7 @@ public final class KafkaSummaryText {
           items.add(
               prefix
                   + (limit.isPresent() ? "at least " : "")
-                  + Units.duration(span.length())
+                  + NumberFormats.scaledDuration(span.length())
                   + place(spans));
           items.addAll(extent(spans));
           limit.ifPresent(what -> items.add("not over when the " + what + " ended"));
@@ -165,8 +169,8 @@ public final class KafkaSummaryText {
     }
     return List.of(
         partitions == 1
-            ? "the longest of " + Units.count(spans.size(), "period")
-            : "the worst of " + Units.count(partitions, "affected partition"));
+            ? "the longest of " + NumberFormats.count(spans.size(), "period")
+            : "the worst of " + NumberFormats.count(partitions, "affected partition"));
   }
 
   private void consumers() {
@@ -205,15 +209,17 @@ public final class KafkaSummaryText {
             .count();
     List<String> items = new ArrayList<>();
     items.add(
-        Units.count(log.amount(KafkaMetric.REBALANCES))
+        NumberFormats.count(log.amount(KafkaMetric.REBALANCES))
             + shares(KafkaMetric.REBALANCES)
-            + (late == 0 ? "" : ", " + Units.count(late) + " of them in the recovery phase"));
+            + (late == 0
+                ? ""
+                : ", " + NumberFormats.count(late) + " of them in the recovery phase"));
     if (log.amount(KafkaMetric.PAUSED) > 0) {
       items.add(
           "paused up to "
-              + Units.count(log.amount(KafkaMetric.PAUSED))
+              + NumberFormats.count(log.amount(KafkaMetric.PAUSED))
               + " of "
-              + Units.count(worst.partitions(), "partition")
+              + NumberFormats.count(worst.partitions(), "partition")
               + " ("
               + (groups.size() == 1 ? "" : worst.name() + ", ")
               + worst.protocol()
@@ -238,6 +244,6 @@ public final class KafkaSummaryText {
   }
 
   private static String moment(long nanos) {
-    return Units.plain(Math.floor(nanos / 1e7) / 100) + " s";
+    return NumberFormats.plain(Math.floor(nanos / 1e7) / 100) + " s";
   }
 }

@@ -10,6 +10,8 @@ import dev.faultline.reports.ScatterRenderer.MarkerStyle;
 import dev.faultline.reports.StepRenderer.SeriesStyle;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -100,7 +102,10 @@ final class LatencyChart {
     }
 
     String print(Latency latency) {
-      return label + " " + Units.duration(value.applyAsLong(latency)) + Units.DOT;
+      return label
+          + " "
+          + NumberFormats.scaledDuration(value.applyAsLong(latency))
+          + ChartStyle.DOT;
     }
   }
 
@@ -239,7 +244,7 @@ final class LatencyChart {
     if (result.endedInWarmUp() || latency.isEmpty()) {
       return numbers(result);
     }
-    String p99 = Units.duration(latency.get().p99());
+    String p99 = NumberFormats.scaledDuration(latency.get().p99());
     // A check also counts unanswered operations; the title must say so, or it seems wrong.
     if (worst.isPresent()
         && worst.get().verdict() == Verdict.VIOLATION
@@ -251,7 +256,9 @@ final class LatencyChart {
     double share = result.availability().share();
     return "p99 latency "
         + p99
-        + (share < 1 ? " of the " + Units.percent(share) + " that succeeded" : "")
+        + (share < 1
+            ? " of the " + NumberFormats.percent(share, Rounding.DOWN) + " that succeeded"
+            : "")
         + worst.map(checked -> ", " + checked.inWords()).orElse("");
   }
 
@@ -266,15 +273,17 @@ final class LatencyChart {
                 + SHOWN.getFirst().print(latency)
                 + SHOWN.getLast().print(latency)
                 + "max "
-                + Units.duration(latency.max())
-                + Units.DOT
-                + Units.count(result.availability().due(), "operation"))
+                + NumberFormats.scaledDuration(latency.max())
+                + ChartStyle.DOT
+                + NumberFormats.count(result.availability().due(), "operation"))
         .orElse(TimeWindows.hasOperations(result) ? "no operation succeeded" : "no operations");
   }
 
   private static String mean(RunResult result) {
     return result.readings().isAboutLoad()
-        ? "mean " + Units.duration(result.traffic().latencies().mean()) + Units.DOT
+        ? "mean "
+            + NumberFormats.scaledDuration(result.traffic().latencies().mean())
+            + ChartStyle.DOT
         : "";
   }
 
@@ -290,7 +299,7 @@ final class LatencyChart {
     }
     if (seen.contains(PlottedOutcome.OK)) {
       for (Quantile quantile : SHOWN) {
-        String label = quantile.label() + Units.windows(windows);
+        String label = quantile.label() + ChartLayout.windowLength(windows);
         legend.add(ChartLayout.line(label, quantile.style().color(), 2.5));
       }
     }

@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,7 +38,9 @@ record LatencyScale(double from, double to) {
         double value = factor * power;
         boolean labelled = factor == 1 || (fine && (factor == 2 || factor == 5));
         if (value >= from && value <= to) {
-          ticks.add(new AxisTicks.Tick(value, labelled ? Units.duration((long) value) : ""));
+          ticks.add(
+              new AxisTicks.Tick(
+                  value, labelled ? NumberFormats.scaledDuration((long) value) : ""));
         }
       }
     }

@@ -1,6 +1,7 @@
 package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.work.ServerLoad;
 import java.util.List;
 import java.util.function.IntToLongFunction;
@@ -56,6 +57,6 @@ public enum LoadMeasure {
   }
 
   public String print(double value) {
-    return this == UTILISATION ? Math.round(100 * value) + " %" : Units.significant(value);
+    return this == UTILISATION ? Math.round(100 * value) + " %" : NumberFormats.significant(value);
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogValue;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class LogComparisonChart {
     panels.add(LogPlots.heading("partitions without a leader"));
     panels.add(layout.marked(lines("partitions", LogCurve::leaderless), COUNT_HEIGHT));
     return layout.stack(
-        Units.count(logs.size(), "run"), bars, panels, ComparisonChart.legend(subjects));
+        NumberFormats.count(logs.size(), "run"), bars, panels, ComparisonChart.legend(subjects));
   }
 
   private static LogCurve unassigned(LogAnalysis log) {

@@ -5,6 +5,7 @@ import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.PartitionSpan;
 import dev.faultline.reports.PartitionLane.Health;
+import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,6 +63,7 @@ public record LogSelection(LogAnalysis log) {
   }
 
   private static String about(long count, int most, String noun) {
-    return (count > most ? "the " + most + " most affected of " : "") + Units.count(count, noun);
+    return (count > most ? "the " + most + " most affected of " : "")
+        + NumberFormats.count(count, noun);
   }
 }

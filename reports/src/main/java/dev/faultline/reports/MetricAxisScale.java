@@ -1,6 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.reports.AxisTicks.Tick;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
@@ -70,7 +72,7 @@ record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasF
 
   /** Returns a linear axis from 0, for rates per second. */
   static MetricAxisScale rate(double greatest) {
-    return linear(0, Math.max(1, greatest), value -> Units.plain(value) + "/s");
+    return linear(0, Math.max(1, greatest), value -> NumberFormats.plain(value) + "/s");
   }
 
   /** Returns an availability axis: in nines, or linear and starting no higher than {@code from}. */
@@ -91,7 +93,10 @@ record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasF
 
   /** Returns a linear axis that ends at 100 %. */
   static MetricAxisScale share(double least) {
-    return linear(least < 1 ? Math.min(least, 0.999) : 0, 1, Units::percent);
+    return linear(
+        least < 1 ? Math.min(least, 0.999) : 0,
+        1,
+        fraction -> NumberFormats.percent(fraction, Rounding.DOWN));
   }
 
   private static MetricAxisScale linear(
@@ -112,7 +117,7 @@ record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasF
     if (Double.isInfinite(nanos)) {
       return "failed";
     }
-    return nanos == 0 ? "0" : Units.duration(Math.round(nanos));
+    return nanos == 0 ? "0" : NumberFormats.scaledDuration(Math.round(nanos));
   }
 
   double at(double value) {

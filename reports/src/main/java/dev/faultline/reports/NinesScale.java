@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -62,6 +63,6 @@ record NinesScale(int first, int last) {
 
   /** Formats a fraction with all its digits: {@code 99.999 %}. */
   static String label(double share) {
-    return Units.plain(100 * share) + " %";
+    return NumberFormats.plain(100 * share) + " %";
   }
 }

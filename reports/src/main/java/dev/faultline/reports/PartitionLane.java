@@ -50,7 +50,8 @@ public record PartitionLane(String name, List<Segment> segments) {
   private static List<String> labels(ReplicationState state) {
     String leader = state.leader().map(NodeId::name).orElse("no leader");
     String inSync = state.inSync().stream().map(NodeId::name).collect(Collectors.joining(" "));
-    return List.of(leader + Units.DOT + "ISR " + (inSync.isEmpty() ? "empty" : inSync), leader);
+    return List.of(
+        leader + ChartStyle.DOT + "ISR " + (inSync.isEmpty() ? "empty" : inSync), leader);
   }
 
   /** Returns the total time in a state, from a given time on. */

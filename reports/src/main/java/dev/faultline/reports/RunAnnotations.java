@@ -9,6 +9,7 @@ import dev.faultline.reports.AnnotationLaneLayout.SpanType;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.util.ArrayList;
@@ -166,13 +167,14 @@ record RunAnnotations(
       spans.add(span(SpanType.WARM_UP, "", "warm-up", 0, warmUp()));
     }
     if (hasRecovery()) {
-      String label = end > scale.end() ? "recovery until " + Units.duration(end) : "recovery";
+      String label =
+          end > scale.end() ? "recovery until " + NumberFormats.scaledDuration(end) : "recovery";
       String note = isRecoveryCharted ? "" : ", not charted";
       spans.add(span(SpanType.RECOVERY, "", label + note, result.duration(), end));
     }
     spans.addAll(leaderSpans());
     for (Outage outage : outages) {
-      String length = Units.duration(outage.to() - outage.from());
+      String length = NumberFormats.scaledDuration(outage.to() - outage.from());
       spans.add(span(SpanType.OUTAGE, "", length, outage.from(), outage.to()));
     }
     spans.addAll(violationSpans());

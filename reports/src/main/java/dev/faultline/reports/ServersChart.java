@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.work.ServerLoad;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
@@ -58,7 +59,7 @@ final class ServersChart {
         + " busy, "
         + (all.longestQueue() == 0
             ? "no request waits"
-            : "the longest queue is " + Units.count(all.longestQueue()));
+            : "the longest queue is " + NumberFormats.count(all.longestQueue()));
   }
 
   private static void drawHeading(HeatMap map, Graphics2D g2, Rectangle2D area) {
@@ -75,11 +76,13 @@ final class ServersChart {
     List<ServerLoad> servers = result.readings().servers();
     ServerLoad all = ServerLoad.together("", servers);
     return String.join(
-        Units.DOT,
-        Units.count(servers.size(), "server"),
+        ChartStyle.DOT,
+        NumberFormats.count(servers.size(), "server"),
         "utilisation " + LoadMeasure.UTILISATION.print(all.utilisation()),
         "mean queue " + LoadMeasure.QUEUE.print(all.meanQueue()),
-        "longest " + Units.count(all.longestQueue()),
-        "values of " + Units.duration(result.readings().period().window()) + " windows");
+        "longest " + NumberFormats.count(all.longestQueue()),
+        "values of "
+            + NumberFormats.scaledDuration(result.readings().period().window())
+            + " windows");
   }
 }

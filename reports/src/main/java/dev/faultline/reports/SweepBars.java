@@ -2,6 +2,8 @@ package dev.faultline.reports;
 
 import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
@@ -91,7 +93,7 @@ record SweepBars(SweepView view) {
   private String ratio(Measured point) {
     double ratio =
         point.percentile(99).middle() / view.compared().getFirst().point().percentile(99).middle();
-    return Double.isFinite(ratio) && ratio > 0 ? Units.significant(ratio) + " ×" : "";
+    return Double.isFinite(ratio) && ratio > 0 ? NumberFormats.significant(ratio) + " ×" : "";
   }
 
   /** Shows the success rate beside the total outage time. */
@@ -102,7 +104,9 @@ record SweepBars(SweepView view) {
             + view.where()
             + ": "
             + SweepView.range(
-                view.compared().stream().map(Entry::point), share::at, Units::percent));
+                view.compared().stream().map(Entry::point),
+                share::at,
+                fraction -> NumberFormats.percent(fraction, Rounding.DOWN)));
   }
 
   private SweepLayout availability(String title) {
@@ -138,7 +142,10 @@ record SweepBars(SweepView view) {
         .ifPresent(limit ->
             table.mark("limit " + NinesScale.label(limit), left + width * scale.at(limit)));
     table.numbers(
-        "available", left + width + NUMBER, pen, point -> Units.percent(share.at(point).middle()));
+        "available",
+        left + width + NUMBER,
+        pen,
+        point -> NumberFormats.percent(share.at(point).middle(), Rounding.DOWN));
     if (longest == 0) {
       return;
     }

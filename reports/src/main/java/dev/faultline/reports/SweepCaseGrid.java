@@ -4,6 +4,8 @@ import dev.faultline.reports.SweepView.Along;
 import dev.faultline.reports.SweepView.Cases;
 import dev.faultline.reports.SweepView.Line;
 import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.Comparator;
 import java.util.List;
 
@@ -20,12 +22,16 @@ record SweepCaseGrid(SweepView view, Along along, Cases cases) {
     List<Line> rows = rows();
     String omitted =
         rows.size() < cases.lines().size()
-            ? " The worst " + rows.size() + " of " + Units.count(cases.lines().size(), "case") + "."
+            ? " The worst "
+                + rows.size()
+                + " of "
+                + NumberFormats.count(cases.lines().size(), "case")
+                + "."
             : "";
     String seeds =
         view.seeds() == 1
             ? "One seed: small differences may be noise."
-            : "Availability is the mean of " + Units.count(view.seeds(), "seed") + ".";
+            : "Availability is the mean of " + NumberFormats.count(view.seeds(), "seed") + ".";
     return new SweepLayout(
         view,
         "Where all checks hold " + cases.answer(),
@@ -74,7 +80,12 @@ record SweepCaseGrid(SweepView view, Along along, Cases cases) {
     pen.in(point.holds() ? ChartStyle.LEADER_BAR : ChartStyle.OUTAGE_BAR)
         .box(left, top, width - CELL_MARGIN, ROW - CELL_MARGIN);
     double x = left + width / 2;
-    centredIfItFits(pen.bold(), Units.percent(point.availability().middle()), x, top + 14, width);
+    centredIfItFits(
+        pen.bold(),
+        NumberFormats.percent(point.availability().middle(), Rounding.DOWN),
+        x,
+        top + 14,
+        width);
     centredIfItFits(
         pen.in(ChartStyle.LANE_FONT),
         "p99 " + MetricAxisScale.time(point.percentile(99).middle()),

@@ -2,6 +2,8 @@ package dev.faultline.reports;
 
 import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleUnaryOperator;
@@ -47,14 +49,18 @@ record SweepChartTable(ChartPainter pen, List<Entry> entries) {
 
   void percentile(double percent, double right) {
     numbers(
-        "p" + Units.plain(percent),
+        "p" + NumberFormats.plain(percent),
         right,
         percent == 99 ? pen.bold() : pen,
         point -> MetricAxisScale.time(point.percentile(percent).middle()));
   }
 
   void availability(double right) {
-    numbers("available", right, pen, point -> Units.percent(point.availability().middle()));
+    numbers(
+        "available",
+        right,
+        pen,
+        point -> NumberFormats.percent(point.availability().middle(), Rounding.DOWN));
   }
 
   void numbers(

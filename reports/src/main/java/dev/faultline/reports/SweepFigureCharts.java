@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
+import dev.faultline.values.NumberFormats;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Optional;
@@ -173,7 +174,7 @@ final class SweepFigureCharts {
         subject
             + (shown.varied().isEmpty() ? "" : " by " + shown.varied())
             + (allCases > MAX_CASES
-                ? " (" + MAX_CASES + " of " + Units.count(allCases, "case") + ")"
+                ? " (" + MAX_CASES + " of " + NumberFormats.count(allCases, "case") + ")"
                 : "");
     boolean isExact =
         shown.figures().stream()

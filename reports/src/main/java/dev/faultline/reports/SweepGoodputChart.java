@@ -2,6 +2,8 @@ package dev.faultline.reports;
 
 import dev.faultline.history.Tally;
 import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.awt.BasicStroke;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
@@ -49,7 +51,7 @@ final class SweepGoodputChart {
             + SweepView.range(
                 view.compared().stream().map(Entry::point),
                 SweepView.Measured::availability,
-                Units::percent),
+                fraction -> NumberFormats.percent(fraction, Rounding.DOWN)),
         "The first seed, with its warm-up; faults are grey. Brief peaks of attempts are cut off at the top.",
         TOP + Math.ceilDiv(entries.size(), columns) * (ABOVE + HEIGHT + BELOW),
         this::draw);

@@ -1,6 +1,7 @@
 package dev.faultline.reports;
 
 import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 
 /** Summarizes a sweep in one sentence, without claiming more than the runs show. */
@@ -26,7 +27,7 @@ final class SweepHeadline {
         && view.compared().getFirst().name().equals(view.scenario())) {
       Entry only = view.compared().getFirst();
       return (only.point().holds() ? "All checks hold on " : "Not all checks hold, tried on ")
-          + Units.count(view.seeds(), "seed");
+          + NumberFormats.count(view.seeds(), "seed");
     }
     List<Entry> sound =
         view.compared().stream().filter(entry -> !entry.point().isBroken()).toList();

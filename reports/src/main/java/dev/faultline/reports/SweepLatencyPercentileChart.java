@@ -6,6 +6,7 @@ import dev.faultline.reports.SweepView.Along;
 import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Measured;
 import dev.faultline.reports.SweepView.Stop;
+import dev.faultline.values.NumberFormats;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class SweepLatencyPercentileChart {
   private static Stop stop(double percent) {
     return new Stop(
         -StrictMath.log10(1 - percent / 100),
-        LABELLED.contains(percent) ? "p" + Units.plain(percent) : "",
+        LABELLED.contains(percent) ? "p" + NumberFormats.plain(percent) : "",
         "");
   }
 }

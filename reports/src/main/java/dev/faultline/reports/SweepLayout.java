@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.values.NumberFormats;
 import java.awt.Graphics2D;
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
@@ -52,7 +53,7 @@ record SweepLayout(
   }
 
   private static String overSeeds(SweepView view, String statistics, String spread) {
-    String seeds = Units.count(view.seeds(), "seed");
+    String seeds = NumberFormats.count(view.seeds(), "seed");
     return "Of " + seeds + ": " + statistics + "; " + spread + " cover all seeds.";
   }
 
@@ -61,7 +62,7 @@ record SweepLayout(
         ? "One seed: small differences may be noise."
         : middle
             + " of "
-            + Units.count(view.seeds(), "seed")
+            + NumberFormats.count(view.seeds(), "seed")
             + "; "
             + spread
             + " reach from the least to the greatest.";
@@ -81,7 +82,7 @@ record SweepLayout(
     pen.in(ChartStyle.TITLE_FONT).in(ChartStyle.BLACK).text(title, LEFT, 24, WIDTH);
     String facts =
         Stream.concat(Stream.of(view.scenario()), view.facts().stream())
-            .collect(Collectors.joining(Units.DOT));
+            .collect(Collectors.joining(ChartStyle.DOT));
     pen.in(ChartStyle.MUTED_TEXT).text(facts, LEFT, 48, WIDTH);
     drawing.accept(pen);
     pen.muted().text(footnote, LEFT, bottom + FOOT / 2.0, WIDTH);

@@ -5,6 +5,8 @@ import dev.faultline.reports.SweepView.Along;
 import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Line;
 import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +98,7 @@ record SweepLines(SweepView view, Along along) {
             + SweepView.range(view.pointsOfLines(), gated::at, MetricAxisScale::time),
         gated.isScoped() && view.seeds() > 1
             ? "Of "
-                + Units.count(view.seeds(), "seed")
+                + NumberFormats.count(view.seeds(), "seed")
                 + ": the median, in the last panel the worst; bands cover all seeds."
             : SweepLayout.latencyFootnote(view, "bands"),
         pen -> {
@@ -120,7 +122,10 @@ record SweepLines(SweepView view, Along along) {
             + " against "
             + along.name()
             + ": "
-            + SweepView.range(view.pointsOfLines(), share::at, Units::percent),
+            + SweepView.range(
+                view.pointsOfLines(),
+                share::at,
+                fraction -> NumberFormats.percent(fraction, Rounding.DOWN)),
         SweepLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "bands"),
         pen -> {
           drawAvailability(pen, room(0, longestOutage() > 0 ? 2 : 1));

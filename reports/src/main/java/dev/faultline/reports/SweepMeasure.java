@@ -4,6 +4,7 @@ import dev.faultline.check.WorstSpan.Measure;
 import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Gate;
 import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +27,7 @@ record SweepMeasure(
   static SweepMeasure percentile(SweepView view, double percent) {
     return new SweepMeasure(
         Measure.LATENCY,
-        "p" + Units.plain(percent) + " latency",
+        "p" + NumberFormats.plain(percent) + " latency",
         point -> point.percentile(percent),
         view.limit(percent),
         false);

@@ -1,6 +1,7 @@
 package dev.faultline.reports;
 
 import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.values.NumberFormats;
 import java.awt.geom.Rectangle2D;
 import java.util.Collections;
 import java.util.Comparator;
@@ -83,7 +84,7 @@ final class SweepServerLoadChart {
     for (int i = 0; i * step <= time.max(); i++) {
       double x = area.getX() + area.getWidth() * i * step / time.max();
       pen.rule(x, area.getMaxY(), x, area.getMaxY() + 3);
-      pen.centred(Units.plain(i * step) + " " + time.unit(), x, area.getMaxY() + 11);
+      pen.centred(NumberFormats.plain(i * step) + " " + time.unit(), x, area.getMaxY() + 11);
     }
   }
 }

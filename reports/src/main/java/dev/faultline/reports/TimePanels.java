@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
+import dev.faultline.values.NumberFormats;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,10 @@ record TimePanels(ChartLayout layout, TimeScale scale) {
     int others = lines.size() - named.size();
     return List.of(
         heading(
-            title + (others > 0 ? " (" + Units.count(others, "lower line") + " in grey)" : ""),
+            title
+                + (others > 0
+                    ? " (" + NumberFormats.count(others, "lower line") + " in grey)"
+                    : ""),
             named.stream().map(Panel.Line::name).toList()),
         plot(lines, axis));
   }
@@ -95,7 +99,8 @@ record TimePanels(ChartLayout layout, TimeScale scale) {
               drawNames(rows, pen.in(ChartStyle.LANE_FONT), area);
               drawBars(rows, kinds, pen, area);
             });
-    String count = lanes * LANE_HEIGHT > height ? " (" + Units.count(lanes, "lane") + ")" : "";
+    String count =
+        lanes * LANE_HEIGHT > height ? " (" + NumberFormats.count(lanes, "lane") + ")" : "";
     return List.of(heading(title + count, kinds), layout.marked(panel.plot(), height));
   }
 

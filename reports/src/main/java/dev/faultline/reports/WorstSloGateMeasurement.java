@@ -3,6 +3,8 @@ package dev.faultline.reports;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.WorstSpan;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,9 +45,10 @@ public record WorstSloGateMeasurement(String key, WorstSpan span) {
   /** Formats the value: {@code 99.5 %}, {@code 526 ms}, {@code at least 1 s}. */
   public String value() {
     return switch (span.measure()) {
-      case AVAILABILITY -> Units.percent(span.value());
+      case AVAILABILITY -> NumberFormats.percent(span.value(), Rounding.DOWN);
       case LATENCY ->
-          (span.isLowerBound() ? "at least " : "") + Units.duration((long) span.value());
+          (span.isLowerBound() ? "at least " : "")
+              + NumberFormats.scaledDuration((long) span.value());
     };
   }
 
@@ -60,7 +63,7 @@ public record WorstSloGateMeasurement(String key, WorstSpan span) {
 
   private String where() {
     return key.matches(".*\\.window(\\.[0-9]+)?")
-        ? "in the worst " + Units.duration(span.to() - span.from())
+        ? "in the worst " + NumberFormats.scaledDuration(span.to() - span.from())
         : "during the worst fault";
   }
 }

@@ -9,6 +9,7 @@ import dev.faultline.histories.model.BankOperation.Balances;
 import dev.faultline.histories.model.BankOperation.Transfer;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -241,7 +242,7 @@ public record BankChecker(
   /** Returns a phrase such as "accounts 0, 1, 2"; shorter names come first, to order numbers. */
   private static String name(Collection<String> accounts) {
     int more = accounts.size() - MAX_ACCOUNTS_SHOWN;
-    return (accounts.size() == 1 ? "account " : "accounts ")
+    return NumberFormats.plural(accounts.size(), "account ", "accounts ")
         + accounts.stream()
             .sorted(Comparator.comparingInt(String::length).thenComparing(Function.identity()))
             .limit(MAX_ACCOUNTS_SHOWN)

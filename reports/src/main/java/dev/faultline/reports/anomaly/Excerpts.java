@@ -4,7 +4,7 @@ import dev.faultline.check.Finding;
 import dev.faultline.check.Finding.Dependency;
 import dev.faultline.check.Finding.Relation;
 import dev.faultline.recording.PrintableText;
-import dev.faultline.reports.Units;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +67,7 @@ final class Excerpts {
     List<String> shown = new ArrayList<>();
     kept.forEach(i -> shown.add(text(all.get(i), MAX_STEP_LENGTH)));
     if (kept.size() < all.size()) {
-      shown.add("(and " + Units.count(all.size() - kept.size(), "other step") + ")");
+      shown.add("(and " + NumberFormats.count(all.size() - kept.size(), "other step") + ")");
     }
     return shown;
   }

@@ -4,9 +4,9 @@ import dev.faultline.check.Finding;
 import dev.faultline.check.Finding.Dependency;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.reports.Units;
 import dev.faultline.reports.anomaly.FindingView.Edge;
 import dev.faultline.reports.anomaly.FindingView.Vertex;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,7 +46,7 @@ final class FindingPresenter {
     List<Edge> edges = cycle ? cycleEdges() : shownEdges();
     return new FindingView(
         finding.title(),
-        finding.count() > 1 ? "one of at least " + Units.count(finding.count()) : "",
+        finding.count() > 1 ? "one of at least " + NumberFormats.count(finding.count()) : "",
         cycle && summaryRepeatsEdges() ? "" : summary(),
         shown.stream().map(this::vertex).toList(),
         edges,
@@ -90,7 +90,7 @@ final class FindingPresenter {
         ? ""
         : shown.size()
             + " of "
-            + Units.count(all)
+            + NumberFormats.count(all)
             + " operations are shown; the JSON result has all.";
   }
 
@@ -155,7 +155,7 @@ final class FindingPresenter {
   }
 
   private Edge path(List<Dependency> path) {
-    String length = Units.count(path.size(), "edge");
+    String length = NumberFormats.count(path.size(), "edge");
     String relations =
         path.stream()
             .map(each -> each.relation().key())

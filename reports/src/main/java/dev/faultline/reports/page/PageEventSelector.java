@@ -3,9 +3,9 @@ package dev.faultline.reports.page;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.Units;
 import dev.faultline.reports.story.FaultEvents;
 import dev.faultline.reports.story.Story;
+import dev.faultline.values.NumberFormats;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -77,11 +77,11 @@ final class PageEventSelector {
     if (onlyLast) {
       return List.of(
           "Of "
-              + Units.count(total, "event")
+              + NumberFormats.count(total, "event")
               + " the last "
-              + Units.count(steps)
+              + NumberFormats.count(steps)
               + " are kept, with message contents for the last "
-              + Units.count(detailed)
+              + NumberFormats.count(detailed)
               + ".");
     }
     String texts =

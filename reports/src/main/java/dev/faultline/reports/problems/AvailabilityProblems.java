@@ -9,9 +9,10 @@ import dev.faultline.figures.SuggestedLimit;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
-import dev.faultline.reports.Units;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -58,11 +59,11 @@ record AvailabilityProblems(RunResult result, GateCoverage gates) {
     return Optional.of(
         new UncheckedProblem(
             GateCoverage.AVAILABILITY,
-            "availability was " + Units.percent(availability.share()),
+            "availability was " + NumberFormats.percent(availability.share(), Rounding.DOWN),
             Optional.of(
-                Units.count(lost)
+                NumberFormats.count(lost)
                     + " of "
-                    + Units.count(availability.due(), "operation")
+                    + NumberFormats.count(availability.due(), "operation")
                     + " did not succeed"),
             Optional.of("{ availability: { atLeast: 99% } }")));
   }

@@ -10,8 +10,8 @@ import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.LagSample;
 import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.reports.Units;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,7 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
     return Stream.of(
         new UncheckedProblem(
             "log." + measure.key(),
-            Units.count(total, noun) + (total == 1 ? " was " : " were ") + fate,
+            NumberFormats.countWithVerb(total, noun) + " " + fate,
             Optional.empty(),
             Optional.of("{ log: { " + measure.key() + ": \"<= 0\" } }")));
   }
@@ -124,7 +124,9 @@ record LogProblems(LogAnalysis log, GateCoverage gates) {
             KafkaMetric.LAG,
             last,
             "kept falling behind",
-            "its lag was " + Units.count(last, "record") + " and growing when the load ended"));
+            "its lag was "
+                + NumberFormats.count(last, "record")
+                + " and growing when the load ended"));
   }
 
   private static long lagAt(List<LagSample> samples, long time) {

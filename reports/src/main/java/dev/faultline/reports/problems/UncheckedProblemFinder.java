@@ -8,9 +8,9 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.Problem;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FigureThreshold;
-import dev.faultline.reports.Units;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -91,7 +91,7 @@ public final class UncheckedProblemFinder {
     return Stream.of(
         new UncheckedProblem(
             check,
-            Units.count(total, noun) + (total == 1 ? " was " : " were ") + fate,
+            NumberFormats.countWithVerb(total, noun) + " " + fate,
             Optional.empty(),
             Optional.of("{ " + check + ": \"<= 0\" }")));
   }
@@ -104,7 +104,7 @@ public final class UncheckedProblemFinder {
     String subject =
         idle.size() == 1
             ? "the fault '" + names.in(idle.getFirst().label()) + "'"
-            : Units.count(idle.size(), "fault");
+            : NumberFormats.count(idle.size(), "fault");
     return Stream.of(
         new UncheckedProblem(
             UncheckedProblem.IDLE_FAULTS,

@@ -1,6 +1,6 @@
 package dev.faultline.reports.problems;
 
-import dev.faultline.reports.Units;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public record UncheckedProblems(List<UncheckedProblem> all, Optional<List<String
             .map(UncheckedProblem::summary)
             .collect(Collectors.joining(", "));
     int more = all.size() - IN_HEADLINE;
-    return shown + (more > 0 ? ", and " + Units.count(more, "more problem") : "") + scope();
+    return shown + (more > 0 ? ", and " + NumberFormats.count(more, "more problem") : "") + scope();
   }
 
   private String scope() {

@@ -4,9 +4,9 @@ import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.callgraph.ClusterLog;
-import dev.faultline.reports.Units;
 import dev.faultline.reports.story.Sentence.Priority;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,6 +49,10 @@ record ClusterSentences(RunResult result) {
             : event.text();
     return event.count() == 1
         ? text
-        : text + ", " + Units.count(event.count()) + " times until " + Units.duration(event.last());
+        : text
+            + ", "
+            + NumberFormats.count(event.count())
+            + " times until "
+            + NumberFormats.scaledDuration(event.last());
   }
 }

@@ -4,9 +4,10 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.reports.Units;
 import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -77,7 +78,8 @@ public class ExplanationBuilder {
     if (availability.due() == 0 || (account.faults().isEmpty() && availability.share() == 1)) {
       return "No rule was broken";
     }
-    return "No rule was broken; availability was " + Units.percent(availability.share());
+    return "No rule was broken; availability was "
+        + NumberFormats.percent(availability.share(), Rounding.DOWN);
   }
 
   private static String whyUndecided(RunResult result) {

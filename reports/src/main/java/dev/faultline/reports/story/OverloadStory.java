@@ -5,10 +5,11 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.Units;
 import dev.faultline.reports.story.Sentence.Priority;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import dev.faultline.work.ServerLoad;
 import java.util.Comparator;
 import java.util.List;
@@ -146,7 +147,7 @@ final class OverloadStory {
         all.size() == 1
             ? ""
             : "; at the other servers "
-                + Units.significant(elsewhere / (all.size() - 1))
+                + NumberFormats.significant(elsewhere / (all.size() - 1))
                 + " wait on average";
     builder.add(
         start(window),
@@ -185,7 +186,7 @@ final class OverloadStory {
   private void describe(int window, String when) {
     long length = Math.min(start(window + 1), result.measured()) - start(window);
     String asked =
-        withoutSpaces(Units.significant(counts(window).due() * 1e9 / length))
+        NumberFormats.compact(NumberFormats.significant(counts(window).due() * 1e9 / length))
             + " operations a second";
     builder.add(
         start(window),
@@ -211,7 +212,7 @@ final class OverloadStory {
 
   private void describeTotals() {
     String asked =
-        Units.count(availability.due(), "operation")
+        NumberFormats.count(availability.due(), "operation")
             + (result.readings().period().from() > 0 ? " after the warm-up " : " ");
     String mean = result.traffic().meanLatency().map(nanos -> ", mean " + time(nanos)).orElse("");
     builder.add(
@@ -224,7 +225,9 @@ final class OverloadStory {
   private static String describeResults(double share, Optional<Latency> latency) {
     return latency
         .map(known ->
-            (share == 1 ? "all" : withoutSpaces(Units.percent(share)))
+            (share == 1
+                    ? "all"
+                    : NumberFormats.compact(NumberFormats.percent(share, Rounding.DOWN)))
                 + " succeed, with p50 "
                 + time(known.p50())
                 + ", p99 "
@@ -233,12 +236,7 @@ final class OverloadStory {
   }
 
   private static String time(long nanos) {
-    return withoutSpaces(Units.duration(nanos));
-  }
-
-  /** Removes spaces, so that line wrapping cannot split a number. */
-  private static String withoutSpaces(String number) {
-    return number.replace(" ", "");
+    return NumberFormats.compact(NumberFormats.scaledDuration(nanos));
   }
 
   private double share(int window) {

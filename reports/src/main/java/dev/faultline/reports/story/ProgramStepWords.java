@@ -2,6 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.trace.StreamSegment;
+import dev.faultline.values.NumberFormats;
 import java.util.regex.Pattern;
 
 /** Describes an event of a program, as a phrase that follows the node's name. */
@@ -32,7 +33,7 @@ final class ProgramStepWords {
     String start =
         payload.substring(0, Math.min(MAX_QUOTED, payload.length())).lines().findFirst().orElse("");
     if (!READABLE.matcher(start).matches()) {
-      return payload.length() + (payload.length() == 1 ? " byte" : " bytes");
+      return NumberFormats.count(payload.length(), "byte");
     }
     return '"' + start + (start.length() < payload.stripTrailing().length() ? "…" : "") + '"';
   }

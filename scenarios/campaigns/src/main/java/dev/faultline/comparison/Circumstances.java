@@ -8,6 +8,7 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.SettingWarnings;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ public final class Circumstances {
               + ": the faults of "
               + name
               + " are for "
-              + (servers.size() == 1 ? "1 server" : servers.size() + " servers")
+              + NumberFormats.count(servers.size(), "server")
               + ", and this has "
               + other.system().nodes().size());
     }

@@ -2,7 +2,6 @@ package dev.faultline.execution;
 
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
-import dev.faultline.reports.Units;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.form.RenamedKeys;
@@ -12,6 +11,7 @@ import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.Comparator;
@@ -58,7 +58,7 @@ final class WorkloadTimeoutWarning {
       return Optional.empty();
     }
     String observation =
-        Units.count(timedOut, "operation")
+        NumberFormats.count(timedOut, "operation")
             + " timed out"
             + (noneSucceeded ? " and none succeeded" : "")
             + ": workload.timeout is "

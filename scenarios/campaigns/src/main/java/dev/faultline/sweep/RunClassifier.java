@@ -4,9 +4,9 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.metrics.WorstCaseGate;
-import dev.faultline.reports.Units;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -99,7 +99,7 @@ final class RunClassifier {
         .orElse(
             neverStarted == 0
                 ? ""
-                : limit + ": " + Units.count(neverStarted, "operation") + " never started");
+                : limit + ": " + NumberFormats.count(neverStarted, "operation") + " never started");
   }
 
   private Stream<Violation> violations() {

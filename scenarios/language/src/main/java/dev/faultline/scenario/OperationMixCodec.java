@@ -7,9 +7,9 @@ import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.service.Service;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import dev.faultline.values.Share;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,14 +41,10 @@ record OperationMixCodec(List<Service> services) implements Form<SortedMap<Strin
     }
     double sum = mix.values().stream().mapToDouble(Share::value).sum();
     if (Math.abs(sum - 1) > TOLERANCE) {
-      throw value.error("expected shares that add up to 100%, got " + percent(sum));
+      String total = NumberFormats.percent(sum, Rounding.significant(6));
+      throw value.error("expected shares that add up to 100%, got " + NumberFormats.compact(total));
     }
     return mix;
-  }
-
-  private static String percent(double sum) {
-    return new BigDecimal(sum * 100).round(new MathContext(6)).stripTrailingZeros().toPlainString()
-        + "%";
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.check;
 
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -92,7 +93,7 @@ public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages)
         switch (lead) {
           case NEVER, MANY -> "";
           case LOST -> "nobody leads";
-          case STEADY -> names + (leaders.size() == 1 ? " leads" : " lead");
+          case STEADY -> names + NumberFormats.plural(leaders.size(), " leads", " lead");
           case CHANGING -> "leaders change on and on";
         };
     String kinds = messages.stream().limit(MAX_SHOWN).collect(Collectors.joining(", "));

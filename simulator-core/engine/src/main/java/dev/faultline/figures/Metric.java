@@ -1,5 +1,6 @@
 package dev.faultline.figures;
 
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -35,10 +36,10 @@ public record Metric(String key, String description, MetricUnit unit) {
    * @param fate follows "was" or "were"
    */
   public Optional<Problem> problemIfAny(long count, String noun, String fate) {
-    String subject = MetricUnit.COUNT.format((double) count) + " " + noun;
+
     return count == 0
         ? Optional.empty()
-        : Optional.of(problem(subject + (count == 1 ? " was " : "s were ") + fate));
+        : Optional.of(problem(NumberFormats.countWithVerb(count, noun) + " " + fate));
   }
 
   /** Returns the quotient, which is unmeasured if the denominator is zero. */

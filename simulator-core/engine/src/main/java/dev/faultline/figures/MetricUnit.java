@@ -1,11 +1,9 @@
 package dev.faultline.figures;
 
+import dev.faultline.values.NumberFormats;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.util.List;
-import java.util.Locale;
 
 /** The unit of a figure or of a chart's axis. */
 public enum MetricUnit {
@@ -35,7 +33,7 @@ public enum MetricUnit {
       case COUNT, RATIO -> grouped(rounded(number, precision));
       case BYTES -> scaled(number, precision, SIZES);
       case NANOSECONDS -> amount == 0 ? "0 s" : scaled(number, precision, TIMES);
-      case SHARE -> percent(number.movePointRight(2), precision);
+      case SHARE -> NumberFormats.percent(amount, percent -> roundedPercent(percent, precision));
       case PER_SECOND -> COUNT.format(amount, precision) + "/s";
       case BYTES_PER_SECOND -> BYTES.format(amount, precision) + "/s";
     };
@@ -49,11 +47,11 @@ public enum MetricUnit {
   }
 
   /** Keeps two digits of the distance to 100 %, so that 99.996 % does not read as 100 %. */
-  private static String percent(BigDecimal percent, MathContext precision) {
+  private static BigDecimal roundedPercent(BigDecimal percent, MathContext precision) {
     int decimals =
         Math.max(
             decimals(percent, precision.getPrecision()), decimals(HUNDRED.subtract(percent), 2));
-    return grouped(percent.setScale(decimals, precision.getRoundingMode())) + " %";
+    return percent.setScale(decimals, precision.getRoundingMode()).stripTrailingZeros();
   }
 
   private static BigDecimal rounded(BigDecimal number, MathContext precision) {
@@ -65,9 +63,6 @@ public enum MetricUnit {
   }
 
   private static String grouped(BigDecimal number) {
-    DecimalFormat format =
-        new DecimalFormat("#,##0", DecimalFormatSymbols.getInstance(Locale.ROOT));
-    format.setMaximumFractionDigits(number.scale());
-    return format.format(number).replace(',', ' ');
+    return NumberFormats.grouped(number.stripTrailingZeros());
   }
 }

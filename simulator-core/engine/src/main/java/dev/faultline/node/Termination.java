@@ -1,5 +1,6 @@
 package dev.faultline.node;
 
+import dev.faultline.values.NumberFormats;
 import org.apiguardian.api.API;
 
 /** How an incarnation of a node ends. */
@@ -13,7 +14,11 @@ public enum Termination {
   EXIT;
 
   String inWords(int lostWrites) {
-    String loss = ", losing " + lostWrites + " unsynced " + (lostWrites == 1 ? "write" : "writes");
+    String loss =
+        ", losing "
+            + lostWrites
+            + " unsynced "
+            + NumberFormats.plural(lostWrites, "write", "writes");
     return switch (this) {
       case CRASH -> "crashed" + (lostWrites == 0 ? "" : loss);
       case KILL -> "was killed";

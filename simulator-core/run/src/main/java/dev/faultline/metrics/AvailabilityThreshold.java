@@ -125,7 +125,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         served.due(),
         served.share(),
         1 - served.share(),
-        ThresholdResults.percent(served.succeeded(), served.due())
+        ThresholdResults.share(served.succeeded(), served.due())
             + " of "
             + served.due()
             + " operations"

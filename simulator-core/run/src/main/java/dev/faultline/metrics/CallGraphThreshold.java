@@ -148,7 +148,7 @@ public record CallGraphThreshold(
           case AVAILABILITY ->
               new Measured(
                   (double) calls.succeeded() / (double) calls.calls(),
-                  ThresholdResults.percent(calls.succeeded(), calls.calls()));
+                  ThresholdResults.share(calls.succeeded(), calls.calls()));
           case P50 -> new Measured((double) calls.p50(), ThresholdResults.time(calls.p50()));
           case P99 -> new Measured((double) calls.p99(), ThresholdResults.time(calls.p99()));
           case ATTEMPTS_PER_CALL ->

@@ -12,6 +12,7 @@ import dev.faultline.figures.Metric;
 import dev.faultline.history.Symptoms;
 import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.values.About;
+import dev.faultline.values.NumberFormats;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
@@ -140,7 +141,7 @@ public sealed interface ImpactThreshold extends Validation {
           .map(ImpactAnalysis::unattributedLosses)
           .filter(lost -> lost > 0)
           .map(lost ->
-              ThresholdResults.count(lost)
+              NumberFormats.count(lost)
                   + " losses that no fault explains counted for the worst fault");
     }
 

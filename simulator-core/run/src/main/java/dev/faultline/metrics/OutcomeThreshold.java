@@ -148,7 +148,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements WorstCaseGate {
                     + " "
                     + bound.count(counts)
                     + " ("
-                    + ThresholdResults.percent(bound.count(counts), counts.total())
+                    + ThresholdResults.share(bound.count(counts), counts.total())
                     + ")")
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
     String expected =

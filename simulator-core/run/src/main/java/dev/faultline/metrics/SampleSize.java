@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.values.NumberFormats;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -56,11 +57,11 @@ record SampleSize(long required) {
         ? Optional.empty()
         : Optional.of(
             "this limit needs "
-                + ThresholdResults.count(required)
+                + NumberFormats.count(required)
                 + " "
                 + unit
                 + ", not "
-                + ThresholdResults.count(size)
+                + NumberFormats.count(size)
                 + "; raise "
                 + settings);
   }

@@ -67,7 +67,7 @@ public record StalenessThreshold(
                 ? ""
                 : " (" + staleness.unmeasuredReads() + " more could not be measured)")
             + (statistic == Statistic.SHARE
-                ? ": " + ThresholdResults.percent(staleness.staleReads(), staleness.reads())
+                ? ": " + ThresholdResults.share(staleness.staleReads(), staleness.reads())
                 : ", with a " + statistic.key() + " age of " + ThresholdResults.time((long) value));
     return PassVerdictDowngrader.downgradeIf(
         ThresholdResults.judgement(

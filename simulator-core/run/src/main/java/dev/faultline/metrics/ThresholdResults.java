@@ -4,14 +4,15 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.figures.MetricUnit;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the results of threshold checks and formats their numbers. */
+/** Builds the results of threshold checks. Their numbers are in the syntax of scenarios. */
 final class ThresholdResults {
   static final String NO_RECOVERY_TIME =
       "recovery times are not measured for long operations; gate their latency instead";
@@ -33,13 +34,7 @@ final class ThresholdResults {
     return count == 0
         ? Optional.empty()
         : Optional.of(
-            (count == 1 ? "1 operation" : count(count) + " operations")
-                + " that never started counted "
-                + countedAs);
-  }
-
-  static String count(long count) {
-    return MetricUnit.COUNT.format((double) count);
+            NumberFormats.count(count, "operation") + " that never started counted " + countedAs);
   }
 
   /** Returns a pass or a violation with the description of the measured value. */
@@ -56,8 +51,8 @@ final class ThresholdResults {
   }
 
   /** Formats {@code part / whole} as a percentage, rounded down so 94.999 % never reads as 95 %. */
-  static String percent(long part, long whole) {
-    return decimal(part * 100, whole) + "%";
+  static String share(long part, long whole) {
+    return NumberFormats.compact(NumberFormats.percent((double) part / whole, Rounding.DOWN));
   }
 
   /** Formats a quotient with at most two decimals, never rounded up. */

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.business;
 
-import static dev.faultline.protocols.business.StepEffects.number;
-import static dev.faultline.protocols.business.StepEffects.plural;
-
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -22,6 +19,7 @@ import dev.faultline.protocols.transactions.commitment.RecoveryProbes;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -168,14 +166,15 @@ public final class HalfDoneMeter implements MetricCollector {
     if (!failed.isEmpty()) {
       String summary =
           charged.isEmpty()
-              ? plural(failed.size(), "order stays", "orders stay") + " half done"
-              : plural(charged.owners(), "customer", "customers")
+              ? NumberFormats.count(failed.size(), "order stays", "orders stay") + " half done"
+              : NumberFormats.count(charged.owners(), "customer")
                   + " paid "
                   + charged.amounts()
-                  + (charged.owners() == 1 ? " and has no order" : " in all and have no order");
+                  + NumberFormats.plural(
+                      charged.owners(), " and has no order", " in all and have no order");
       problems.add(HALF_DONE.problem(summary));
       notes.add(
-          plural(failed.size(), "failed order stays", "failed orders stay")
+          NumberFormats.count(failed.size(), "failed order stays", "failed orders stay")
               + " half done ("
               + causes(failed)
               + "): "
@@ -242,10 +241,10 @@ public final class HalfDoneMeter implements MetricCollector {
     long aside = failed.stream().filter(id -> !outcomes.containsKey(id)).count();
     List<String> causes = new ArrayList<>();
     if (aside > 0) {
-      causes.add(number(aside) + " set aside after a compensation failed");
+      causes.add(NumberFormats.count(aside) + " set aside after a compensation failed");
     }
     if (aside < failed.size()) {
-      causes.add(number(failed.size() - aside) + " reported as compensated");
+      causes.add(NumberFormats.count(failed.size() - aside) + " reported as compensated");
     }
     return String.join(", ", causes);
   }

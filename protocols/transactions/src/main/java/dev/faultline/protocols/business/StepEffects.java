@@ -1,6 +1,6 @@
 package dev.faultline.protocols.business;
 
-import dev.faultline.figures.MetricUnit;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ record StepEffects(List<Effect> all) {
     Map<String, Long> totals = new LinkedHashMap<>();
     all.forEach(effect -> totals.merge(effect.amount().what(), effect.amount().count(), Long::sum));
     return totals.entrySet().stream()
-        .map(each -> number(each.getValue()) + " " + each.getKey())
+        .map(each -> NumberFormats.count(each.getValue()) + " " + each.getKey())
         .collect(Collectors.joining(" and "));
   }
 
@@ -60,17 +60,9 @@ record StepEffects(List<Effect> all) {
                 + " keeps "
                 + own.amounts()
                 + " of "
-                + plural(own.owners(), owner, owner + "s"));
+                + NumberFormats.count(own.owners(), owner));
       }
     }
     return String.join("; ", phrases);
-  }
-
-  static String plural(long count, String one, String many) {
-    return number(count) + " " + (count == 1 ? one : many);
-  }
-
-  static String number(long count) {
-    return MetricUnit.COUNT.format((double) count);
   }
 }

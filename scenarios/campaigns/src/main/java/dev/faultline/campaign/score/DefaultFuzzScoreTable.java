@@ -2,6 +2,8 @@ package dev.faultline.campaign.score;
 
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.Locale;
 import java.util.OptionalLong;
 
@@ -79,8 +81,8 @@ final class DefaultFuzzScoreTable {
     double matters = flaw.differs(score.correct().total());
     text.row(
         flaw.flaw().id(),
-        matters == 1 ? "-" : percent(matters),
-        percent(flaw.fails()),
+        matters == 1 ? "-" : shareCell(matters),
+        shareCell(flaw.fails()),
         seeds(hunts.seedsAt(0.5)),
         seeds(hunts.seedsAt(0)),
         seeds(hunts.seedsAt(1)),
@@ -93,9 +95,8 @@ final class DefaultFuzzScoreTable {
     return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
-  private static String percent(double share) {
-    return String.format(
-        Locale.ROOT, share > 0 && share < 0.1 ? "%.1f %%" : "%.0f %%", 100 * share);
+  private static String shareCell(double share) {
+    return NumberFormats.percent(share, Rounding.decimals(share > 0 && share < 0.1 ? 1 : 0));
   }
 
   private String seeds(int count) {

@@ -4,6 +4,7 @@ import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,7 +81,7 @@ public final class MinimalText {
             : ProgramScenarios.includes(minimal.scenario())
                 ? ", apart from messages and timers:"
                 : "; all other messages can be lost:";
-    String count = steps.size() == 1 ? "1 step" : steps.size() + " steps";
+    String count = NumberFormats.count(steps.size(), "step");
     comment("What has to happen, in " + count + rest, 0);
     boolean isAbridged = minimal.result().log().isPresent() && steps.size() > MAX_LOG_STEPS;
     if (isAbridged) {

@@ -1,5 +1,7 @@
 package dev.faultline.cli.importer;
 
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -84,5 +86,10 @@ final class ScenarioText {
 
   static String rounded(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros().toPlainString();
+  }
+
+  /** Formats a fraction with three significant digits: {@code 12.5%}. */
+  static String share(double fraction) {
+    return NumberFormats.compact(NumberFormats.percent(fraction, Rounding.significant(3)));
   }
 }

@@ -129,7 +129,7 @@ final class TracedCalls {
       service.lines.add("    cpu: " + SelfTimes.cpu(endpoint));
       service.lines.add("    wait: " + SelfTimes.waitTime(endpoint));
       if (endpoint.errorShare() > 0) {
-        service.lines.add("    errors: " + percent(endpoint.errorShare()));
+        service.lines.add("    errors: " + ScenarioText.share(endpoint.errorShare()));
       }
       if (!endpoint.steps().isEmpty()) {
         service.lines.add("    calls:");
@@ -191,7 +191,7 @@ final class TracedCalls {
         .putIfPresent("times", Optional.of(call.times()).filter(times -> times > 1))
         .putIfPresent(
             "probability",
-            Optional.of(call.probability()).filter(share -> share < 1).map(TracedCalls::percent))
+            Optional.of(call.probability()).filter(share -> share < 1).map(ScenarioText::share))
         .putIfPresent("optional", Optional.of(true).filter(optional -> call.isOptional()))
         .putIfPresent("timeout", timeout(List.of(call)).filter(time -> call.attempts() == 1))
         .toString();
@@ -199,9 +199,5 @@ final class TracedCalls {
 
   private String target(Call call) {
     return service(call.service()).name + "/" + call.endpoint();
-  }
-
-  private static String percent(double share) {
-    return ScenarioText.rounded(share * 100) + "%";
   }
 }

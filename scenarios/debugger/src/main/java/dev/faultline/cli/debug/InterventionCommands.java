@@ -1,10 +1,10 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.simulation.Flight;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

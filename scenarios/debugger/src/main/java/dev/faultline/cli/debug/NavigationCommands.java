@@ -1,9 +1,9 @@
 package dev.faultline.cli.debug;
 
 import dev.faultline.check.Violation;
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

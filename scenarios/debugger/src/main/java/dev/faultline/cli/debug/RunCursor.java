@@ -1,8 +1,8 @@
 package dev.faultline.cli.debug;
 
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;

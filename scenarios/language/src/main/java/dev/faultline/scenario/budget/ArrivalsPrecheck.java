@@ -1,6 +1,7 @@
 package dev.faultline.scenario.budget;
 
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -57,7 +58,12 @@ public class ArrivalsPrecheck {
     long late = times.stream().filter(time -> time.compareTo(duration) >= 0).count();
     if (late > 0) {
       return Optional.of(
-          ends + late + " of " + times.size() + (late == 1 ? " is" : " are") + " left out");
+          ends
+              + late
+              + " of "
+              + times.size()
+              + NumberFormats.plural(late, " is", " are")
+              + " left out");
     }
     return times.getLast().compareTo(duration.dividedBy(2)) < 0
         ? Optional.of(

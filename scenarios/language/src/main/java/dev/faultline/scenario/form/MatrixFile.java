@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.network.Geography.RoundTrip;
 import dev.faultline.scenario.form.NumberParser.Amount;
 import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -255,8 +256,8 @@ final class MatrixFile {
 
   private void report(List<RoundTrip> cells) {
     String note =
-        cells.size()
-            + (cells.size() == 1 ? " round trip from " : " round trips from ")
+        NumberFormats.count(cells.size(), "round trip")
+            + " from "
             + options.name()
             + (plainNumbers
                 ? ": in " + statedUnit.orElse(DataFileTimeUnit.MS)

@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Durations;
+import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,7 +225,7 @@ final class TimeColumnReader {
     }
     int skipped = comments + table.titles().size();
     if (skipped > 0) {
-      parts.add(skipped + (skipped == 1 ? " line" : " lines") + " of titles or comments skipped");
+      parts.add(NumberFormats.count(skipped, "line") + " of titles or comments skipped");
     }
     parts.addAll(details);
     return count

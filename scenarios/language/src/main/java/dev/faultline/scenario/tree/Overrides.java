@@ -5,6 +5,7 @@ import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.scenario.tree.Tree.Sequence;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.values.PropertySection;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +135,8 @@ public final class Overrides {
     int index = TreePath.index(steps.get(step));
     if (index >= sequence.items().size()) {
       int size = sequence.items().size();
-      throw invalidPath(step, "has " + (size == 1 ? "1 entry" : size + " entries") + ", from [0]");
+      throw invalidPath(
+          step, "has " + NumberFormats.count(size, "entry", "entries") + ", from [0]");
     }
     List<Tree> items = new ArrayList<>(sequence.items());
     if (removes(step)) {

@@ -8,10 +8,11 @@ import dev.faultline.campaign.publish.Finding;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.ClientLoadWarnings;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.RecoveryText;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.reports.page.ReportPage;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,7 @@ public final class CampaignSummary {
     rows.gap();
     if (finding.kind() == Finding.Kind.FAILURE) {
       rows.row(
-          finding.count() == 1 ? "seed" : "seeds",
+          NumberFormats.plural(finding.count(), "seed", "seeds"),
           FailureText.seeds(finding.seeds(), finding.count()));
     }
     finding
@@ -192,7 +193,10 @@ public final class CampaignSummary {
     rarer.sort(Map.Entry.comparingByValue());
     List<String> items = new ArrayList<>();
     rarer.forEach(entry ->
-        items.add(entry.getKey() + " " + NumberFormats.percent((double) entry.getValue() / total)));
+        items.add(
+            entry.getKey()
+                + " "
+                + NumberFormats.percent((double) entry.getValue() / total, Rounding.DOWN)));
     if (!always.isEmpty()) {
       always.set(0, "in every seed " + always.getFirst());
       items.addAll(always);

@@ -5,9 +5,9 @@ import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.fuzz.BudgetExcess;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.Violations;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,5 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Flow;
@@ -23,6 +22,8 @@ import dev.faultline.sweep.Series;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,7 @@ final class SweepChartData {
             .map(axis -> ", " + sweep.grid().name(axis) + " " + point.point().values().getLast())
             .orElse("")
         + ", "
-        + NumberFormats.percent(point.availability().middle())
+        + NumberFormats.percent(point.availability().middle(), Rounding.DOWN)
         + " available; checks "
         + point.checks();
   }

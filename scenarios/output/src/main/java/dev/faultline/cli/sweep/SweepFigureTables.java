@@ -1,6 +1,5 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
@@ -11,6 +10,7 @@ import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

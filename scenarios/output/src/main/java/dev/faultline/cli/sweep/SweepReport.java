@@ -1,7 +1,6 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.ClientLoadWarnings;
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.Check;
 import dev.faultline.sweep.Axis;
@@ -9,6 +8,7 @@ import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.ProblemRows;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 

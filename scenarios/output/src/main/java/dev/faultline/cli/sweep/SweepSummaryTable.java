@@ -1,6 +1,5 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.partitioned.KafkaMetric;
 import dev.faultline.partitioned.LogValue;
@@ -15,6 +14,8 @@ import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Series;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -47,7 +48,9 @@ record SweepSummaryTable(List<List<String>> rows) {
 
   private static final List<Column> IMPACT =
       List.of(
-          new Column("served", harm -> harm.share().map(NumberFormats::percent)),
+          new Column(
+              "served",
+              harm -> harm.share().map(fraction -> NumberFormats.percent(fraction, Rounding.DOWN))),
           new Column("lost", harm -> harm.lost().map(NumberFormats::count)),
           new Column("twice", harm -> harm.executedTwice().map(NumberFormats::count)),
           new Column("writes lost", harm -> harm.writesLost().map(NumberFormats::count)),
@@ -86,7 +89,9 @@ record SweepSummaryTable(List<List<String>> rows) {
   private static String cell(PointResult point) {
     return (point.standing() == Standing.HOLD ? "" : MARK + " ")
         + (point.holdsUntested() ? UNTESTED + " " : "")
-        + (point.hasTraffic() ? NumberFormats.percent(point.availability().middle()) : NONE);
+        + (point.hasTraffic()
+            ? NumberFormats.percent(point.availability().middle(), Rounding.DOWN)
+            : NONE);
   }
 
   /**
@@ -144,7 +149,7 @@ record SweepSummaryTable(List<List<String>> rows) {
   private static List<String> worstStaleness(List<Staleness> seeds) {
     return List.of(
         NumberFormats.percent(
-            seeds.stream().mapToDouble(Staleness::staleShare).max().orElseThrow()),
+            seeds.stream().mapToDouble(Staleness::staleShare).max().orElseThrow(), Rounding.DOWN),
         NumberFormats.duration(
             seeds.stream().mapToLong(each -> each.ageNanos().p99()).max().orElseThrow()),
         NumberFormats.duration(
@@ -279,7 +284,7 @@ record SweepSummaryTable(List<List<String>> rows) {
         time(point.latency(50)),
         time(point.latency(99)),
         time(point.latency(99.9)),
-        NumberFormats.percent(point.availability().middle()),
+        NumberFormats.percent(point.availability().middle(), Rounding.DOWN),
         point.outage().high() == 0 ? NONE : time(point.outage()));
   }
 

@@ -7,6 +7,8 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
 import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.callgraph.CallStats;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
@@ -87,7 +89,9 @@ final class CallGraphTables {
   }
 
   private static String availability(CallStats calls) {
-    return calls.calls() == 0 ? NONE : NumberFormats.percent(perCall(calls.succeeded(), calls));
+    return calls.calls() == 0
+        ? NONE
+        : NumberFormats.percent(perCall(calls.succeeded(), calls), Rounding.DOWN);
   }
 
   /** Rounds down, as the gate on this figure does in its message. */

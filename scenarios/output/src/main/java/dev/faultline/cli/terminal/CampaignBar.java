@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.SeedCounts;
+import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

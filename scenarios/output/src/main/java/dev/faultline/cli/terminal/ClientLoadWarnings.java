@@ -5,6 +5,7 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.metrics.ClientLoad;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.work.Period;
 import dev.faultline.workload.WorkloadSettings;
 import java.math.BigDecimal;

@@ -6,6 +6,7 @@ import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.callgraph.ClusterLog.Binding;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -8,6 +8,8 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.problems.UncheckedProblems;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -132,7 +134,7 @@ public final class ComparisonTable {
   static String availability(Measures measures) {
     return measures.availability().due() == 0
         ? NONE
-        : NumberFormats.percent(measures.availability().share());
+        : NumberFormats.percent(measures.availability().share(), Rounding.DOWN);
   }
 
   /** Formats a number with one decimal place. */

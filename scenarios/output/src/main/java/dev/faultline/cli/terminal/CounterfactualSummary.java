@@ -5,6 +5,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.metrics.Latency;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

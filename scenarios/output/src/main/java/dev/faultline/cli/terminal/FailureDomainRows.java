@@ -5,6 +5,7 @@ import dev.faultline.network.Placement;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 
 /** Prints the first lines of a run's summary: the verdict, what it does not cover, and the run. */

@@ -8,6 +8,8 @@ import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,7 +76,13 @@ final class ImpactTable {
 
   private static FigureTable<FaultImpact> table(List<FaultImpact> shown, String lost) {
     return new FigureTable<>(shown)
-        .column("served", impact -> impact.share().map(NumberFormats::percent).orElse(NONE))
+        .column(
+            "served",
+            impact ->
+                impact
+                    .share()
+                    .map(fraction -> NumberFormats.percent(fraction, Rounding.DOWN))
+                    .orElse(NONE))
         .column(
             "outage",
             impact ->

@@ -6,6 +6,7 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.reports.FigureSpread;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

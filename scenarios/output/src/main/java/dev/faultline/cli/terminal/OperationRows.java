@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
+import dev.faultline.values.NumberFormats;
 import java.util.Arrays;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.recording.PrintableText;
 import dev.faultline.reports.story.LogExcerpt;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 
 /** Formats the stacks and logs of programs. Lines are not wrapped, so they can be searched for. */

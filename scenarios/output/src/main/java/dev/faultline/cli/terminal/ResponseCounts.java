@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.history.Readings;
 import dev.faultline.reports.LoadMeasure;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.work.ServerLoad;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.history.LevelCurve.Change;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.SessionPool;
 import java.util.Comparator;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.Size;
+import dev.faultline.values.NumberFormats;
 import java.nio.file.Path;
 import java.util.Optional;
 

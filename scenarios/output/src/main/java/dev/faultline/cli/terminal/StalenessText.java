@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.consistency.Staleness;
+import dev.faultline.values.NumberFormats;
 
 /** Formats the staleness of reads for the terminal. */
 public final class StalenessText {

@@ -5,6 +5,7 @@ import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.Story;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 
 /** Formats the explanation of a run for the terminal. */

@@ -21,6 +21,8 @@ import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import dev.faultline.values.Semantics;
 import dev.faultline.work.Period;
 import java.util.ArrayList;
@@ -195,7 +197,10 @@ public final class Summary {
       rows.items(
           "",
           kinds.entrySet().stream()
-              .map(kind -> kind.getKey() + " " + NumberFormats.percent(kind.getValue().share()))
+              .map(kind ->
+                  kind.getKey()
+                      + " "
+                      + NumberFormats.percent(kind.getValue().share(), Rounding.DOWN))
               .toList());
     }
   }
@@ -229,7 +234,7 @@ public final class Summary {
     if (availability.due() == 0) {
       return "no operations were measured";
     }
-    String share = NumberFormats.percent(availability.share());
+    String share = NumberFormats.percent(availability.share(), Rounding.DOWN);
     if (!result.traffic().disruptions().measuresOutages()) {
       return share + " · outages are not measured for long operations";
     }
@@ -243,7 +248,7 @@ public final class Summary {
             .collect(Collectors.joining(", "));
     int more = outages.size() - SHOWN_OUTAGES;
     return share
-        + (outages.size() == 1 ? " · outage " : " · outages ")
+        + NumberFormats.plural(outages.size(), " · outage ", " · outages ")
         + shown
         + (more > 0 ? " and " + NumberFormats.count(more) + " more" : "");
   }

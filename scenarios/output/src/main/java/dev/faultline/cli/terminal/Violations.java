@@ -6,6 +6,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.reports.anomaly.FindingView;
 import dev.faultline.reports.anomaly.ReportView;
 import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 

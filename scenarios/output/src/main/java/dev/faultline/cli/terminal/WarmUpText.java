@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.Optional;
 
 /** Describes the warm-up period, which the figures of a run exclude. */

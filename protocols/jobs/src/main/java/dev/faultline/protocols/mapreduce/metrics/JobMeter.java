@@ -22,6 +22,7 @@ import dev.faultline.protocols.mapreduce.job.SequentialReference;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -117,7 +118,7 @@ public final class JobMeter implements MetricCollector {
     if (failed > 0) {
       return List.of(
           JobFigures.FAILED_JOBS
-              .problem(failed + (failed == 1 ? " job" : " jobs") + " failed")
+              .problem(NumberFormats.count(failed, "job") + " failed")
               .withEquivalentChecks("availability"));
     }
     if (started.isEmpty() || submissions.isEmpty() || started.intersects(finished)) {

@@ -19,6 +19,7 @@ import dev.faultline.protocols.services.watch.InitialState;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -165,7 +166,7 @@ record MisfitFinder(Plan plan, RunSettings run, InitialState initial) {
                     "a fault names "
                         + pod
                         + ", but the service has "
-                        + (replicas == 1 ? "1 pod" : replicas + " pods")
+                        + NumberFormats.count(replicas, "pod")
                         + " and nothing creates another",
                     false)));
   }

@@ -18,12 +18,12 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +141,7 @@ record FindingWriter(
   private String text(Finding finding, Optional<Minimal> minimal, Optional<Path> found) {
     Rows rows = new Rows(INK);
     rows.row(
-        finding.count() == 1 ? "seed" : "seeds",
+        NumberFormats.plural(finding.count(), "seed", "seeds"),
         FailureText.seeds(finding.seeds(), finding.count()));
     rows.row("version", environment.version());
     rows.whole("replay", finding.replay());

@@ -15,7 +15,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.CampaignBar;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NumberFormats;
+import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

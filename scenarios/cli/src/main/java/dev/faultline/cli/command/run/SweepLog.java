@@ -2,11 +2,11 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.NumberFormats;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepRunner;
+import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

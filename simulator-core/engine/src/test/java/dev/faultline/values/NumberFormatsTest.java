@@ -1,4 +1,4 @@
-package dev.faultline.cli.terminal;
+package dev.faultline.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,6 +52,45 @@ class NumberFormatsTest {
   void oneThingIsSingular() {
     assertThat(NumberFormats.count(1, "event")).isEqualTo("1 event");
     assertThat(NumberFormats.count(0, "event")).isEqualTo("0 events");
+    assertThat(NumberFormats.count(1, "entry was", "entries were")).isEqualTo("1 entry was");
+    assertThat(NumberFormats.count(1200, "entry was", "entries were"))
+        .isEqualTo("1 200 entries were");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0",
+    "0.30000000000000004, 0.3",
+    "2.5, 2.5",
+    "0.000125, 0.000125",
+    "12000, 12 000",
+    "-123456.5, -123 456.5"
+  })
+  void plainNumbersHaveNoTrailingZeros(double value, String text) {
+    assertThat(NumberFormats.plain(value)).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1250000, 1.25 ms",
+    "9994000, 9.99 ms",
+    "9996000, 10 ms",
+    "99940000, 99.9 ms",
+    "99960000, 100 ms",
+    "119000000000, 119 s",
+    "150000000000, 2.5 min",
+    "7200000000000, 2 h",
+    "36000000000000000, 10 000 h"
+  })
+  void scaledDurationsUseMinutesAndHours(long nanos, String text) {
+    assertThat(NumberFormats.scaledDuration(nanos)).isEqualTo(text);
+  }
+
+  @Test
+  void aPercentageIsRoundedAsAsked() {
+    assertThat(NumberFormats.percent(0.98765, Rounding.significant(3))).isEqualTo("98.8 %");
+    assertThat(NumberFormats.percent(0.05, Rounding.significant(3))).isEqualTo("5 %");
+    assertThat(NumberFormats.percent(0.05, Rounding.decimals(1))).isEqualTo("5.0 %");
   }
 
   @ParameterizedTest
@@ -67,9 +106,15 @@ class NumberFormatsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 100 %", "0.99999, 99.99 %", "0.5147, 51.47 %", "0, 0 %"})
+  @CsvSource({
+    "1, 100 %",
+    "0.99999, 99.99 %",
+    "0.98765, 98.76 %",
+    "0.28999999999999992, 29 %",
+    "0, 0 %"
+  })
   void percentagesAreNeverRoundedUp(double share, String text) {
-    assertThat(NumberFormats.percent(share)).isEqualTo(text);
+    assertThat(NumberFormats.percent(share, Rounding.DOWN)).isEqualTo(text);
   }
 
   @Test
