@@ -23,6 +23,10 @@
       <artifactId>protocols-kit</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>histories</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
     </dependency>

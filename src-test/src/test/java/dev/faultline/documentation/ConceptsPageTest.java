@@ -3,10 +3,10 @@ package dev.faultline.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
-import dev.faultline.cli.search.Concept;
-import dev.faultline.cli.search.Topic;
 import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.search.Concept;
+import dev.faultline.scenario.search.Topic;
 import dev.faultline.simulation.ClassPathAware;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;

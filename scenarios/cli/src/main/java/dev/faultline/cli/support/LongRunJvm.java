@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.execution.ChildProcessKiller;
 import dev.faultline.execution.DeterminismCheckJvm;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.workload.WorkloadSettings;

@@ -1,6 +1,12 @@
 package dev.faultline.cli.command.check;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.cli.check.CheckJson;
+import dev.faultline.cli.check.CheckList;
+import dev.faultline.cli.check.CheckOutcome;
+import dev.faultline.cli.check.CompletedCheck;
+import dev.faultline.cli.check.HistorySource;
+import dev.faultline.cli.check.HistorySources;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ShellCommand;
@@ -100,7 +106,7 @@ public final class CheckCommand implements Callable<Integer> {
       files.write(check, environment.version());
       printUnlessJson(files.present(source, false, environment));
     }
-    return outcome.exitCode();
+    return exitCode(outcome);
   }
 
   private int checkAll(List<HistorySource> sources, HistoryReader reader) throws IOException {
@@ -129,7 +135,18 @@ public final class CheckCommand implements Callable<Integer> {
     if (worst.isPresent()) {
       printUnlessJson(files.present(worst.get().source(), true, environment));
     }
-    return ExitCode.mostSevere(outcomes.stream().map(CheckOutcome::exitCode).toList());
+    return ExitCode.mostSevere(outcomes.stream().map(CheckCommand::exitCode).toList());
+  }
+
+  private static int exitCode(CheckOutcome outcome) {
+    if (outcome instanceof CheckOutcome.Unreadable) {
+      return ExitCode.BAD_INPUT;
+    }
+    return switch (outcome.verdict()) {
+      case PASS -> ExitCode.AS_EXPECTED;
+      case VIOLATION -> ExitCode.NOT_AS_EXPECTED;
+      case UNDECIDED -> ExitCode.UNDECIDED;
+    };
   }
 
   /** Checks a history, or prints the line that says why it cannot be read. */
@@ -138,7 +155,12 @@ public final class CheckCommand implements Callable<Integer> {
       return source.problem().isPresent()
           ? unreadable(source, source.path() + ": " + source.problem().get())
           : CompletedCheck.of(
-              source, reader, options, ShellCommand.of(environment.command(), again));
+              source,
+              reader,
+              options.model(),
+              options.assumptions(),
+              options::consistency,
+              ShellCommand.of(environment.command(), again));
     } catch (HistoryInputException e) {
       return unreadable(source, String.valueOf(e.getMessage()));
     } catch (OutOfMemoryError e) {

@@ -2,6 +2,10 @@ package dev.faultline.cli.command.check;
 
 import dev.faultline.campaign.publish.JUnitXml;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.cli.check.CheckJson;
+import dev.faultline.cli.check.CheckOutcome;
+import dev.faultline.cli.check.CompletedCheck;
+import dev.faultline.cli.check.HistorySource;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.BrowserLauncher;

@@ -1,9 +1,6 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.cli.search.Concept;
-import dev.faultline.cli.search.ScenarioSearch;
-import dev.faultline.cli.search.Topic;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -13,6 +10,9 @@ import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.search.Concept;
+import dev.faultline.scenario.search.ScenarioSearch;
+import dev.faultline.scenario.search.Topic;
 import dev.faultline.service.ConsistencyChecks;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Protocol;

@@ -1,4 +1,4 @@
-package dev.faultline.cli.command.check;
+package dev.faultline.cli.check;
 
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats the results of several histories for the terminal: a line for each, and a total. */
-final class CheckList {
+public final class CheckList {
   private static final String BAD_INPUT = "BAD INPUT";
   private static final int VERDICT_WIDTH = "PASS with warnings".length();
   private static final int MAX_WARNINGS = 10;
@@ -23,12 +23,12 @@ final class CheckList {
   private final Ink ink;
   private final int pathWidth;
 
-  CheckList(List<HistorySource> sources, Ink ink) {
+  public CheckList(List<HistorySource> sources, Ink ink) {
     this.ink = ink;
     pathWidth = sources.stream().mapToInt(each -> each.path().toString().length()).max().orElse(0);
   }
 
-  String line(CheckOutcome outcome) {
+  public String line(CheckOutcome outcome) {
     String path = outcome.source().path().toString();
     String start =
         verdict(outcome, ink)
@@ -61,7 +61,7 @@ final class CheckList {
   }
 
   /** Returns the counts of the verdicts, the warnings, and how to see the worst in detail. */
-  String total(List<CheckOutcome> outcomes, Optional<CompletedCheck> worst) {
+  public String total(List<CheckOutcome> outcomes, Optional<CompletedCheck> worst) {
     List<CompletedCheck> checks = CheckOutcome.completed(outcomes);
     List<String> counts = new ArrayList<>();
     counts.add(count(checks, Verdict.PASS) + " passed");

@@ -1,6 +1,6 @@
 package dev.faultline.cli.bisect;
 
-import dev.faultline.cli.support.ChildProcessKiller;
+import dev.faultline.execution.ChildProcessKiller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,11 +1,10 @@
-package dev.faultline.cli.command.check;
+package dev.faultline.cli.check;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
-import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.StalenessText;
 import dev.faultline.consistency.Staleness;
 import dev.faultline.histories.HistoryFormat;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param reports one for each consistency model
  * @param command the command that repeats the check
  */
-record CompletedCheck(
+public record CompletedCheck(
     HistorySource source,
     String model,
     List<String> assumptions,
@@ -47,7 +47,7 @@ record CompletedCheck(
     String command)
     implements CheckOutcome {
   /** The lines of an operation's invocation and completion. */
-  record Lines(long first, long last) {}
+  public record Lines(long first, long last) {}
 
   /**
    * What the results need of a history.
@@ -55,7 +55,7 @@ record CompletedCheck(
    * @param outcomes the number of operations of each outcome
    * @param lines those of the operations that the findings show, by id
    */
-  record Input(
+  public record Input(
       HistoryFormat format,
       boolean hasRealTimes,
       Map<String, Long> outcomes,
@@ -87,16 +87,26 @@ record CompletedCheck(
     }
   }
 
-  static CompletedCheck of(
-      HistorySource source, HistoryReader reader, HistoryOptions options, String command) {
+  /**
+   * Reads and checks a history.
+   *
+   * @param select chooses the models to check from those that the history's data type has
+   */
+  public static CompletedCheck of(
+      HistorySource source,
+      HistoryReader reader,
+      String model,
+      List<VersionOrderAssumption> assumptions,
+      UnaryOperator<List<ConsistencyModel>> select,
+      String command) {
     long start = System.nanoTime();
     RecordedHistory history = reader.read(source.path());
     List<HistoryReport> reports =
-        options.consistency(history.models()).stream().map(history::check).toList();
+        select.apply(history.models()).stream().map(history::check).toList();
     return new CompletedCheck(
         source,
-        options.model(),
-        options.assumptions().stream().map(VersionOrderAssumption::key).toList(),
+        model,
+        assumptions.stream().map(VersionOrderAssumption::key).toList(),
         Input.of(history, reports),
         reports,
         staleness(history, reports),
@@ -121,21 +131,12 @@ record CompletedCheck(
     return CheckOutcome.worst(reports.stream().map(HistoryReport::verdict).toList());
   }
 
-  @Override
-  public int exitCode() {
-    return switch (verdict()) {
-      case PASS -> ExitCode.AS_EXPECTED;
-      case VIOLATION -> ExitCode.NOT_AS_EXPECTED;
-      case UNDECIDED -> ExitCode.UNDECIDED;
-    };
-  }
-
-  String file() {
+  public String file() {
     return source.path().toString();
   }
 
   /** Returns why a report is no pass: its reason, or the titles of its findings. */
-  static String cause(HistoryReport report) {
+  public static String cause(HistoryReport report) {
     return report
         .reason()
         .orElseGet(
@@ -143,18 +144,18 @@ record CompletedCheck(
   }
 
   /** Returns the warnings of reading and of all checks. */
-  List<String> warnings() {
+  public List<String> warnings() {
     Stream<String> ofChecks = reports.stream().flatMap(report -> report.warnings().stream());
     return Stream.concat(input.warnings().stream(), ofChecks).distinct().toList();
   }
 
-  CheckView view() {
+  public CheckView view() {
     List<ReportView> views = reports.stream().map(this::view).toList();
     return new CheckView(file(), ResultJson.word(verdict()), command, views, notes());
   }
 
   /** Returns the view of the check as if it had only this report. */
-  CheckView viewOf(HistoryReport report) {
+  public CheckView viewOf(HistoryReport report) {
     return new CheckView(
         file(), ResultJson.word(report.verdict()), command, List.of(view(report)), notes());
   }

@@ -1,4 +1,4 @@
-package dev.faultline.cli.support;
+package dev.faultline.execution;
 
 /**
  * Kills a child process and its descendants when this JVM exits. Ctrl-C reaches them anyway, but

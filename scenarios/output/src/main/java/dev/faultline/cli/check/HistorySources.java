@@ -1,4 +1,4 @@
-package dev.faultline.cli.command.check;
+package dev.faultline.cli.check;
 
 import dev.faultline.cli.record.RunFolder;
 import java.nio.file.Files;
@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Turns the arguments of {@code check} into distinct histories with distinct names. */
-final class HistorySources {
+public final class HistorySources {
   private HistorySources() {}
 
-  static List<HistorySource> of(List<Path> arguments) {
+  public static List<HistorySource> of(List<Path> arguments) {
     Map<Path, HistorySource> distinct = new LinkedHashMap<>();
     for (Path argument : arguments) {
       expand(argument)
@@ -27,7 +27,7 @@ final class HistorySources {
   }
 
   /** Returns whether the arguments name one history, however many a store happens to hold. */
-  static boolean nameOneHistory(List<Path> arguments) {
+  public static boolean nameOneHistory(List<Path> arguments) {
     Path first = arguments.getFirst();
     return arguments.size() == 1 && (!Files.isDirectory(first) || JepsenStore.isTest(first));
   }

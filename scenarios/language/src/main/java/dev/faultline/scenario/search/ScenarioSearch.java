@@ -1,4 +1,4 @@
-package dev.faultline.cli.search;
+package dev.faultline.scenario.search;
 
 import dev.faultline.scenario.tree.Spelling;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.faultline.cli.command.check;
+package dev.faultline.cli.check;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.HistoryReportJson;
@@ -10,13 +10,13 @@ import java.util.List;
 import tools.jackson.core.JsonGenerator;
 
 /** The result of {@code check} as one JSON object, for {@code --json} and {@code result.json}. */
-record CheckJson(CompletedCheck check, JsonGenerator json) {
-  static String of(CompletedCheck check, String version) {
+public record CheckJson(CompletedCheck check, JsonGenerator json) {
+  public static String of(CompletedCheck check, String version) {
     return JsonText.document(json -> new CheckJson(check, json).write(version));
   }
 
   /** Returns the worst verdict of several histories, and the result of each. */
-  static String ofAll(List<CheckOutcome> outcomes, String version) {
+  public static String ofAll(List<CheckOutcome> outcomes, String version) {
     Verdict worst = CheckOutcome.worst(outcomes.stream().map(CheckOutcome::verdict).toList());
     return JsonText.document(json -> {
       json.writeStringProperty("version", version);

@@ -1,17 +1,14 @@
-package dev.faultline.cli.command.check;
+package dev.faultline.cli.check;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.support.ExitCode;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** What became of one history. It does not hold the operations, so that many fit in memory. */
-sealed interface CheckOutcome permits CompletedCheck, CheckOutcome.Unreadable {
+public sealed interface CheckOutcome permits CompletedCheck, CheckOutcome.Unreadable {
   HistorySource source();
 
   Verdict verdict();
-
-  int exitCode();
 
   static List<CompletedCheck> completed(List<CheckOutcome> outcomes) {
     return outcomes.stream()
@@ -36,11 +33,6 @@ sealed interface CheckOutcome permits CompletedCheck, CheckOutcome.Unreadable {
     @Override
     public Verdict verdict() {
       return Verdict.UNDECIDED;
-    }
-
-    @Override
-    public int exitCode() {
-      return ExitCode.BAD_INPUT;
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.faultline.cli.command.check;
+package dev.faultline.cli.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,13 +11,13 @@ import java.util.Optional;
  * @param name the name of the folder for its results
  * @param problem why there is no file to read
  */
-record HistorySource(Path path, String name, Optional<String> problem) {
+public record HistorySource(Path path, String name, Optional<String> problem) {
   HistorySource named(String other) {
     return new HistorySource(path, other, problem);
   }
 
   /** Resolves symbolic links, if the path exists and is no pipe. */
-  static Path realPath(Path path) {
+  public static Path realPath(Path path) {
     try {
       return path.toRealPath();
     } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.faultline.cli.search;
+package dev.faultline.scenario.search;
 
 import java.text.Normalizer;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.faultline.cli.search;
+package dev.faultline.scenario.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

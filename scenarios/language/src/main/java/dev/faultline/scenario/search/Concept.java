@@ -1,4 +1,4 @@
-package dev.faultline.cli.search;
+package dev.faultline.scenario.search;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.faultline.cli.command.check;
+package dev.faultline.cli.check;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
