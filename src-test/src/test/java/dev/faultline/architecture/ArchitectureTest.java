@@ -10,7 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.faultline.node.Node;
-import dev.faultline.outside.RunThread;
+import dev.faultline.outside.NondeterminismDetector;
 import dev.faultline.trace.Fact;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +91,9 @@ class ArchitectureTest {
   @Test
   void staticFieldsAreConstants() {
     Rules.noStaticState(ROOT)
-        .check(CLASSES.that(DescribedPredicate.not(equivalentTo(RunThread.class).or(WORKERS))));
+        .check(
+            CLASSES.that(
+                DescribedPredicate.not(equivalentTo(NondeterminismDetector.class).or(WORKERS))));
   }
 
   @Test

@@ -50,8 +50,8 @@ class DocumentationTest {
   @Test
   @DisplayName("every command of the README works, and so does every command that they print")
   void readme() throws IOException, InterruptedException {
-    try (Desk desk = new Desk(folder)) {
-      List<Ran> ran = PageFollower.follow(Page.read(README), desk, Scope.ALL);
+    try (Desk executor = new Desk(folder)) {
+      List<Ran> ran = PageFollower.follow(Page.read(README), executor, Scope.ALL);
 
       assertThat(ran)
           .map(each -> Desk.words(each.command()).get(1) + " " + each.exit())
@@ -71,12 +71,12 @@ class DocumentationTest {
   private Stream<DynamicTest> follow(Predicate<String> isIncluded, Scope scope) throws IOException {
     Pattern only = Pattern.compile(System.getProperty("faultline.docs.only", ""));
     List<Page> pages = Page.all();
-    Desk desk = new Desk(folder);
+    Desk executor = new Desk(folder);
     return pages.stream()
         .filter(page -> isIncluded.and(only.asPredicate()).test(page.name()))
         .map(page ->
-            DynamicTest.dynamicTest(page.name(), () -> PageFollower.follow(page, desk, scope)))
-        .onClose(desk::close);
+            DynamicTest.dynamicTest(page.name(), () -> PageFollower.follow(page, executor, scope)))
+        .onClose(executor::close);
   }
 
   @TestFactory

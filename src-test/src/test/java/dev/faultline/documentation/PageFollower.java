@@ -36,7 +36,7 @@ final class PageFollower {
   }
 
   private final Page page;
-  private final Desk desk;
+  private final Desk executor;
   private final Scope scope;
   private final PrintedCommands printed;
   private final List<Ran> ran = new ArrayList<>();
@@ -44,33 +44,33 @@ final class PageFollower {
   /** A command of the page and its exit code, with the commands that it printed. */
   record Ran(String command, int exit, List<PrintedCommands.Printed> printed) {}
 
-  private PageFollower(Page page, Desk desk, Scope scope) {
+  private PageFollower(Page page, Desk executor, Scope scope) {
     this.page = page;
-    this.desk = desk;
+    this.executor = executor;
     this.scope = scope;
-    this.printed = new PrintedCommands(desk);
+    this.printed = new PrintedCommands(executor);
   }
 
   /** Follows a page in an emptied folder, and returns the page's commands that were run. */
-  static List<Ran> follow(Page page, Desk desk, Scope scope)
+  static List<Ran> follow(Page page, Desk executor, Scope scope)
       throws IOException, InterruptedException {
-    PageFollower follower = new PageFollower(page, desk, scope);
+    PageFollower follower = new PageFollower(page, executor, scope);
     follower.follow();
     return follower.ran;
   }
 
   private void follow() throws IOException, InterruptedException {
-    desk.clear();
+    executor.clear();
     for (Block block : page.blocks()) {
       if (block.title().isPresent() && !isEdit(block)) {
-        desk.write(block.title().get(), block.text());
+        executor.write(block.title().get(), block.text());
       }
     }
     List<String> tests = new ArrayList<>();
     List<String> updated = new ArrayList<>(page.lines());
     for (Block block : page.blocks()) {
       if (isEdit(block)) {
-        desk.edit(block.title().orElseThrow(), block.lines());
+        executor.edit(block.title().orElseThrow(), block.lines());
       }
       block.title().filter(file -> file.startsWith("src/test/java/")).ifPresent(tests::add);
       List<String> dialogue = play(block);
@@ -89,7 +89,7 @@ final class PageFollower {
               .flatMap(line -> INLINE_CODE.matcher(line).results().map(code -> code.group(1))));
     }
     for (String test : tests) {
-      Desk.Done done = desk.type("javac -cp " + Desk.JARS + " -d target/test-classes " + test);
+      Desk.Done done = executor.type("javac -cp " + Desk.JARS + " -d target/test-classes " + test);
       assertThat(done.exit()).as(done.output()).isZero();
     }
     if (scope == Scope.UPDATE) {
@@ -141,7 +141,7 @@ final class PageFollower {
   }
 
   private Desk.Done run(String command) throws IOException, InterruptedException {
-    Desk.Done done = desk.type(command);
+    Desk.Done done = executor.type(command);
     ran.add(new Ran(command, done.exit(), PrintedCommands.in(done.output())));
     if (scope == Scope.ALL) {
       printed.runAllOf(command, done);

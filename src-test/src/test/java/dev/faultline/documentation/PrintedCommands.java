@@ -21,11 +21,11 @@ final class PrintedCommands {
   /** The commands that print {@code replay} for a failure, rather than for their own run. */
   private static final Set<String> FAILURE_FINDERS = Set.of("fuzz", "shrink", "merge");
 
-  private final Desk desk;
+  private final Desk executor;
   private final Set<String> seen = new HashSet<>();
 
-  PrintedCommands(Desk desk) {
-    this.desk = desk;
+  PrintedCommands(Desk executor) {
+    this.executor = executor;
   }
 
   /** A command in an output, and the label of its row. */
@@ -45,9 +45,9 @@ final class PrintedCommands {
   void runAllOf(String command, Desk.Done done) throws IOException, InterruptedException {
     seen.add(command);
     if (in(done.output()).stream().anyMatch(printed -> !seen.contains(printed.command()))) {
-      Desk.Snapshot before = desk.snapshot();
+      Desk.Snapshot before = executor.snapshot();
       follow(command, done);
-      desk.restore(before);
+      executor.restore(before);
     }
   }
 
@@ -58,7 +58,7 @@ final class PrintedCommands {
       }
       // A shard prints the merge, which needs the other shards too. The page runs it.
       if (!command.contains(" --shard ") && seen.add(printed.command())) {
-        Desk.Done next = desk.type(printed.command());
+        Desk.Done next = executor.type(printed.command());
         verify(command, done, printed, next);
         follow(printed.command(), next);
       }

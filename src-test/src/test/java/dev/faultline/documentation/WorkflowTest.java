@@ -49,18 +49,18 @@ class WorkflowTest {
       """;
 
   @TempDir private Path folder;
-  private Desk desk;
+  private Desk executor;
 
   @BeforeEach
   void installRecorder() throws IOException {
-    desk = new Desk(folder);
-    desk.write("faultline", "#!/bin/sh\necho \"./faultline $*\" >>commands\n");
+    executor = new Desk(folder);
+    executor.write("faultline", "#!/bin/sh\necho \"./faultline $*\" >>commands\n");
     assertThat(folder.resolve("faultline").toFile().setExecutable(true)).isTrue();
   }
 
   @AfterEach
   void close() {
-    desk.close();
+    executor.close();
   }
 
   @Test
@@ -164,7 +164,7 @@ class WorkflowTest {
     Desk.Done last = new Desk.Done(-1, "no command was recorded");
     for (String command : Files.readAllLines(recorded)) {
       boolean isShard = command.contains("--shard");
-      last = desk.type(isShard ? command + " --no-canary" : command);
+      last = executor.type(isShard ? command + " --no-canary" : command);
       assertThat(isShard && last.exit() != 0).as("%s%n%s", command, last.output()).isFalse();
     }
     Files.delete(recorded);

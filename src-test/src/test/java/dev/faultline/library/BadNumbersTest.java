@@ -8,8 +8,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -68,15 +68,15 @@ class BadNumbersTest {
     try (Stream<Path> files = Files.walk(LIBRARY)) {
       for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).sorted().toList()) {
         Value root = parse(Files.readString(file));
-        String protocol = Forms.TEXT.read(inSystem(root, "protocol").orElseThrow());
+        String protocol = Codecs.TEXT.read(inSystem(root, "protocol").orElseThrow());
         collect(file, protocol, "", root.tree());
         if (protocols.add(protocol)) {
           Scenario scenario = LOADER.load(file, List.of());
           String effective = new ScenarioWriter(PROTOCOLS).print(scenario, Optional.empty());
           inSystem(parse(effective), "config")
               .ifPresent(config -> collectKeys(file, protocol, "system.config", config.tree()));
-          Forms forms = new Forms(Path.of(""), new Roster(List.of(), List.of()));
-          collect(file, protocol, "system.config", forms.record(scenario.system().config()));
+          Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+          collect(file, protocol, "system.config", codecs.record(scenario.system().config()));
         }
       }
     }
@@ -129,11 +129,11 @@ class BadNumbersTest {
   }
 
   /** Collects the keys that are unset by default, or in sections that are off. */
-  private static void collect(Path file, String protocol, String path, RecordForm<?> section) {
+  private static void collect(Path file, String protocol, String path, RecordCodec<?> section) {
     for (String key : section.names()) {
       String inner = path + "." + key;
       Class<?> type = section.valueClass(key);
-      Optional<RecordForm<?>> nested = section.nested(key);
+      Optional<RecordCodec<?>> nested = section.nested(key);
       if (nested.isPresent()) {
         collect(file, protocol, inner, nested.get());
       } else if (SAMPLES.containsKey(type) || type.getPackageName().endsWith(".values")) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Verdict;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.stream.config.StreamConfig;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -54,7 +54,8 @@ class StreamBacklogTest {
     List<NodeId> servers = JobRun.servers();
     assertThat(
             IntStream.range(0, 50)
-                .mapToObj(seed -> StreamConfig.DEFAULT.draw(servers, Luck.of("test", seed))))
+                .mapToObj(
+                    seed -> StreamConfig.DEFAULT.draw(servers, SeededRandom.of("test", seed))))
         .filteredOn(config ->
             config.connector().isTransactional()
                 && config.connector().producer().batchSize() <= 1_000)

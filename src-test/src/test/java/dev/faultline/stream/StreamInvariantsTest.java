@@ -116,14 +116,14 @@ class StreamInvariantsTest {
   }
 
   private List<Violation> violations() {
-    InvariantRunner judges =
+    InvariantRunner invariantRunner =
         new InvariantRunner(
             RUN.scenario().prepare(JobRun.PROTOCOLS).invariants().stream()
                 .filter(SharedInvariant.class::isInstance)
                 .toList());
-    facts.forEach(seen -> judges.on(seen.fact(), seen.node(), seen.time(), seen.event()));
-    judges.atRest(0, 0);
-    return judges.violations();
+    facts.forEach(seen -> invariantRunner.on(seen.fact(), seen.node(), seen.time(), seen.event()));
+    invariantRunner.atRest(0, 0);
+    return invariantRunner.violations();
   }
 
   private void assertCaught(String invariant, String words) {

@@ -1,6 +1,6 @@
 package dev.faultline.program.config;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.ProgramSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.Inline;
@@ -91,14 +91,15 @@ public record ProgramConfig(
   }
 
   @Override
-  public ProgramConfig vary(Collection<String> stated, Luck luck) {
+  public ProgramConfig vary(Collection<String> stated, SeededRandom random) {
     boolean hasDelay = stated.contains("preemptionDelay");
     // A stated delay is only as harmless as the probability that it was chosen for.
     Share chance =
         stated.contains("preemption") || preemptionDelay.isPositive()
             ? preemption
             : new Share(
-                luck.at("preemption")
+                random
+                    .at("preemption")
                     .pick(List.of(0.0002, 0.002, RARE_PREEMPTION, RARE_PREEMPTION, 0.1)));
     Duration delay =
         hasDelay || chance.isNone() || chance.value() > RARE_PREEMPTION
@@ -107,7 +108,7 @@ public record ProgramConfig(
     Share reads =
         stated.contains("partialReads")
             ? partialReads
-            : new Share(luck.at("partialReads").pick(List.of(0.0, 0.01, 0.1, 0.3)));
+            : new Share(random.at("partialReads").pick(List.of(0.0, 0.01, 0.1, 0.3)));
     return new ProgramConfig(
         launch,
         roles,

@@ -17,7 +17,7 @@ import java.util.Optional;
  * by class, and with timestamps.
  */
 public final class Hearing {
-  private final InvariantRunner judges;
+  private final InvariantRunner invariantRunner;
   private long time;
   private long events;
 
@@ -25,7 +25,7 @@ public final class Hearing {
   public Hearing(List<Invariant> rules, String name) {
     List<Invariant> named = rules.stream().filter(rule -> rule.name().equals(name)).toList();
     assertThat(named).hasSize(1);
-    judges = new InvariantRunner(named);
+    invariantRunner = new InvariantRunner(named);
   }
 
   public Hearing after(Duration duration) {
@@ -35,7 +35,7 @@ public final class Hearing {
 
   public Hearing sees(String node, Fact... facts) {
     for (Fact fact : facts) {
-      judges.on(fact, NodeId.of(node), time, ++events);
+      invariantRunner.on(fact, NodeId.of(node), time, ++events);
     }
     return this;
   }
@@ -51,19 +51,21 @@ public final class Hearing {
   }
 
   private Hearing emits(String node, Emitted<?> emitted) {
-    return judges.watched().stream().anyMatch(type -> type.isInstance(emitted.content()))
+    return invariantRunner.watched().stream().anyMatch(type -> type.isInstance(emitted.content()))
         ? sees(node, emitted)
         : this;
   }
 
   /** Asserts that these are the messages of all violations so far. */
   public Hearing finds(String... messages) {
-    assertThat(judges.violations()).extracting(Violation::message).containsExactly(messages);
+    assertThat(invariantRunner.violations())
+        .extracting(Violation::message)
+        .containsExactly(messages);
     return this;
   }
 
   public Hearing findsNothing() {
-    assertThat(judges.violations()).isEmpty();
+    assertThat(invariantRunner.violations()).isEmpty();
     return this;
   }
 }

@@ -5,7 +5,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.search.Strategy.Trial;
 import dev.faultline.execution.MemoryReserve;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -31,10 +31,10 @@ public final class Campaign {
   private final Strategy strategy;
   private final SeedRunner runner;
   private final CampaignWatcher watcher;
-  private final CampaignThreadPool crew;
+  private final CampaignThreadPool pool;
   private final int generationSize;
   private final Predicate<SeedRun> isLast;
-  private final MemoryReserve reserve = new MemoryReserve();
+  private final MemoryReserve memoryReserve = new MemoryReserve();
   private final long began = System.nanoTime();
 
   private final FailureGrouper groups = new FailureGrouper();
@@ -48,7 +48,7 @@ public final class Campaign {
   private @Nullable CampaignEnd end;
 
   /** A seed that was submitted to the worker pool, and whose result has not been counted yet. */
-  private record Pending(long seed, Shift<Completed> shift) {}
+  private record Pending(long seed, WatchedFuture<Completed> future) {}
 
   private record Completed(Trial trial, SeedRun run) {}
 
@@ -76,7 +76,7 @@ public final class Campaign {
     this.watcher = watcher;
     this.generationSize = generationSize;
     this.isLast = isLast;
-    this.crew = new CampaignThreadPool(settings.jobs());
+    this.pool = new CampaignThreadPool(settings.jobs());
     this.tally = new SeedOutcomeCounter(facts);
   }
 
@@ -109,7 +109,7 @@ public final class Campaign {
   }
 
   CampaignResult runToEnd() {
-    try (crew) {
+    try (pool) {
       for (long from = 0; end == null && from < settings.seeds().count(); from += generationSize) {
         runGeneration(settings.seeds().slice(from, generationSize).toArray());
       }
@@ -137,16 +137,16 @@ public final class Campaign {
   private void runGeneration(long[] seeds) {
     if (watcher.interrupts()) {
       // Otherwise short seeds could all end before this thread first waits for one.
-      crew.dismiss();
+      pool.dismiss();
     }
     Deque<Pending> pending = new ArrayDeque<>();
     for (long seed : seeds) {
       Supplier<Trial> trial = trial(seed);
-      pending.add(new Pending(seed, crew.submit(vigil -> run(vigil, trial.get()))));
+      pending.add(new Pending(seed, pool.submit(listener -> run(listener, trial.get()))));
     }
     while (end == null && !pending.isEmpty()) {
       Pending next = pending.remove();
-      awaitAndCount(next.seed(), next.shift());
+      awaitAndCount(next.seed(), next.future());
       if (outOfMemory) {
         pending.addFirst(next);
         abortOutOfMemory(pending);
@@ -169,31 +169,32 @@ public final class Campaign {
     };
   }
 
-  private Completed run(Vigil vigil, Trial trial) {
-    SeedRun run = runner.alsoWatchedBy(vigil).run(trial.scenario(), trial.observer());
+  private Completed run(SimulationListener listener, Trial trial) {
+    SeedRun run = runner.withAddedListener(listener).run(trial.scenario(), trial.observer());
     if (MemoryReserve.isNeededAfter(run.result())) {
-      crew.dismiss();
+      pool.dismiss();
     }
     return new Completed(trial, run);
   }
 
-  private void awaitAndCount(long seed, Shift<Completed> shift) {
-    switch (shift.await(settings.patience(), this::isInterrupted)) {
-      case Shift.End.Done<Completed>(Completed(Trial trial, SeedRun run)) -> {
+  private void awaitAndCount(long seed, WatchedFuture<Completed> future) {
+    switch (future.await(settings.patience(), this::isInterrupted)) {
+      case WatchedFuture.End.Done<Completed>(Completed(Trial trial, SeedRun run)) -> {
         outOfMemory = MemoryReserve.isNeededAfter(run.result());
         if (!outOfMemory) {
           count(seed, trial, run);
         }
       }
-      case Shift.End.Skipped<Completed> skipped -> {
+      case WatchedFuture.End.Skipped<Completed> skipped -> {
         boolean interrupted = watcher.interrupts() || Thread.currentThread().isInterrupted();
         end = interrupted ? new CampaignEnd.Interrupted() : new CampaignEnd.TimeUp();
         // A later seed may have used the memory up before this one began.
         outOfMemory = !interrupted && !settings.isUp(began);
       }
-      case Shift.End.Stuck<Completed>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
-      case Shift.End.Threw<Completed>(GenerationException failure) -> throw failure.original;
-      case Shift.End.Threw<Completed>(Throwable thrown) -> {
+      case WatchedFuture.End.Stuck<Completed>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
+      case WatchedFuture.End.Threw<Completed>(GenerationException failure) ->
+          throw failure.original;
+      case WatchedFuture.End.Threw<Completed>(Throwable thrown) -> {
         outOfMemory = thrown instanceof OutOfMemoryError;
         end = new CampaignEnd.Broke(seed, thrown);
       }
@@ -206,19 +207,20 @@ public final class Campaign {
    * reserve, so that they cannot use it up.
    */
   private void abortOutOfMemory(Collection<Pending> pending) {
-    crew.dismiss();
+    pool.dismiss();
     @Nullable Pending first = null;
     @Nullable Completed exhausted = null;
     for (Pending next : pending) {
-      Shift.End<Completed> last = next.shift().await(settings.patience(), watcher::interrupts);
+      WatchedFuture.End<Completed> last =
+          next.future().await(settings.patience(), watcher::interrupts);
       if (exhausted == null
-          && last instanceof Shift.End.Done<Completed>(Completed completed)
+          && last instanceof WatchedFuture.End.Done<Completed>(Completed completed)
           && MemoryReserve.isNeededAfter(completed.run().result())) {
         first = next;
         exhausted = completed;
       }
     }
-    reserve.release();
+    memoryReserve.release();
     if (first != null && exhausted != null) {
       count(first.seed(), exhausted.trial(), exhausted.run());
       end = new CampaignEnd.Broke(first.seed(), new OutOfMemoryError("used up by the system"));
@@ -232,7 +234,7 @@ public final class Campaign {
   private boolean isInterrupted() {
     boolean interrupted = watcher.interrupts();
     if (settings.isUp(began) || interrupted) {
-      crew.dismiss();
+      pool.dismiss();
     }
     return interrupted;
   }

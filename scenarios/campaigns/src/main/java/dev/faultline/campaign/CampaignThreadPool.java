@@ -1,6 +1,6 @@
 package dev.faultline.campaign;
 
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -13,7 +13,7 @@ import java.util.function.Function;
  * A worker pool. Tasks start in the order of submission. The workers are daemon threads, so one
  * that is in an endless loop can be abandoned.
  */
-public class CampaignThreadPool implements AutoCloseable {
+public final class CampaignThreadPool implements AutoCloseable {
   private final ThreadPoolExecutor threads;
   private volatile boolean dismissed;
 
@@ -34,16 +34,16 @@ public class CampaignThreadPool implements AutoCloseable {
   }
 
   /**
-   * Submits a task. The task must report each simulation that it runs to the {@link Vigil} that it
-   * is passed, so that hangs can be detected.
+   * Submits a task. The task must report each simulation that it runs to the {@link
+   * SimulationListener} that it is passed, so that hangs can be detected.
    */
-  public <T> Shift<T> submit(Function<Vigil, T> work) {
+  public <T> WatchedFuture<T> submit(Function<SimulationListener, T> work) {
     return submit(work, () -> false);
   }
 
   /** Submits a task that is skipped if {@code cancelled} returns true when its turn comes. */
-  <T> Shift<T> submit(Function<Vigil, T> work, BooleanSupplier cancelled) {
-    return new Shift<>(work, () -> dismissed || cancelled.getAsBoolean(), threads);
+  <T> WatchedFuture<T> submit(Function<SimulationListener, T> work, BooleanSupplier cancelled) {
+    return new WatchedFuture<>(work, () -> dismissed || cancelled.getAsBoolean(), threads);
   }
 
   /** Adds a thread to replace one that was abandoned with a hung task. */

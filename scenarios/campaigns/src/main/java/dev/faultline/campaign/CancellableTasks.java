@@ -1,7 +1,7 @@
 package dev.faultline.campaign;
 
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class CancellableTasks {
   }
 
   /** Runs one task, and returns empty if it was cancelled. */
-  public <T> Optional<T> one(Function<Vigil, T> work) {
+  public <T> Optional<T> one(Function<SimulationListener, T> work) {
     return all(List.of(work), Progress.NONE).getFirst();
   }
 
@@ -49,7 +49,7 @@ public final class CancellableTasks {
    * @return their results in order; empty for tasks that were cancelled
    * @throws HangException when a run never ends
    */
-  public <T> List<Optional<T>> all(List<Function<Vigil, T>> work, Progress progress) {
+  public <T> List<Optional<T>> all(List<Function<SimulationListener, T>> work, Progress progress) {
     return all(work, progress, CancellableTasks::result);
   }
 
@@ -57,28 +57,32 @@ public final class CancellableTasks {
    * Runs the tasks, and returns how each ended, in order. A hung task keeps a processor busy, so
    * the remaining tasks are skipped once as many have hung as there are jobs.
    */
-  public <T> List<Shift.End<T>> ends(List<Function<Vigil, T>> work, Progress progress) {
+  public <T> List<WatchedFuture.End<T>> ends(
+      List<Function<SimulationListener, T>> work, Progress progress) {
     return all(work, progress, end -> end);
   }
 
   /** Runs the tasks and converts each outcome. If {@code outcome} throws, all are cancelled. */
   private <T, R> List<R> all(
-      List<Function<Vigil, T>> work, Progress progress, Function<Shift.End<T>, R> outcome) {
+      List<Function<SimulationListener, T>> work,
+      Progress progress,
+      Function<WatchedFuture.End<T>, R> outcome) {
     List<R> outcomes = new ArrayList<>();
     BooleanSupplier abandoned = graceIsOver();
     int stuck = 0;
-    try (CampaignThreadPool crew = new CampaignThreadPool(jobs)) {
-      List<Shift<T>> shifts = work.stream().map(task -> crew.submit(task, cancelled)).toList();
-      for (Shift<T> shift : shifts) {
-        Shift.End<T> end = shift.await(hangTimeout, abandoned);
-        if (end instanceof Shift.End.Stuck<T>) {
+    try (CampaignThreadPool pool = new CampaignThreadPool(jobs)) {
+      List<WatchedFuture<T>> futures =
+          work.stream().map(task -> pool.submit(task, cancelled)).toList();
+      for (WatchedFuture<T> future : futures) {
+        WatchedFuture.End<T> end = future.await(hangTimeout, abandoned);
+        if (end instanceof WatchedFuture.End.Stuck<T>) {
           if (++stuck >= jobs) {
-            crew.dismiss();
+            pool.dismiss();
           }
-          crew.replaceOne();
+          pool.replaceOne();
         }
         outcomes.add(outcome.apply(end));
-        progress.at((double) outcomes.size() / shifts.size());
+        progress.at((double) outcomes.size() / futures.size());
       }
     }
     return outcomes;
@@ -98,8 +102,8 @@ public final class CancellableTasks {
     };
   }
 
-  private static <T> Optional<T> result(Shift.End<T> end) {
-    return end instanceof Shift.End.Skipped<T>
+  private static <T> Optional<T> result(WatchedFuture.End<T> end) {
+    return end instanceof WatchedFuture.End.Skipped<T>
         ? Optional.empty()
         : Optional.of(WatchdogTaskRunner.result(end));
   }

@@ -62,7 +62,7 @@ public record ReplayCheck(Protocols protocols, Duration hangTimeout) {
 
   private SeedRun run(Scenario scenario) {
     return WatchdogTaskRunner.call(
-        hangTimeout, vigil -> new SeedRunner(protocols).watchedBy(vigil).run(scenario));
+        hangTimeout, listener -> new SeedRunner(protocols).withListener(listener).run(scenario));
   }
 
   private static Optional<String> difference(SeedRun run, Optional<String> check) {

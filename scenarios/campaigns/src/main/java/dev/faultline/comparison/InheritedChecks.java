@@ -1,8 +1,8 @@
 package dev.faultline.comparison;
 
 import dev.faultline.execution.GateWarnings;
+import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Check;
-import dev.faultline.scenario.Judged;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
@@ -23,7 +23,7 @@ record InheritedChecks(Scenario scenario, List<String> dropped) {
   static InheritedChecks of(List<Check> checks, Scenario variant, Protocols protocols) {
     Deployment<?> system = protocols.deploy(variant.system());
     List<String> invariants =
-        Judged.of(variant.system().protocol(), system, protocols.service(variant)).rules();
+        AvailableChecks.of(variant.system().protocol(), system, protocols.service(variant)).rules();
     List<Check> kept = new ArrayList<>();
     List<String> dropped = new ArrayList<>();
     for (Check check : checks) {

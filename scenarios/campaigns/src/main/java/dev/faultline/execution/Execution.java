@@ -29,7 +29,7 @@ public final class Execution {
   private final Scenario scenario;
   private final Protocols protocols;
   private final boolean keepGoing;
-  private final Vigil vigil;
+  private final SimulationListener listener;
 
   /** A listener for every trace entry of a run, with the run's fingerprint so far. */
   public interface Witness {
@@ -48,19 +48,28 @@ public final class Execution {
    * @param keepGoing whether the run continues after a violation
    */
   public Execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
-    this(scenario, protocols, keepGoing, Vigil.NONE);
+    this(scenario, protocols, keepGoing, SimulationListener.NONE);
   }
 
-  private Execution(Scenario scenario, Protocols protocols, boolean keepGoing, Vigil vigil) {
+  private Execution(
+      Scenario scenario, Protocols protocols, boolean keepGoing, SimulationListener listener) {
     this.scenario = scenario;
     this.protocols = protocols;
     this.keepGoing = keepGoing;
-    this.vigil = vigil;
+    this.listener = listener;
   }
 
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
-  public Execution watchedBy(Vigil other) {
+  public Execution withListener(SimulationListener other) {
     return new Execution(scenario, protocols, keepGoing, other);
+  }
+
+  /**
+   * @deprecated Use {@link #withListener}.
+   */
+  @Deprecated
+  public Execution watchedBy(Vigil vigil) {
+    return withListener(vigil::sees);
   }
 
   public Protocols protocols() {
@@ -169,7 +178,7 @@ public final class Execution {
   private Optional<PreparedResult> execute(
       RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
-    RunSetup setup = new RunSetup(scenario, protocols, vigil);
+    RunSetup setup = new RunSetup(scenario, protocols, listener);
     return MemoryReserve.during(() -> simulate(setup, request, abandon, progress, began));
   }
 

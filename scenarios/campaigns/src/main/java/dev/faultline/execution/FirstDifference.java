@@ -70,7 +70,7 @@ public record FirstDifference(long event, long time, String first, String second
 
     Stepper(Scenario scenario, boolean keepGoing, Protocols protocols) {
       this.simulation =
-          new RunSetup(scenario, protocols, Vigil.NONE)
+          new RunSetup(scenario, protocols, SimulationListener.NONE)
               .start(Options.DEFAULT.tracing(steps::add).keepGoing(keepGoing));
       this.end = scenario.duration().toNanos();
     }

@@ -5,7 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
-import dev.faultline.scenario.Judged;
+import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Deployment;
@@ -34,7 +34,7 @@ public final class GateWarnings {
     String protocol = scenario.system().protocol();
     if (gate instanceof WritesLost && !countsLostWrites(system, scenario)) {
       Stream<String> models =
-          Judged.of(protocol, system, protocols.service(scenario)).guaranteed().stream()
+          AvailableChecks.of(protocol, system, protocols.service(scenario)).guaranteed().stream()
               .map(ConsistencyModel::key);
       return Optional.of(
           "writesLost will be undecided: "

@@ -33,11 +33,11 @@ public class MemoryReserve {
 
   /** Calls {@code run} while holding a memory reserve, and releases the reserve afterwards. */
   static <T> T during(Supplier<T> run) {
-    MemoryReserve reserve = new MemoryReserve();
+    MemoryReserve memoryReserve = new MemoryReserve();
     try {
       return run.get();
     } finally {
-      reserve.release();
+      memoryReserve.release();
     }
   }
 

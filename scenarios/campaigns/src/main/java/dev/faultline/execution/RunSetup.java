@@ -16,19 +16,19 @@ import java.util.Optional;
  */
 public final class RunSetup {
   private final Scenario scenario;
-  private final Vigil vigil;
+  private final SimulationListener listener;
   private final PreparedRun prepared;
 
   /**
    * Prepares the deployment, the settings and the checks of the scenario.
    *
-   * @param vigil the listener for hang detection; it is notified before the preparation, and again
-   *     when the simulation exists
+   * @param listener the listener for hang detection; it is notified before the preparation, and
+   *     again when the simulation exists
    */
-  public RunSetup(Scenario scenario, Protocols protocols, Vigil vigil) {
+  public RunSetup(Scenario scenario, Protocols protocols, SimulationListener listener) {
     this.scenario = scenario;
-    this.vigil = vigil;
-    vigil.sees(scenario, Optional.empty());
+    this.listener = listener;
+    listener.onProgress(scenario, Optional.empty());
     this.prepared = scenario.prepare(protocols);
   }
 
@@ -51,8 +51,8 @@ public final class RunSetup {
             prepared.deployment(),
             prepared.settings(),
             all,
-            () -> vigil.sees(scenario, Optional.empty()));
-    vigil.sees(scenario, Optional.of(simulation));
+            () -> listener.onProgress(scenario, Optional.empty()));
+    listener.onProgress(scenario, Optional.of(simulation));
     return simulation;
   }
 

@@ -306,7 +306,7 @@ class CampaignTest {
   void runUntilStartsNoSeedAfterTheLast() {
     List<String> calls = new ArrayList<>();
     SeedRunner watched =
-        runner.watchedBy((scenario, simulation) ->
+        runner.withListener((scenario, simulation) ->
             simulation.ifPresent(started -> calls.add("start " + scenario.seed())));
 
     CampaignResult result =
@@ -330,7 +330,7 @@ class CampaignTest {
     Thread caller = Thread.currentThread();
     Semaphore blocked = new Semaphore(0);
     SeedRunner interrupting =
-        runner.watchedBy((scenario, simulation) -> {
+        runner.withListener((scenario, simulation) -> {
           if (simulation.isEmpty()) {
             caller.interrupt();
             blocked.acquireUninterruptibly();

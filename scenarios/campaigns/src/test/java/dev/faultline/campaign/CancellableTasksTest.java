@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -22,13 +22,13 @@ class CancellableTasksTest {
 
   @Test
   void theFirstThatGoesWrongEndsAll() {
-    Function<Vigil, String> wrong =
-        vigil -> {
+    Function<SimulationListener, String> wrong =
+        listener -> {
           throw new ArithmeticException("one");
         };
     List<Double> progress = new ArrayList<>();
 
-    assertThatThrownBy(() -> pieces.all(List.of(wrong, vigil -> "two"), progress::add))
+    assertThatThrownBy(() -> pieces.all(List.of(wrong, listener -> "two"), progress::add))
         .hasMessage("one");
     assertThat(progress).as("nobody waited for the others").isEmpty();
   }
@@ -39,20 +39,20 @@ class CancellableTasksTest {
     Scenario scenario =
         new ScenarioLoader(Protocols.installed())
             .parse("system: { protocol: raft }", "raft", List.of());
-    Function<Vigil, String> endless =
-        vigil -> {
-          vigil.sees(scenario, Optional.empty());
+    Function<SimulationListener, String> endless =
+        listener -> {
+          listener.onProgress(scenario, Optional.empty());
           while (!over.get()) {
             Thread.onSpinWait();
           }
           return "one";
         };
 
-    List<Shift.End<String>> ends =
-        pieces.ends(List.of(endless, vigil -> "two", vigil -> "three"), Progress.NONE);
+    List<WatchedFuture.End<String>> ends =
+        pieces.ends(List.of(endless, listener -> "two", listener -> "three"), Progress.NONE);
     over.set(true);
 
-    assertThat(ends.getFirst()).isInstanceOf(Shift.End.Stuck.class);
-    assertThat(ends.subList(1, 3)).hasOnlyElementsOfType(Shift.End.Skipped.class);
+    assertThat(ends.getFirst()).isInstanceOf(WatchedFuture.End.Stuck.class);
+    assertThat(ends.subList(1, 3)).hasOnlyElementsOfType(WatchedFuture.End.Skipped.class);
   }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.record.WholeFolder;
+import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.support.InterruptHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -149,7 +149,7 @@ class CampaignReportsTest extends Fuzzing {
   private static void putAFileInThePlaceOf(Path place) {
     try {
       if (Files.isDirectory(place)) {
-        WholeFolder.delete(place);
+        AtomicDirectoryWriter.delete(place);
         Files.createFile(place);
       }
     } catch (IOException e) {

@@ -16,7 +16,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.fault.Traits;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.values.Share;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -151,7 +151,7 @@ class ProgramDrawsTest {
   void faultsStayWithinMaxDown() {
     assertThat(effects(drawn("system.config.maxDown=0")))
         .isNotEmpty()
-        .noneMatch(effect -> Traits.of(effect).stops(effect));
+        .noneMatch(effect -> FaultDescriptor.of(effect).stops(effect));
     assertThat(
             drawn(
                 "system.config.maxDown=1", "fuzz.faults=[stop]", "system.config.startsWithin=20s"))

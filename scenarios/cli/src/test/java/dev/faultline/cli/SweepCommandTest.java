@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.record.FolderLock;
-import dev.faultline.cli.record.WholeFolder;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.io.IOException;
@@ -137,7 +137,7 @@ class SweepCommandTest {
     String options = GRID + "100/s,200/s --seeds 2 --jobs ";
     sweep(shell, options + 3);
     Map<Path, String> whole = tablesAndCharts();
-    WholeFolder.delete(shell.file("out"));
+    AtomicDirectoryWriter.delete(shell.file("out"));
 
     // A run looks for Ctrl-C about 500 times.
     Answer cut = sweep(shell.with(new Impatience(2400)), options + 1);

@@ -83,7 +83,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     this.regression = regression;
     this.runner =
         new SeedRunner(protocols)
-            .watchedBy(
+            .withListener(
                 (scenario, simulation) -> running = new Running(scenario, Thread.currentThread()));
     this.text = text;
   }

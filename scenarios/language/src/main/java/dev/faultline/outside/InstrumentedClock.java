@@ -15,13 +15,13 @@ final class InstrumentedClock extends Clock {
 
   @Override
   public Instant instant() {
-    RunThread.reportCall(NondeterminismSource.CLOCK, "Clock.instant()");
+    NondeterminismDetector.reportCall(NondeterminismSource.CLOCK, "Clock.instant()");
     return real.instant();
   }
 
   @Override
   public long millis() {
-    RunThread.reportCall(NondeterminismSource.CLOCK, "Clock.millis()");
+    NondeterminismDetector.reportCall(NondeterminismSource.CLOCK, "Clock.millis()");
     return real.millis();
   }
 

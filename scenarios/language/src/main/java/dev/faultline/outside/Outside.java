@@ -19,22 +19,22 @@ public final class Outside {
 
   /** Called before a method that reads the real clock. */
   public static void clock(String call) {
-    RunThread.reportCall(NondeterminismSource.CLOCK, call);
+    NondeterminismDetector.reportCall(NondeterminismSource.CLOCK, call);
   }
 
   /** Called before a method that uses unseeded randomness. */
   public static void chance(String call) {
-    RunThread.reportCall(NondeterminismSource.RANDOMNESS, call);
+    NondeterminismDetector.reportCall(NondeterminismSource.RANDOMNESS, call);
   }
 
   /** Called before a method that starts a thread, or submits work to one. */
   public static void thread(String call) {
-    RunThread.reportCall(NondeterminismSource.THREAD, call);
+    NondeterminismDetector.reportCall(NondeterminismSource.THREAD, call);
   }
 
   /** Called before a method that sleeps. */
   public static void sleep(String call) {
-    RunThread.reportCall(NondeterminismSource.SLEEP, call);
+    NondeterminismDetector.reportCall(NondeterminismSource.SLEEP, call);
   }
 
   /** Called before a method that uses another thread if its receiver is a JDK thread or pool. */
@@ -80,12 +80,12 @@ public final class Outside {
 
   /** Makes a stream sequential inside a handler, so that it uses no other threads. */
   public static BaseStream<?, ?> watched(BaseStream<?, ?> stream) {
-    return RunThread.random() == null ? stream : stream.sequential();
+    return NondeterminismDetector.random() == null ? stream : stream.sequential();
   }
 
   /** Shuffles a list; inside a handler, the run's seed determines the order. */
   public static void shuffle(List<?> list) {
-    RandomGenerator chance = RunThread.random();
+    RandomGenerator chance = NondeterminismDetector.random();
     if (chance == null) {
       Collections.shuffle(list);
     } else {

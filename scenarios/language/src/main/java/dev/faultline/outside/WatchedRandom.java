@@ -25,7 +25,7 @@ public class WatchedRandom extends Random {
   @Override
   protected int next(int bits) {
     if (!isSeeded) {
-      RunThread.reportCall(NondeterminismSource.RANDOMNESS, "Random.next()");
+      NondeterminismDetector.reportCall(NondeterminismSource.RANDOMNESS, "Random.next()");
     }
     return super.next(bits);
   }

@@ -43,13 +43,15 @@ public class WatchedSecureRandom extends SecureRandom {
 
     @Override
     protected void engineNextBytes(byte[] bytes) {
-      RunThread.reportCall(NondeterminismSource.RANDOMNESS, "SecureRandom.nextBytes()");
+      NondeterminismDetector.reportCall(
+          NondeterminismSource.RANDOMNESS, "SecureRandom.nextBytes()");
       real.nextBytes(bytes);
     }
 
     @Override
     protected byte[] engineGenerateSeed(int count) {
-      RunThread.reportCall(NondeterminismSource.RANDOMNESS, "SecureRandom.generateSeed()");
+      NondeterminismDetector.reportCall(
+          NondeterminismSource.RANDOMNESS, "SecureRandom.generateSeed()");
       return real.generateSeed(count);
     }
   }

@@ -3,8 +3,8 @@ package dev.faultline.scenario;
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for an availability gate: the minimum success ratio of all operations or of one kind. */
-record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
+record AvailabilityCodec(Codec<String> kind) implements Codec<Validation> {
   private static final String AT_LEAST = "atLeast";
   private static final String OF = "of";
 
@@ -27,7 +27,7 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
   public Validation read(Value value) {
     Keys keys = Keys.of(value, SloGateScopeKeys.appendedTo(List.of(AT_LEAST, OF)), this);
     return SloGateScopeKeys.read(
-        keys, new AvailabilityThreshold(keys.require(AT_LEAST, Forms.SHARE), keys.read(OF, kind)));
+        keys, new AvailabilityThreshold(keys.require(AT_LEAST, Codecs.SHARE), keys.read(OF, kind)));
   }
 
   @Override
@@ -35,7 +35,7 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
     AvailabilityThreshold gate = (AvailabilityThreshold) ScopedThreshold.unscoped(value);
     return SloGateScopeKeys.write(
         Stream.concat(
-            Stream.of(Tree.entry(AT_LEAST, Forms.SHARE.write(gate.atLeast()))),
+            Stream.of(Tree.entry(AT_LEAST, Codecs.SHARE.write(gate.atLeast()))),
             gate.of().stream().map(name -> Tree.entry(OF, Tree.text(name)))),
         value);
   }
@@ -44,12 +44,12 @@ record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
     schemas.addProperty(
-        properties, AT_LEAST, "The minimum success rate, such as 95%.", Forms.SHARE);
+        properties, AT_LEAST, "The minimum success rate, such as 95%.", Codecs.SHARE);
     schemas.addProperty(
         properties,
         OF,
         "Restricts the check to one kind of operation, such as critical.",
-        Forms.TEXT);
+        Codecs.TEXT);
     return schemas.closedObject(SloGateScopeKeys.describe(properties, schemas), List.of(AT_LEAST));
   }
 }

@@ -5,7 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.metrics.CallGraphThreshold;
 import dev.faultline.metrics.FalsePages;
 import dev.faultline.metrics.TimeToPage;
-import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
 import dev.faultline.simulation.Orchestration;
@@ -80,6 +80,6 @@ record CallGraphGateValidator(Scenario scenario, Optional<Orchestration> system)
   }
 
   private static void requireOneOf(List<String> known, Value keys, String key) {
-    EnumForm.of(known).read(keys.get(key).orElseThrow());
+    EnumCodec.of(known).read(keys.get(key).orElseThrow());
   }
 }

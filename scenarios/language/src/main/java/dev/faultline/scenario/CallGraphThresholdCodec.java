@@ -3,10 +3,10 @@ package dev.faultline.scenario;
 import dev.faultline.metrics.CallGraphThreshold;
 import dev.faultline.metrics.CallGraphThreshold.Measure;
 import dev.faultline.metrics.Threshold;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for a gate on a service, {@code { name: api, p99: "< 50ms" }}, or on an edge, {@code {
  * from: api, to: db, availability: ">= 99%" }}. {@link CallGraphGateValidator} checks the names.
  */
-record CallGraphThresholdCodec(boolean isEdge) implements Form<CallGraphThreshold> {
+record CallGraphThresholdCodec(boolean isEdge) implements Codec<CallGraphThreshold> {
 
   static final String NAME = "name";
   static final String FROM = "from";
@@ -41,19 +41,19 @@ record CallGraphThresholdCodec(boolean isEdge) implements Form<CallGraphThreshol
 
   @Override
   public CallGraphThreshold read(Value value) {
-    OneOfForm<Limit> limits = limits();
+    OneOfCodec<Limit> limits = limits();
     Keys keys =
         Keys.of(
             value, Stream.concat(subjectKeys().stream(), limits.keys().stream()).toList(), this);
     Optional<String> caller =
-        isEdge ? Optional.of(keys.require(FROM, Forms.TEXT)) : Optional.empty();
-    String service = keys.require(isEdge ? TO : NAME, Forms.TEXT);
+        isEdge ? Optional.of(keys.require(FROM, Codecs.TEXT)) : Optional.empty();
+    String service = keys.require(isEdge ? TO : NAME, Codecs.TEXT);
     Limit limit = limits.readOnly(keys);
     return new CallGraphThreshold(caller, service, limit.measure(), limit.threshold());
   }
 
-  private OneOfForm<Limit> limits() {
-    OneOfForm<Limit> limits = OneOfForm.of(what());
+  private OneOfCodec<Limit> limits() {
+    OneOfCodec<Limit> limits = OneOfCodec.of(what());
     for (Measure measure : Measure.values()) {
       if (measure.isOfCalls() || !isEdge) {
         limits =
@@ -93,7 +93,7 @@ record CallGraphThresholdCodec(boolean isEdge) implements Form<CallGraphThreshol
     ObjectNode properties = limits().properties(schemas);
     for (String key : subjectKeys()) {
       String about = key.equals(FROM) ? "The calling service, or ingress." : "The called service.";
-      schemas.addProperty(properties, key, about, Forms.TEXT);
+      schemas.addProperty(properties, key, about, Codecs.TEXT);
     }
     return schemas
         .closedObject(properties, subjectKeys())

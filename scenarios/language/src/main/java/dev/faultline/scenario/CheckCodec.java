@@ -2,10 +2,10 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -19,32 +19,36 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a check: {@code linearizable}, a protocol's invariants, one of them, or a gate. */
-final class CheckCodec implements Form<Check> {
+final class CheckCodec implements Codec<Check> {
   private static final RenamedKeys RENAMED = RenamedKeys.of(Check.class);
 
-  private final Judged judged;
+  private final AvailableChecks available;
   private final List<Service> services;
-  private final OneOfForm<Validation> limits;
+  private final OneOfCodec<Validation> limits;
 
-  CheckCodec(Judged judged, List<Service> services, LanguageExtensions language, Forms forms) {
-    this.judged = judged;
+  CheckCodec(
+      AvailableChecks available,
+      List<Service> services,
+      LanguageExtensions language,
+      Codecs codecs) {
+    this.available = available;
     this.services = services;
     this.limits =
         language.addGatesTo(
-            ThresholdCheckRegistry.forms(
+            ThresholdCheckRegistry.codecs(
                 services.stream()
                     .flatMap(service -> service.kinds().stream())
                     .map(Service.Kind::name)
                     .toList()),
-            forms);
+            codecs);
   }
 
   @Override
   public String what() {
-    String others = judged.protocol() + ", one of its invariants, or " + limits.what();
-    return switch (judged.models().size()) {
+    String others = available.protocol() + ", one of its invariants, or " + limits.what();
+    return switch (available.models().size()) {
       case 0 -> others;
-      case 1 -> judged.models().getFirst().key() + ", " + others;
+      case 1 -> available.models().getFirst().key() + ", " + others;
       default -> "a consistency model, " + others;
     };
   }
@@ -53,7 +57,7 @@ final class CheckCodec implements Form<Check> {
   public Check read(Value value) {
     return value.tree() instanceof Mapping
         ? new Check.Limit(limits.read(RENAMED.normalize(value)))
-        : named(value, Forms.TEXT.read(value));
+        : named(value, Codecs.TEXT.read(value));
   }
 
   private Check named(Value value, String name) {
@@ -63,25 +67,25 @@ final class CheckCodec implements Form<Check> {
     }
     // A user's protocol or invariant may have the name of a model.
     boolean isOwn =
-        name.equals(judged.protocol())
-            || judged.rules().contains(name)
-            || judged.ofService().contains(name);
+        name.equals(available.protocol())
+            || available.rules().contains(name)
+            || available.ofService().contains(name);
     Optional<ConsistencyModel> model = ConsistencyModel.named(name);
     if (model.isPresent() && !isOwn) {
       return consistency(value, model.get());
     }
     if (!isOwn) {
       throw value.unknownWord(
-          what(), Stream.concat(judged.names().stream(), limits.keys().stream()).toList());
+          what(), Stream.concat(available.names().stream(), limits.keys().stream()).toList());
     }
-    if (name.equals(judged.protocol())) {
+    if (name.equals(available.protocol())) {
       return new Check.Rules(name);
     }
     return new Check.Rule(name);
   }
 
   private Check consistency(Value value, ConsistencyModel model) {
-    if (judged.models().contains(model)) {
+    if (available.models().contains(model)) {
       return Check.of(model);
     }
     throw value.error(
@@ -93,7 +97,7 @@ final class CheckCodec implements Form<Check> {
   @Override
   public Tree write(Check value) {
     return switch (value) {
-      case Check.Linearizable linearizable -> Tree.text(Judged.LINEARIZABLE);
+      case Check.Linearizable linearizable -> Tree.text(AvailableChecks.LINEARIZABLE);
       case Check.Consistency(ConsistencyModel model) -> Tree.text(model.key());
       case Check.Rules(String protocol) -> Tree.text(protocol);
       case Check.Rule(String name) -> Tree.text(name);
@@ -106,7 +110,7 @@ final class CheckCodec implements Form<Check> {
   public ObjectNode schema(Schemas schemas) {
     return schemas.anyOf(
         List.of(
-            EnumForm.of(Stream.of(ConsistencyModel.values()).map(ConsistencyModel::key).toList())
+            EnumCodec.of(Stream.of(ConsistencyModel.values()).map(ConsistencyModel::key).toList())
                 .schema(schemas),
             schemas.text("^[a-z][A-Za-z0-9-]*(/[A-Za-z0-9-]+)?$"),
             RENAMED.addTo(limits.schema(schemas))));

@@ -1,8 +1,8 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import java.util.LinkedHashMap;
@@ -13,19 +13,19 @@ import java.util.SequencedMap;
 final class ExpectCodec {
   private ExpectCodec() {}
 
-  static Form<Expectation> of(Form<String> checkName) {
+  static Codec<Expectation> of(Codec<String> checkName) {
     SequencedMap<String, Expectation> words = new LinkedHashMap<>();
     words.put("pass", new Expectation.Pass());
     words.put("undecided", new Expectation.Undecided());
     words.put("violation", new Expectation.Broken(Optional.empty()));
-    Form<Expectation.Broken> named =
+    Codec<Expectation.Broken> named =
         checkName.as(
             name -> new Expectation.Broken(Optional.of(name)),
             broken -> broken.check().orElseThrow());
     return new UnionCodec<>(
         "pass, undecided, violation or { violation: the name of a check }",
-        new EnumForm<>(words),
-        OneOfForm.<Expectation>of("{ violation: the name of a check }")
+        new EnumCodec<>(words),
+        OneOfCodec.<Expectation>of("{ violation: the name of a check }")
             .or(
                 "violation",
                 "The check that is expected to be violated.",

@@ -1,6 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
@@ -26,13 +26,13 @@ record ExplicitSettingsFinder(RenamedKeys renamed) {
    * Returns the paths of the values that the user chose. In a file that lists every key, as
    * Faultline writes it, those are the values that differ from the defaults.
    */
-  <C extends Record> List<String> chosenIn(Tree config, C read, C defaults, RecordForm<C> form) {
-    Tree usual = form.write(defaults);
+  <C extends Record> List<String> chosenIn(Tree config, C read, C defaults, RecordCodec<C> codec) {
+    Tree usual = codec.write(defaults);
     if (!sections(config).containsAll(sections(usual))) {
       return in(config);
     }
     Map<String, String> chosen =
-        values(ConfigAbbreviator.differences((Mapping) form.write(read), read, defaults));
+        values(ConfigAbbreviator.differences((Mapping) codec.write(read), read, defaults));
     chosen.entrySet().removeAll(values(usual).entrySet());
     return List.copyOf(chosen.keySet());
   }

@@ -11,10 +11,10 @@ import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.TriggerKeys.RecurringTrigger;
 import dev.faultline.scenario.fault.FaultKind;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
@@ -32,23 +32,23 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for one fault: its start ({@code at}, {@code on}, {@code each}, {@code every} or {@code
  * random}), its duration, and exactly one effect. A missing id is generated from start and effect.
  */
-final class FaultCodec implements Form<Fault> {
+final class FaultCodec implements Codec<Fault> {
   private static final List<String> STARTS = List.of("at", "on", "each", "every", "random");
 
   /** The trigger keys that allow the target {@code reporter}, the node that fired the trigger. */
   private static final List<String> WITH_REPORTER = List.of("on", "each");
 
   /** The duration of a one-time fault, which cannot be a range. */
-  private static final Form<Duration> SINGLE_DURATION =
-      Forms.RANGE.as(FaultCodec::single, DurationRange::of);
+  private static final Codec<Duration> SINGLE_DURATION =
+      Codecs.RANGE.as(FaultCodec::single, DurationRange::of);
 
   private static final List<String> RECURRING_KEYS = List.of("from", "until", "stability");
 
   private final Capabilities capabilities;
   private final VirtualTimeCodec time;
-  private final Form<Anchor> on;
-  private final Form<RecurringTrigger> each;
-  private final OneOfForm<Effect> effects;
+  private final Codec<Anchor> on;
+  private final Codec<RecurringTrigger> each;
+  private final OneOfCodec<Effect> effects;
   private final List<String> known;
 
   /**
@@ -68,15 +68,15 @@ final class FaultCodec implements Form<Fault> {
       VirtualTimeCodec time,
       Vocabulary vocabulary,
       LanguageExtensions language,
-      Forms forms) {
+      Codecs codecs) {
     this.capabilities = capabilities;
     this.time = time;
-    TriggerCodecs triggers = new TriggerCodecs(vocabulary.factName(), forms);
+    TriggerCodecs triggers = new TriggerCodecs(vocabulary.factName(), codecs);
     this.on = triggers.once();
     this.each = triggers.recurring();
     this.effects =
         language.addFaultsTo(
-            FaultKind.forms(vocabulary.messages(), capabilities.lieNames(), forms), forms);
+            FaultKind.codecs(vocabulary.messages(), capabilities.lieNames(), codecs), codecs);
     this.known =
         Stream.of(List.of("id"), STARTS, RECURRING_KEYS, List.of("for"), effects.keys())
             .flatMap(List::stream)
@@ -91,7 +91,7 @@ final class FaultCodec implements Form<Fault> {
   @Override
   public Fault read(Value value) {
     Keys keys = Keys.of(value, known, this);
-    String id = keys.read("id", FaultIds.FORM).orElse("");
+    String id = keys.read("id", FaultIds.CODEC).orElse("");
     Effect effect = effects.readOnly(keys);
     Value written = keys.get(effect.kind()).orElseThrow();
     rejectUnsupported(effect, written);
@@ -152,7 +152,7 @@ final class FaultCodec implements Form<Fault> {
   }
 
   private Fault repeated(String id, Schedule schedule, Keys keys, Effect effect) {
-    Optional<DurationRange> lasts = keys.read("for", Forms.RANGE);
+    Optional<DurationRange> lasts = keys.read("for", Codecs.RANGE);
     if (lasts.isEmpty() && effect.isLasting()) {
       throw keys.missing("for", "how long each lasts, such as 5s or 1s..3s");
     }
@@ -161,7 +161,7 @@ final class FaultCodec implements Form<Fault> {
 
   private Schedule every(Keys keys) {
     refuse(keys, List.of("stability"), "each or random");
-    return new Every(keys.require("every", Forms.LENGTH), from(keys), until(keys));
+    return new Every(keys.require("every", Codecs.LENGTH), from(keys), until(keys));
   }
 
   private Schedule each(Keys keys) {
@@ -171,12 +171,12 @@ final class FaultCodec implements Form<Fault> {
   }
 
   private static Duration stability(Keys keys) {
-    return keys.read("stability", Forms.DURATION).orElse(Duration.ZERO);
+    return keys.read("stability", Codecs.DURATION).orElse(Duration.ZERO);
   }
 
   private Schedule random(Keys keys) {
     return new AtRandom(
-        keys.require("random", Forms.RATE), stability(keys), from(keys), until(keys));
+        keys.require("random", Codecs.RATE), stability(keys), from(keys), until(keys));
   }
 
   private Duration from(Keys keys) {
@@ -184,7 +184,7 @@ final class FaultCodec implements Form<Fault> {
   }
 
   private Optional<Duration> until(Keys keys) {
-    Optional<Duration> until = keys.read("until", Forms.DURATION);
+    Optional<Duration> until = keys.read("until", Codecs.DURATION);
     if (until.isPresent() && until.get().compareTo(from(keys)) <= 0) {
       throw keys.get("until").orElseThrow().expected("a time after the first");
     }
@@ -202,16 +202,16 @@ final class FaultCodec implements Form<Fault> {
   @Override
   public Tree write(Fault value) {
     List<Entry> entries = new ArrayList<>();
-    entries.add(Tree.entry("id", FaultIds.FORM.write(value.id())));
+    entries.add(Tree.entry("id", FaultIds.CODEC.write(value.id())));
     switch (value) {
       case Fault.Once(FaultAction action) -> {
         entries.add(start(action.anchor()));
-        addIfPresent(entries, "for", action.lasts(), Forms.DURATION);
+        addIfPresent(entries, "for", action.lasts(), Codecs.DURATION);
         entries.add(effects.entry(action.effect()));
       }
       case Fault.Repeated(FaultRule rule) -> {
         entries.addAll(start(rule.schedule()));
-        addIfPresent(entries, "for", rule.lasts(), Forms.RANGE);
+        addIfPresent(entries, "for", rule.lasts(), Codecs.RANGE);
         entries.add(effects.entry(rule.effect()));
       }
     }
@@ -230,18 +230,18 @@ final class FaultCodec implements Form<Fault> {
         switch (schedule) {
           case Each on ->
               Tree.entry("each", each.write(new RecurringTrigger(on.trigger(), on.chance())));
-          case Every every -> Tree.entry("every", Forms.DURATION.write(every.period()));
-          case AtRandom random -> Tree.entry("random", Forms.RATE.write(random.rate()));
+          case Every every -> Tree.entry("every", Codecs.DURATION.write(every.period()));
+          case AtRandom random -> Tree.entry("random", Codecs.RATE.write(random.rate()));
         });
     entries.add(Tree.entry("from", time.write(schedule.from())));
-    addIfPresent(entries, "until", schedule.until(), Forms.DURATION);
-    addIfPresent(entries, "stability", stability(schedule), Forms.DURATION);
+    addIfPresent(entries, "until", schedule.until(), Codecs.DURATION);
+    addIfPresent(entries, "stability", stability(schedule), Codecs.DURATION);
     return entries;
   }
 
   private static <T> void addIfPresent(
-      List<Entry> entries, String key, Optional<T> value, Form<T> form) {
-    value.ifPresent(present -> entries.add(Tree.entry(key, form.write(present))));
+      List<Entry> entries, String key, Optional<T> value, Codec<T> codec) {
+    value.ifPresent(present -> entries.add(Tree.entry(key, codec.write(present))));
   }
 
   private static Optional<Duration> stability(Schedule schedule) {
@@ -256,7 +256,7 @@ final class FaultCodec implements Form<Fault> {
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = schemas.object();
     schemas.addProperty(
-        properties, "id", "The name of the fault; unique in the scenario.", FaultIds.FORM);
+        properties, "id", "The name of the fault; unique in the scenario.", FaultIds.CODEC);
     schemas.addProperty(properties, "at", "The time at which the fault is injected.", time);
     schemas.addProperty(properties, "on", "The event that triggers the fault, once.", on);
     schemas.addProperty(
@@ -265,21 +265,21 @@ final class FaultCodec implements Form<Fault> {
         "Injects the fault with some probability each time this event occurs; injections never overlap.",
         each);
     schemas.addProperty(
-        properties, "every", "Injects the fault periodically, at this interval.", Forms.DURATION);
+        properties, "every", "Injects the fault periodically, at this interval.", Codecs.DURATION);
     schemas.addProperty(
-        properties, "random", "Injects the fault at random times, at this mean rate.", Forms.RATE);
+        properties, "random", "Injects the fault at random times, at this mean rate.", Codecs.RATE);
     schemas.addProperty(properties, "from", "The earliest time of injection.", time);
-    schemas.addProperty(properties, "until", "The latest time of injection.", Forms.DURATION);
+    schemas.addProperty(properties, "until", "The latest time of injection.", Codecs.DURATION);
     schemas.addProperty(
         properties,
         "stability",
         "The minimum gap between the end of one injection and the start of the next.",
-        Forms.DURATION);
+        Codecs.DURATION);
     schemas.addProperty(
         properties,
         "for",
         "The duration of the fault; until the fault phase ends if omitted. A range is sampled for each injection.",
-        Forms.RANGE);
+        Codecs.RANGE);
     properties.setAll(effects.properties(schemas));
     ObjectNode schema = schemas.closedObject(properties, List.of());
     return schema.setAll(

@@ -8,8 +8,8 @@ import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.FactReported;
 import dev.faultline.fault.FaultRule.Trigger;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -30,8 +30,8 @@ import java.util.regex.Pattern;
  * Duplicates get a numeric suffix.
  */
 final class FaultIds {
-  static final Form<String> FORM =
-      Forms.pattern(
+  static final Codec<String> CODEC =
+      Codecs.pattern(
           "an id of up to 100 letters, digits, '-', '_' and '.', a letter or a digit first",
           "^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$");
 
@@ -96,7 +96,7 @@ final class FaultIds {
   }
 
   private static Value idOf(Value list, int index) {
-    Value fault = list.items(FORM).get(index);
+    Value fault = list.items(CODEC).get(index);
     return fault.get("id").orElse(fault);
   }
 

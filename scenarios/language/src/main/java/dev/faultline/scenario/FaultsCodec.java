@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -9,7 +9,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for the list of faults; it gives each fault a unique id. */
-record FaultsCodec(FaultCodec fault) implements Form<List<Fault>> {
+record FaultsCodec(FaultCodec fault) implements Codec<List<Fault>> {
   @Override
   public String what() {
     return "a list of faults";
@@ -30,7 +30,7 @@ record FaultsCodec(FaultCodec fault) implements Form<List<Fault>> {
     return list().schema(schemas);
   }
 
-  private Form<List<Fault>> list() {
-    return Forms.listOrNone(fault, what());
+  private Codec<List<Fault>> list() {
+    return Codecs.listOrNone(fault, what());
   }
 }

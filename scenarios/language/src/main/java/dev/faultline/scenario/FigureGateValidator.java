@@ -3,7 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.metrics.FigureLimit;
 import dev.faultline.metrics.FigureThreshold;
-import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Meters;
@@ -34,7 +34,7 @@ record FigureGateValidator(Scenario scenario, Deployment<?> system) {
       throw written.error(scenario.system().protocol() + " measures no figures of its own");
     }
     MetricUnit unit =
-        new EnumForm<>(units).read(written.keys(new FigureThresholdCodec()).getFirst());
+        new EnumCodec<>(units).read(written.keys(new FigureThresholdCodec()).getFirst());
     Value limits = written.get(gate.key()).orElseThrow();
     for (FigureLimit limit : gate.limits()) {
       limits

@@ -3,8 +3,8 @@ package dev.faultline.scenario;
 import dev.faultline.metrics.FigureLimit;
 import dev.faultline.metrics.FigureThreshold;
 import dev.faultline.metrics.Threshold.Comparison;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -14,7 +14,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a gate on a system's own figure: {@code { bytesMoved: { atMost: 1GB } }}. */
-record FigureThresholdCodec() implements Form<FigureThreshold> {
+record FigureThresholdCodec() implements Codec<FigureThreshold> {
   static final String KEY = "figure";
 
   private static final List<Comparison> COMPARISONS =
@@ -43,7 +43,7 @@ record FigureThresholdCodec() implements Form<FigureThreshold> {
     if (keys.size() > 1) {
       throw keys.get(1).error("expected one figure; give each figure a check of its own");
     }
-    String key = Forms.TEXT.read(keys.getFirst());
+    String key = Codecs.TEXT.read(keys.getFirst());
     Value written = value.get(key).orElseThrow();
     List<FigureLimit> limits =
         written.tree() instanceof Tree.Mapping ? fromKeys(written) : fromSymbol(written);
@@ -58,7 +58,7 @@ record FigureThresholdCodec() implements Form<FigureThreshold> {
         Keys.of(value, COMPARISONS.stream().map(FigureThresholdCodec::keyOf).toList(), this);
     List<FigureLimit> limits = new ArrayList<>();
     for (Comparison comparison : COMPARISONS) {
-      keys.read(keyOf(comparison), Forms.TEXT)
+      keys.read(keyOf(comparison), Codecs.TEXT)
           .ifPresent(amount -> limits.add(new FigureLimit(comparison, amount.strip())));
     }
     return limits;
@@ -91,7 +91,7 @@ record FigureThresholdCodec() implements Form<FigureThreshold> {
     for (Comparison comparison : COMPARISONS) {
       String about =
           "The figure is " + comparison.symbol() + " this amount, such as 1GB, 2s or 99%.";
-      schemas.addProperty(properties, keyOf(comparison), about, Forms.TEXT);
+      schemas.addProperty(properties, keyOf(comparison), about, Codecs.TEXT);
     }
     ObjectNode limits = schemas.closedObject(properties, List.of()).put("minProperties", 1);
     return schemas

@@ -1,8 +1,8 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.service.Service;
@@ -19,12 +19,12 @@ final class FuzzCodec {
 
   private FuzzCodec() {}
 
-  static Form<FuzzSection> of(
-      FuzzConfigCodec config, List<Service> services, Form<Drift> drift, Forms forms) {
-    return forms
+  static Codec<FuzzSection> of(
+      FuzzConfigCodec config, List<Service> services, Codec<Drift> drift, Codecs codecs) {
+    return codecs
         .record(FuzzSection.class)
         .with("nodes", integers(1, SystemCodec.MAX_NODES))
-        .with("duration", ValueRangeCodec.of(Duration.class, Forms.LENGTH))
+        .with("duration", ValueRangeCodec.of(Duration.class, Codecs.LENGTH))
         .with("config", config)
         .with("serviceTime", durations())
         .with("latency", durations())
@@ -40,38 +40,38 @@ final class FuzzCodec {
         .with("drift", ValueRangeCodec.of(Drift.class, drift))
         .with("offset", durations())
         .with("clients", integers(1, WorkloadCodec.MAX_CLIENTS))
-        .with("rate", ValueRangeCodec.of(Rate.class, Forms.RATE))
+        .with("rate", ValueRangeCodec.of(Rate.class, Codecs.RATE))
         .with("keys", integers(1, WorkloadCodec.MAX_KEYS))
         .with("mix", ValueRangeCodec.of(SortedMap.class, new OperationMixCodec(services)))
-        .with("timeout", ValueRangeCodec.of(Duration.class, Forms.LENGTH))
+        .with("timeout", ValueRangeCodec.of(Duration.class, Codecs.LENGTH))
         .with("faults", faultKinds())
         .orElse("keep", List.of());
   }
 
   /** Returns the codec for {@code any}, or a list such as {@code [crash, pause]}. */
-  private static Form<List<String>> faultKinds() {
+  private static Codec<List<String>> faultKinds() {
     List<String> all = List.copyOf(Glossary.faults().keySet());
     return new UnionCodec<>(
         "any, or a list of kinds of fault such as [crash, partition]",
-        EnumForm.of(List.of("any")).as(any -> all, kinds -> "any"),
-        Forms.listOrNone(EnumForm.of(all), "any, or a list of kinds of fault"),
+        EnumCodec.of(List.of("any")).as(any -> all, kinds -> "any"),
+        Codecs.listOrNone(EnumCodec.of(all), "any, or a list of kinds of fault"),
         value -> value.tree() instanceof Tree.Scalar,
         all::equals);
   }
 
-  private static Form<Possible<Integer>> integers(int least, int most) {
-    return ValueRangeCodec.of(Integer.class, Forms.count(least, most));
+  private static Codec<Possible<Integer>> integers(int least, int most) {
+    return ValueRangeCodec.of(Integer.class, Codecs.count(least, most));
   }
 
-  private static Form<Possible<Duration>> durations() {
-    return ValueRangeCodec.of(Duration.class, Forms.DURATION);
+  private static Codec<Possible<Duration>> durations() {
+    return ValueRangeCodec.of(Duration.class, Codecs.DURATION);
   }
 
-  private static Form<Possible<Share>> shares() {
-    return ValueRangeCodec.of(Share.class, Forms.SHARE);
+  private static Codec<Possible<Share>> shares() {
+    return ValueRangeCodec.of(Share.class, Codecs.SHARE);
   }
 
-  private static Form<Possible<Boolean>> booleans() {
-    return ValueRangeCodec.of(Boolean.class, Forms.BOOLEAN);
+  private static Codec<Possible<Boolean>> booleans() {
+    return ValueRangeCodec.of(Boolean.class, Codecs.BOOLEAN);
   }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param settings the codec of the protocol's configuration; empty for any protocol
  */
-record FuzzConfigCodec(Optional<RecordForm<?>> settings)
-    implements Form<SortedMap<String, Possible<?>>> {
+record FuzzConfigCodec(Optional<RecordCodec<?>> settings)
+    implements Codec<SortedMap<String, Possible<?>>> {
   @Override
   public String what() {
     return "possible values of the protocol's settings";
@@ -30,17 +30,17 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
 
   @Override
   public SortedMap<String, Possible<?>> read(Value value) {
-    RecordForm<?> known = settings.orElseThrow();
+    RecordCodec<?> known = settings.orElseThrow();
     Keys keys = known.keys(value);
     SortedMap<String, Possible<?>> possible = new TreeMap<>();
     for (String name : known.names()) {
-      Optional<RecordForm<?>> section = properties(name);
+      Optional<RecordCodec<?>> section = properties(name);
       Optional<Value> stated = keys.get(name).filter(each -> each.get("oneOf").isEmpty());
       if (section.isPresent() && stated.isPresent()) {
         readProperties(name, section.get(), stated.get(), possible);
         continue;
       }
-      keys.read(name, form(known, name))
+      keys.read(name, codec(known, name))
           .ifPresent(values -> possible.put(known.renamed().former(name), values));
     }
     return possible;
@@ -48,19 +48,19 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
 
   /** Stores each key of a section under its path, so that the other keys are still drawn. */
   private static void readProperties(
-      String name, RecordForm<?> section, Value value, Map<String, Possible<?>> possible) {
+      String name, RecordCodec<?> section, Value value, Map<String, Possible<?>> possible) {
     Keys keys = section.keys(value);
     for (String key : section.names()) {
-      keys.read(key, form(section, key))
+      keys.read(key, codec(section, key))
           .ifPresent(values -> possible.put(name + "." + key, values));
     }
   }
 
   /** Returns the codec of a property section whose keys campaigns draw. */
-  private Optional<RecordForm<?>> properties(String name) {
-    RecordForm<?> known = settings.orElseThrow();
+  private Optional<RecordCodec<?>> properties(String name) {
+    RecordCodec<?> known = settings.orElseThrow();
     return RandomizableConfig.class.isAssignableFrom(known.type()) && known.names().contains(name)
-        ? known.section(name).filter(RecordForm::isPropertySection)
+        ? known.section(name).filter(RecordCodec::isPropertySection)
         : Optional.empty();
   }
 
@@ -70,14 +70,15 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
     Map<String, List<Entry>> sections = new TreeMap<>();
     value.forEach((path, values) -> {
       String[] steps = path.split("\\.", 2);
-      Optional<RecordForm<?>> section = steps.length == 2 ? properties(steps[0]) : Optional.empty();
+      Optional<RecordCodec<?>> section =
+          steps.length == 2 ? properties(steps[0]) : Optional.empty();
       if (section.isPresent()) {
         sections
             .computeIfAbsent(steps[0], name -> new ArrayList<>())
-            .add(Tree.entry(steps[1], write(form(section.get(), steps[1]), values)));
+            .add(Tree.entry(steps[1], write(codec(section.get(), steps[1]), values)));
       } else {
         String name = settings.orElseThrow().renamed().current(path);
-        entries.add(Tree.entry(name, write(form(settings.orElseThrow(), name), values)));
+        entries.add(Tree.entry(name, write(codec(settings.orElseThrow(), name), values)));
       }
     });
     sections.forEach((name, keys) -> entries.add(Tree.entry(name, Tree.mapping(keys))));
@@ -86,12 +87,12 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
 
   // The cast is safe, because the possible values were created for the setting's type.
   @SuppressWarnings("unchecked")
-  private static <T> Tree write(Form<Possible<T>> form, Possible<?> values) {
-    return form.write((Possible<T>) values);
+  private static <T> Tree write(Codec<Possible<T>> codec, Possible<?> values) {
+    return codec.write((Possible<T>) values);
   }
 
-  private static Form<Possible<Object>> form(RecordForm<?> known, String name) {
-    return ValueRangeCodec.of(known.valueClass(name), known.form(name));
+  private static Codec<Possible<Object>> codec(RecordCodec<?> known, String name) {
+    return ValueRangeCodec.of(known.valueClass(name), known.codec(name));
   }
 
   /** Accepts any mapping, because the protocol is not known at this point of the schema. */

@@ -2,8 +2,8 @@ package dev.faultline.scenario;
 
 import dev.faultline.metrics.LevelThreshold;
 import dev.faultline.metrics.LevelThreshold.Measure;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for a gauge threshold: {@code { queue: { most: "< 100" } }}. Gauge names are not validated,
  * because they are known only when nodes report them.
  */
-final class GaugeThresholdCodec implements Form<LevelThreshold> {
+final class GaugeThresholdCodec implements Codec<LevelThreshold> {
   @Override
   public String what() {
     return "one gauge with its limit such as { queue: { most: \"< 100\" } }";
@@ -33,8 +33,8 @@ final class GaugeThresholdCodec implements Form<LevelThreshold> {
     return limits(gauge).read(value.get(gauge).orElseThrow());
   }
 
-  private static OneOfForm<LevelThreshold> limits(String gauge) {
-    return OneOfForm.<LevelThreshold>of(
+  private static OneOfCodec<LevelThreshold> limits(String gauge) {
+    return OneOfCodec.<LevelThreshold>of(
             "a limit such as { most: \"< 100\" } or { lasts: \"< 1s\" }")
         .or(
             Measure.LASTS.key(),

@@ -2,9 +2,9 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultKind;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.tree.Tree;
@@ -41,7 +41,7 @@ public final class Glossary {
   public static SequencedMap<String, String> faults() {
     SequencedMap<String, String> faults = new LinkedHashMap<>();
     for (FaultKind kind : FaultKind.values()) {
-      faults.put(kind.word(), kind.traits().about());
+      faults.put(kind.word(), kind.descriptor().about());
     }
     return faults;
   }
@@ -49,8 +49,9 @@ public final class Glossary {
   /** Returns the description of each check that applies to any protocol, by key. */
   public static SequencedMap<String, String> checks() {
     SequencedMap<String, String> checks = new LinkedHashMap<>();
-    checks.put(Judged.LINEARIZABLE, "One copy of the service explains what all clients saw.");
-    checks.putAll(ThresholdCheckRegistry.forms(List.of()).abouts());
+    checks.put(
+        AvailableChecks.LINEARIZABLE, "One copy of the service explains what all clients saw.");
+    checks.putAll(ThresholdCheckRegistry.codecs(List.of()).abouts());
     return checks;
   }
 
@@ -83,7 +84,7 @@ public final class Glossary {
    * with the defaults that apply when the section is enabled.
    */
   private static List<Setting> configuration(String prefix, Record defaults) {
-    Tree.Mapping written = (Tree.Mapping) forms().record(defaults).write(defaults);
+    Tree.Mapping written = (Tree.Mapping) codecs().record(defaults).write(defaults);
     RecordShape shape = RecordShape.of(defaults.getClass());
     List<RecordComponent> components = shape.components();
     List<Setting> settings = new ArrayList<>();
@@ -104,8 +105,8 @@ public final class Glossary {
     return settings;
   }
 
-  private static Forms forms() {
-    return new Forms(Path.of(""), new Roster(List.of(), List.of()));
+  private static Codecs codecs() {
+    return new Codecs(Path.of(""), new Roster(List.of(), List.of()));
   }
 
   /**
@@ -149,7 +150,8 @@ public final class Glossary {
     try {
       Deployment<?> system =
           protocol.deploy(PreparedRunBuilder.config(protocol, config), servers, Optional.empty());
-      return Optional.of(Judged.of(protocol.name(), system, Optional.of(service)).guaranteed());
+      return Optional.of(
+          AvailableChecks.of(protocol.name(), system, Optional.of(service)).guaranteed());
     } catch (IllegalArgumentException refused) {
       return Optional.empty();
     }
@@ -167,7 +169,7 @@ public final class Glossary {
   private static Stream<Record> drawn(Record config, List<NodeId> servers) {
     return config instanceof RandomizableConfig generator
         ? IntStream.range(0, DRAWN_CONFIGS)
-            .mapToObj(seed -> generator.draw(servers, Luck.of("glossary", seed)))
+            .mapToObj(seed -> generator.draw(servers, SeededRandom.of("glossary", seed)))
         : Stream.of();
   }
 

@@ -4,10 +4,10 @@ import dev.faultline.check.Validation;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.EffectExtension;
 import dev.faultline.scenario.fault.ExtensionCodec;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.About;
@@ -30,7 +30,7 @@ public final class LanguageExtensions {
   private final List<Entry<Effect>> faults;
   private final List<Entry<Validation>> gates;
 
-  private record Entry<T>(String key, Class<?> type, Function<Forms, Form<T>> codec) {
+  private record Entry<T>(String key, Class<?> type, Function<Codecs, Codec<T>> codec) {
     String about() {
       return type.getAnnotation(About.class).value();
     }
@@ -46,21 +46,21 @@ public final class LanguageExtensions {
   /** Returns a copy with an optional top-level section, read into {@link Scenario#extensions}. */
   public <R extends Record> LanguageExtensions withSection(String key, Class<R> type) {
     Entry<Record> section =
-        new Entry<>(key, type, forms -> forms.record(type).as(read -> read, type::cast));
+        new Entry<>(key, type, codecs -> codecs.record(type).as(read -> read, type::cast));
     return new LanguageExtensions(append(sections, section), faults, gates);
   }
 
   /** Returns a copy with a fault; the key must be its {@link EffectExtension#kind}. */
   public <E extends Record & EffectExtension> LanguageExtensions withFault(
       String key, Class<E> type) {
-    Entry<Effect> fault = new Entry<>(key, type, forms -> ExtensionCodec.of(type, forms));
+    Entry<Effect> fault = new Entry<>(key, type, codecs -> ExtensionCodec.of(type, codecs));
     return new LanguageExtensions(sections, append(faults, fault), gates);
   }
 
   /** Returns a copy with a gate, read into a {@link Check.Limit}. */
   public <V extends Record & Validation> LanguageExtensions withGate(String key, Class<V> type) {
     Entry<Validation> gate =
-        new Entry<>(key, type, forms -> forms.record(type).as(read -> read, type::cast));
+        new Entry<>(key, type, codecs -> codecs.record(type).as(read -> read, type::cast));
     return new LanguageExtensions(sections, faults, append(gates, gate));
   }
 
@@ -72,49 +72,54 @@ public final class LanguageExtensions {
     return sections.stream().map(Entry::key).toList();
   }
 
-  Extensions readSections(Keys scenario, Forms forms) {
+  Extensions readSections(Keys scenario, Codecs codecs) {
     return new Extensions(
         sections.stream()
-            .flatMap(section -> scenario.read(section.key(), section.codec().apply(forms)).stream())
+            .flatMap(
+                section -> scenario.read(section.key(), section.codec().apply(codecs)).stream())
             .toList());
   }
 
   /** Writes the sections; throws rather than leave out one that has no key. */
-  List<Tree.Entry> writeSections(Extensions values, Forms forms) {
+  List<Tree.Entry> writeSections(Extensions values, Codecs codecs) {
     return values.values().stream()
         .map(value ->
             sections.stream()
                 .filter(section -> section.type().isInstance(value))
                 .findFirst()
-                .map(found -> Tree.entry(found.key(), found.codec().apply(forms).write(value)))
+                .map(found -> Tree.entry(found.key(), found.codec().apply(codecs).write(value)))
                 .orElseThrow(() -> new IllegalStateException("no section for " + value)))
         .toList();
   }
 
-  void addSectionsTo(ObjectNode properties, Schemas schemas, Forms forms) {
+  void addSectionsTo(ObjectNode properties, Schemas schemas, Codecs codecs) {
     for (Entry<Record> section : sections) {
-      schemas.addProperty(properties, section.key(), section.about(), section.codec().apply(forms));
+      schemas.addProperty(
+          properties, section.key(), section.about(), section.codec().apply(codecs));
     }
   }
 
-  OneOfForm<Effect> addFaultsTo(OneOfForm<Effect> effects, Forms forms) {
-    return addTo(effects, faults, EffectExtension::unwrap, forms);
+  OneOfCodec<Effect> addFaultsTo(OneOfCodec<Effect> effects, Codecs codecs) {
+    return addTo(effects, faults, EffectExtension::unwrap, codecs);
   }
 
-  OneOfForm<Validation> addGatesTo(OneOfForm<Validation> limits, Forms forms) {
-    return addTo(limits, gates, gate -> gate, forms);
+  OneOfCodec<Validation> addGatesTo(OneOfCodec<Validation> limits, Codecs codecs) {
+    return addTo(limits, gates, gate -> gate, codecs);
   }
 
-  private static <T> OneOfForm<T> addTo(
-      OneOfForm<T> alternatives, List<Entry<T>> entries, Function<T, Object> unwrap, Forms forms) {
-    OneOfForm<T> all = alternatives;
+  private static <T> OneOfCodec<T> addTo(
+      OneOfCodec<T> alternatives,
+      List<Entry<T>> entries,
+      Function<T, Object> unwrap,
+      Codecs codecs) {
+    OneOfCodec<T> all = alternatives;
     for (Entry<T> entry : entries) {
       all =
           all.or(
               entry.key(),
               entry.about(),
               value -> entry.type().isInstance(unwrap.apply(value)),
-              entry.codec().apply(forms));
+              entry.codec().apply(codecs));
     }
     return all;
   }

@@ -4,7 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.LatencyThreshold.Quantile;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a latency gate on one quantile: {@code { p99: "< 800ms", window: 10s }}. */
-final class LatencyCodec implements Form<Validation> {
+final class LatencyCodec implements Codec<Validation> {
   private static final List<String> QUANTILES =
       Arrays.stream(Quantile.values()).map(Quantile::key).toList();
 

@@ -4,7 +4,7 @@ import dev.faultline.metrics.LogThreshold;
 import dev.faultline.partitioned.LogFigures;
 import dev.faultline.partitioned.LogFigures.GroupFigures;
 import dev.faultline.partitioned.LogFigures.TopicFigures;
-import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.LogMeters;
@@ -43,6 +43,6 @@ record LogGateValidator(Scenario scenario, Deployment<?> system) {
     check
         .get(LogThresholdCodec.KEY)
         .flatMap(keys -> keys.get(key))
-        .ifPresent(EnumForm.of(names)::read);
+        .ifPresent(EnumCodec.of(names)::read);
   }
 }

@@ -2,10 +2,10 @@ package dev.faultline.scenario;
 
 import dev.faultline.metrics.LogThreshold;
 import dev.faultline.partitioned.KafkaMetric;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a gate on a partitioned log: {@code { group: billing, stall: "< 5s" }}. */
-record LogThresholdCodec() implements Form<LogThreshold> {
+record LogThresholdCodec() implements Codec<LogThreshold> {
   static final String KEY = "log";
   private static final String TOPIC = "topic";
   private static final String GROUP = "group";
@@ -33,7 +33,7 @@ record LogThresholdCodec() implements Form<LogThreshold> {
 
   @Override
   public LogThreshold read(Value value) {
-    OneOfForm<LogThreshold> limits = limits();
+    OneOfCodec<LogThreshold> limits = limits();
     Keys keys =
         Keys.of(
             value, Stream.concat(limits.keys().stream(), Stream.of(TOPIC, GROUP)).toList(), this);
@@ -45,11 +45,12 @@ record LogThresholdCodec() implements Form<LogThreshold> {
           throw name.error(
               measure.key() + " is a figure of a " + subjectKey(measure) + ", not of a " + other);
         });
-    return new LogThreshold(measure, keys.read(subjectKey(measure), Forms.TEXT), limit.threshold());
+    return new LogThreshold(
+        measure, keys.read(subjectKey(measure), Codecs.TEXT), limit.threshold());
   }
 
-  private OneOfForm<LogThreshold> limits() {
-    OneOfForm<LogThreshold> limits = OneOfForm.of(what());
+  private OneOfCodec<LogThreshold> limits() {
+    OneOfCodec<LogThreshold> limits = OneOfCodec.of(what());
     for (KafkaMetric measure : KafkaMetric.values()) {
       limits =
           limits.or(
@@ -76,8 +77,8 @@ record LogThresholdCodec() implements Form<LogThreshold> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     ObjectNode properties = limits().properties(schemas);
-    schemas.addProperty(properties, TOPIC, "The topic to measure; all by default.", Forms.TEXT);
-    schemas.addProperty(properties, GROUP, "The group to measure; all by default.", Forms.TEXT);
+    schemas.addProperty(properties, TOPIC, "The topic to measure; all by default.", Codecs.TEXT);
+    schemas.addProperty(properties, GROUP, "The group to measure; all by default.", Codecs.TEXT);
     return schemas.closedObject(properties, List.of()).setAll(schemas.exactlyOne(limits().keys()));
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
 import dev.faultline.scenario.tree.InputException;
@@ -29,40 +29,40 @@ final class MisplacedKeys {
   /** The keys of each section, by path prefix. */
   private final SequencedMap<String, List<String>> sections = new LinkedHashMap<>();
 
-  private final Map<String, RecordForm<?>> records = new TreeMap<>();
+  private final Map<String, RecordCodec<?>> records = new TreeMap<>();
 
-  private MisplacedKeys(Optional<Record> config, LanguageExtensions language, Forms forms) {
-    RecordForm<Scenario> top = forms.record(Scenario.class);
+  private MisplacedKeys(Optional<Record> config, LanguageExtensions language, Codecs codecs) {
+    RecordCodec<Scenario> top = codecs.record(Scenario.class);
     add("", top, MAX_DEPTH);
     sections.put("", Stream.concat(top.names().stream(), language.sectionKeys().stream()).toList());
     sections.put("system.", SystemCodec.KNOWN);
-    config.ifPresent(own -> add(CONFIG, forms.record(own.getClass()), 0));
-    sections.put("workload.", forms.record(WorkloadSection.class).names());
-    sections.put("network.", forms.record(NetworkSection.class).names());
-    sections.put("measure.", forms.record(MeasureSection.class).names());
+    config.ifPresent(own -> add(CONFIG, codecs.record(own.getClass()), 0));
+    sections.put("workload.", codecs.record(WorkloadSection.class).names());
+    sections.put("network.", codecs.record(NetworkSection.class).names());
+    sections.put("measure.", codecs.record(MeasureSection.class).names());
   }
 
-  private void add(String section, RecordForm<?> form, int depth) {
-    sections.put(section, form.names());
-    records.put(section, form);
+  private void add(String section, RecordCodec<?> codec, int depth) {
+    sections.put(section, codec.names());
+    records.put(section, codec);
     if (depth < MAX_DEPTH) {
-      for (String key : form.names()) {
+      for (String key : codec.names()) {
         String prefix = section + key + ".";
-        form.nested(key).ifPresent(inner -> add(prefix, inner, depth + 1));
-        form.named(key).ifPresent(inner -> add(prefix + ANY_NAME, inner, depth + 1));
+        codec.nested(key).ifPresent(inner -> add(prefix, inner, depth + 1));
+        codec.named(key).ifPresent(inner -> add(prefix + ANY_NAME, inner, depth + 1));
       }
     }
   }
 
   /** Throws an {@link InputException} at the first misplaced key. */
-  static void refuse(Value root, Protocols protocols, Forms forms) {
+  static void refuse(Value root, Protocols protocols, Codecs codecs) {
     if (KubernetesManifests.isOne(root.tree())) {
       throw root.error("expected a scenario, got a manifest; " + KubernetesManifests.ADVICE);
     }
     Optional<Record> config =
         ProtocolOverrideAdapter.protocol(root.tree(), protocols)
             .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()));
-    new MisplacedKeys(config, protocols.language(), forms).check("", "", root.tree());
+    new MisplacedKeys(config, protocols.language(), codecs).check("", "", root.tree());
   }
 
   /** Checks a mapping; {@code path} is its {@code section} with the user's names filled in. */
@@ -88,13 +88,13 @@ final class MisplacedKeys {
   }
 
   private boolean hasHint(String section, String key) {
-    RecordForm<?> form = records.get(section);
-    return form != null && (form.isPropertySection() || form.hint(key).isPresent());
+    RecordCodec<?> codec = records.get(section);
+    return codec != null && (codec.isPropertySection() || codec.hint(key).isPresent());
   }
 
   private String current(String section, String key) {
-    RecordForm<?> form = records.get(section);
-    return form == null ? key : form.renamed().current(key);
+    RecordCodec<?> codec = records.get(section);
+    return codec == null ? key : codec.renamed().current(key);
   }
 
   private Optional<String> advice(String section, String key, List<String> known) {

@@ -1,10 +1,10 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.OneOfForm;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.OneOfCodec;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -17,39 +17,39 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for an operation: {@code { at: 2.1s, client: c3, put: { key: k1, value: v17 } }}. */
-final class OperationCodec implements Form<PlannedOperation> {
+final class OperationCodec implements Codec<PlannedOperation> {
   private final VirtualTimeCodec when;
-  private final Forms forms;
-  private final OneOfForm<Record> kinds;
+  private final Codecs codecs;
+  private final OneOfCodec<Record> kinds;
   private final List<String> known;
 
-  OperationCodec(List<Service> services, VirtualTimeCodec when, Forms forms) {
+  OperationCodec(List<Service> services, VirtualTimeCodec when, Codecs codecs) {
     this.when = when;
-    this.forms = forms;
-    this.kinds = kinds(services, forms);
+    this.codecs = codecs;
+    this.kinds = kinds(services, codecs);
     this.known = Stream.concat(Stream.of("at", "client"), kinds.keys().stream()).toList();
   }
 
-  private static OneOfForm<Record> kinds(List<Service> services, Forms forms) {
-    OneOfForm<Record> kinds = OneOfForm.of("an operation");
+  private static OneOfCodec<Record> kinds(List<Service> services, Codecs codecs) {
+    OneOfCodec<Record> kinds = OneOfCodec.of("an operation");
     for (Service service : services) {
       for (Service.Kind kind : service.kinds()) {
-        kinds = with(kind.name(), kind.about(), kind.type(), kinds, forms);
+        kinds = with(kind.name(), kind.about(), kind.type(), kinds, codecs);
       }
     }
     return kinds;
   }
 
-  private static <R extends Record> OneOfForm<Record> with(
-      String name, String about, Class<R> type, OneOfForm<Record> kinds, Forms forms) {
-    RecordForm<R> form = forms.record(type);
+  private static <R extends Record> OneOfCodec<Record> with(
+      String name, String about, Class<R> type, OneOfCodec<Record> kinds, Codecs codecs) {
+    RecordCodec<R> codec = codecs.record(type);
     for (RecordComponent component : RecordShape.of(type).components()) {
       if (component.getType() == List.class) {
         // A list may be omitted; the record's constructor rejects an empty one if necessary.
-        form = form.orElse(RecordShape.key(component), List.of());
+        codec = codec.orElse(RecordShape.key(component), List.of());
       }
     }
-    return kinds.or(name, about, type, form);
+    return kinds.or(name, about, type, codec);
   }
 
   @Override
@@ -61,7 +61,7 @@ final class OperationCodec implements Form<PlannedOperation> {
   public PlannedOperation read(Value value) {
     Keys keys = Keys.of(value, known, this);
     return new PlannedOperation(
-        keys.require("at", when), keys.require("client", forms.client()), kinds.readOnly(keys));
+        keys.require("at", when), keys.require("client", codecs.client()), kinds.readOnly(keys));
   }
 
   @Override
@@ -69,7 +69,7 @@ final class OperationCodec implements Form<PlannedOperation> {
     return Tree.mapping(
         List.of(
             Tree.entry("at", when.write(value.at())),
-            Tree.entry("client", forms.client().write(value.client())),
+            Tree.entry("client", codecs.client().write(value.client())),
             kinds.entry(value.operation())));
   }
 
@@ -82,7 +82,7 @@ final class OperationCodec implements Form<PlannedOperation> {
         "The scheduled time of the operation; it starts later if its client is busy.",
         when);
     schemas.addProperty(
-        properties, "client", "The client that performs the operation.", forms.client());
+        properties, "client", "The client that performs the operation.", codecs.client());
     properties.setAll(kinds.properties(schemas));
     ObjectNode schema = schemas.closedObject(properties, List.of("at", "client"));
     return schema.setAll(schemas.exactlyOne(kinds.keys()));

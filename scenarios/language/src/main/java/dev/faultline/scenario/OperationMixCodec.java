@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param services exactly one for reading and writing; empty if the protocol offers none
  */
-record OperationMixCodec(List<Service> services) implements Form<SortedMap<String, Share>> {
+record OperationMixCodec(List<Service> services) implements Codec<SortedMap<String, Share>> {
   /** The rounding error that is allowed in the sum of the shares. */
   private static final double TOLERANCE = 1e-6;
 
@@ -37,7 +37,7 @@ record OperationMixCodec(List<Service> services) implements Form<SortedMap<Strin
     Keys keys = Keys.of(value, kinds(), this);
     SortedMap<String, Share> mix = new TreeMap<>();
     for (String kind : kinds()) {
-      keys.read(kind, Forms.SHARE).ifPresent(share -> mix.put(kind, share));
+      keys.read(kind, Codecs.SHARE).ifPresent(share -> mix.put(kind, share));
     }
     double sum = mix.values().stream().mapToDouble(Share::value).sum();
     if (Math.abs(sum - 1) > TOLERANCE) {
@@ -51,7 +51,7 @@ record OperationMixCodec(List<Service> services) implements Form<SortedMap<Strin
   public Tree write(SortedMap<String, Share> value) {
     return Tree.mapping(
         value.entrySet().stream()
-            .map(entry -> Tree.entry(entry.getKey(), Forms.SHARE.write(entry.getValue())))
+            .map(entry -> Tree.entry(entry.getKey(), Codecs.SHARE.write(entry.getValue())))
             .toList());
   }
 
@@ -60,7 +60,7 @@ record OperationMixCodec(List<Service> services) implements Form<SortedMap<Strin
     ObjectNode properties = schemas.object();
     for (Service service : services) {
       for (Service.Kind kind : service.kinds()) {
-        schemas.addProperty(properties, kind.name(), kind.about(), Forms.SHARE);
+        schemas.addProperty(properties, kind.name(), kind.about(), Codecs.SHARE);
       }
     }
     return schemas.closedObject(properties, List.of()).put("minProperties", 1);

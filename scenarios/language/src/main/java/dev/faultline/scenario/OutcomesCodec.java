@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.OutcomeThreshold.Bound;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -11,7 +11,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for thresholds on the outcomes of operations: {@code { setAside: "<= 0" }}. */
-final class OutcomesCodec implements Form<OutcomeThreshold> {
+final class OutcomesCodec implements Codec<OutcomeThreshold> {
   @Override
   public String what() {
     return "limits such as { timedOut: \"< 1%\", failed: \"<= 0\" }";

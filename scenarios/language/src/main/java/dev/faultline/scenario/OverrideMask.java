@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Secrets;
@@ -32,7 +32,7 @@ public final class OverrideMask {
   private static final Pattern SECURITY = Pattern.compile("(?i)ssl|sasl|token|auth");
 
   private final Supplier<Protocols> protocols;
-  private @Nullable List<RecordForm<?>> configs;
+  private @Nullable List<RecordCodec<?>> configs;
 
   /** What a protocol does with a setting. */
   private enum Use {
@@ -126,7 +126,7 @@ public final class OverrideMask {
     return new Tree.Entry(entry.key(), value, entry.place());
   }
 
-  private static Use use(RecordForm<?> section, List<String> steps) {
+  private static Use use(RecordCodec<?> section, List<String> steps) {
     if (steps.isEmpty()) {
       return Use.READ;
     }
@@ -151,7 +151,7 @@ public final class OverrideMask {
   }
 
   /** A name may contain dots, so the keys of its entry may begin at any later step. */
-  private static Use useBelowName(RecordForm<?> entry, List<String> steps) {
+  private static Use useBelowName(RecordCodec<?> entry, List<String> steps) {
     Set<Use> uses = EnumSet.noneOf(Use.class);
     for (int first = 1; first < steps.size(); first++) {
       uses.add(use(entry, steps.subList(first, steps.size())));
@@ -160,14 +160,14 @@ public final class OverrideMask {
     return uses.contains(Use.IGNORED) && !uses.contains(Use.READ) ? Use.IGNORED : Use.READ;
   }
 
-  private List<RecordForm<?>> configs() {
+  private List<RecordCodec<?>> configs() {
     if (configs == null) {
       Protocols all = protocols.get();
-      Forms forms = new Forms(Path.of(""), new Roster(List.of(), List.of()));
+      Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
       configs =
           all.names().stream()
               .flatMap(name -> ScenarioLoader.configClass(all.guarded(name)).stream())
-              .<RecordForm<?>>map(type -> forms.record(type.asSubclass(Record.class)))
+              .<RecordCodec<?>>map(type -> codecs.record(type.asSubclass(Record.class)))
               .toList();
     }
     return configs;

@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Overrides;
@@ -41,17 +41,19 @@ public final class PropertySections {
   }
 
   /** Replaces the files of a valid configuration by their keys, so that errors can point there. */
-  static Value withFiles(Value value, RecordForm<?> form) {
-    if (form.isPropertySection()) {
-      return form.keys(value).mapping();
+  static Value withFiles(Value value, RecordCodec<?> codec) {
+    if (codec.isPropertySection()) {
+      return codec.keys(value).mapping();
     }
     return mapValues(
         value,
         (key, inner) ->
-            form.nested(key)
+            codec
+                .nested(key)
                 .map(section -> withFiles(inner, section))
                 .or(() ->
-                    form.named(key)
+                    codec
+                        .named(key)
                         .map(each -> mapValues(inner, (name, item) -> withFiles(item, each))))
                 .orElse(inner));
   }
@@ -74,13 +76,13 @@ public final class PropertySections {
       return Overrides.Target.plain(steps);
     }
     List<String> keys = new ArrayList<>(steps);
-    Optional<RecordForm<?>> form =
+    Optional<RecordCodec<?>> codec =
         Optional.of(
-            new Forms(Path.of(""), new Roster(List.of(), List.of()))
+            new Codecs(Path.of(""), new Roster(List.of(), List.of()))
                 .record(config.asSubclass(Record.class)));
     int next = 2;
-    while (next < keys.size() && form.isPresent()) {
-      RecordForm<?> section = form.get();
+    while (next < keys.size() && codec.isPresent()) {
+      RecordCodec<?> section = codec.get();
       if (section.isPropertySection()) {
         join(
             keys,
@@ -96,7 +98,7 @@ public final class PropertySections {
         }
         break;
       }
-      form = section.nested(key).or(() -> section.named(key));
+      codec = section.nested(key).or(() -> section.named(key));
       if (section.named(key).isPresent()) {
         join(
             keys,

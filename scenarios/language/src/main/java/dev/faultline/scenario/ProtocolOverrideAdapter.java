@@ -113,7 +113,8 @@ public record ProtocolOverrideAdapter(
     }
     SystemSection system = scenario.system();
     List<Check> defaults =
-        Judged.of(system.protocol(), protocols.deploy(system), protocols.service(scenario)).usual();
+        AvailableChecks.of(system.protocol(), protocols.deploy(system), protocols.service(scenario))
+            .usual();
     return scenario.checks().stream().filter(check -> !defaults.contains(check)).toList();
   }
 

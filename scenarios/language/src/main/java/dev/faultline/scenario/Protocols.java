@@ -1,6 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.outside.RunThread;
+import dev.faultline.outside.NondeterminismDetector;
 import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
@@ -198,7 +198,7 @@ public final class Protocols {
    * @throws ScenarioException when there is none
    */
   public Protocol<?> guarded(String name) {
-    return new GuardedProtocol<>(require(name), RunThread::new);
+    return GuardedProtocol.of(require(name), NondeterminismDetector::new);
   }
 
   /**

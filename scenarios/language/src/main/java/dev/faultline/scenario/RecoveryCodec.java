@@ -1,8 +1,8 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -11,10 +11,10 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for what is healed after the fault phase: {@code true}, {@code false} or {@code core}. */
-final class RecoveryCodec implements Form<Healing> {
+final class RecoveryCodec implements Codec<Healing> {
   private static final String CORE = "core";
 
-  private static final EnumForm<String> WORDS = EnumForm.of(List.of("true", "false", CORE));
+  private static final EnumCodec<String> WORDS = EnumCodec.of(List.of("true", "false", CORE));
 
   @Override
   public String what() {
@@ -41,6 +41,6 @@ final class RecoveryCodec implements Form<Healing> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.anyOf(List.of(Forms.BOOLEAN.schema(schemas), schemas.words(List.of(CORE))));
+    return schemas.anyOf(List.of(Codecs.BOOLEAN.schema(schemas), schemas.words(List.of(CORE))));
   }
 }

@@ -5,13 +5,13 @@ import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Domains;
 import dev.faultline.network.MessageDelay;
 import dev.faultline.random.Chance;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.GeographyForms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.LazyCodec;
 import dev.faultline.scenario.form.OrchestratedNames;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
@@ -34,36 +34,36 @@ import java.util.function.Function;
 
 /** The grammar of scenarios: builds the codec of each section. */
 record ScenarioGrammar(
-    Forms forms,
-    GeographyForms geography,
+    Codecs codecs,
+    GeographyCodecs geography,
     SystemCodec system,
     WorkloadCodec workload,
     List<Service> services,
-    Judged judged,
+    AvailableChecks available,
     Vocabulary vocabulary,
     FaultCodec.Capabilities capabilities,
     VirtualTimeCodec time,
-    Form<FuzzSection> fuzz,
+    Codec<FuzzSection> fuzz,
     LanguageExtensions language) {
-  static final Form<String> NAME =
-      Forms.pattern(
+  static final Codec<String> NAME =
+      Codecs.pattern(
           "a name of up to 100 letters, digits, '-', '_' and '.', a letter or a digit first",
           "^[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}_.-]{0,99}$");
 
-  private static final Form<Long> FINGERPRINT =
-      Forms.text(
+  private static final Codec<Long> FINGERPRINT =
+      Codecs.text(
           "a fingerprint of 16 hexadecimal digits",
           "^[0-9a-f]{16}$",
           ScenarioGrammar::parseFingerprint,
           HexFormat.of()::toHexDigits);
 
-  private static final Form<Drift> MAX_DRIFT =
-      Forms.DRIFT.as(ScenarioGrammar::notNegative, drift -> drift);
+  private static final Codec<Drift> MAX_DRIFT =
+      Codecs.DRIFT.as(ScenarioGrammar::notNegative, drift -> drift);
 
-  static final Form<String> CHECK_NAME =
-      Forms.pattern("the name of a check", "^[a-z][A-Za-z0-9./-]*$");
-  static final Form<Semantics> SEMANTICS =
-      Forms.whole(1, Semantics.CURRENT.number())
+  static final Codec<String> CHECK_NAME =
+      Codecs.pattern("the name of a check", "^[a-z][A-Za-z0-9./-]*$");
+  static final Codec<Semantics> SEMANTICS =
+      Codecs.whole(1, Semantics.CURRENT.number())
           .as(Semantics::of, version -> (long) version.number());
 
   static final Duration DEFAULT_DURATION = Duration.ofSeconds(60);
@@ -88,28 +88,28 @@ record ScenarioGrammar(
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
     Roster roster =
         new Roster(system.servers(), Roster.numbered("c", clients), deployment.groups());
-    GeographyForms geography =
-        new GeographyForms(
+    GeographyCodecs geography =
+        new GeographyCodecs(
             folder, roster.with(OrchestratedNames.of(deployment)), domains.apply(roster));
-    Forms forms = geography.forms();
-    SystemCodec systems = new SystemCodec(protocols, forms);
+    Codecs codecs = geography.codecs();
+    SystemCodec systems = new SystemCodec(protocols, codecs);
     Optional<Service> service = workload.map(settings -> protocols.service(settings.service()));
     List<Service> offered = protocols.offeredBy(protocol);
     Optional<Service> drawn = service.or(() -> offered.stream().findFirst());
-    Form<FuzzSection> fuzz =
+    Codec<FuzzSection> fuzz =
         new LazyCodec<>(() ->
             FuzzCodec.of(
                 new FuzzConfigCodec(Optional.of(systems.config(protocol, system.nodes()))),
                 drawn.stream().toList(),
                 MAX_DRIFT,
-                forms));
+                codecs));
     return new ScenarioGrammar(
-        forms,
+        codecs,
         geography,
         systems,
-        new WorkloadCodec(offered, protocol.multiplexes(), forms, semantics),
+        new WorkloadCodec(offered, protocol.multiplexes(), codecs, semantics),
         service.stream().toList(),
-        Judged.of(protocol.name(), deployment, service),
+        AvailableChecks.of(protocol.name(), deployment, service),
         Vocabulary.of(deployment),
         new FaultCodec.Capabilities(
             protocol.name(),
@@ -124,26 +124,26 @@ record ScenarioGrammar(
 
   /** Returns the grammar that covers all protocols, for the JSON Schema. */
   static ScenarioGrammar any(Protocols protocols) {
-    Forms forms =
-        new Forms(Path.of(""), new Roster(Roster.numbered("n", 1), Roster.numbered("c", 1)));
+    Codecs codecs =
+        new Codecs(Path.of(""), new Roster(Roster.numbered("n", 1), Roster.numbered("c", 1)));
     List<Service> services = List.copyOf(protocols.services());
     return new ScenarioGrammar(
-        forms,
-        new GeographyForms(Path.of(""), forms.roster(), Domains.NONE),
-        new SystemCodec(protocols, forms),
-        new WorkloadCodec(services, true, forms, Semantics.CURRENT),
+        codecs,
+        new GeographyCodecs(Path.of(""), codecs.roster(), Domains.NONE),
+        new SystemCodec(protocols, codecs),
+        new WorkloadCodec(services, true, codecs, Semantics.CURRENT),
         services,
-        new Judged("", List.of(), List.of(), true, true),
+        new AvailableChecks("", List.of(), List.of(), true, true),
         Vocabulary.ANY,
         new FaultCodec.Capabilities("the protocol", true, true, true, List.of()),
         new VirtualTimeCodec(Optional.empty()),
-        FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, forms),
+        FuzzCodec.of(new FuzzConfigCodec(Optional.empty()), services, MAX_DRIFT, codecs),
         protocols.language());
   }
 
-  Form<List<Check>> checks() {
-    return Forms.list(
-        new CheckCodec(judged, services, language, forms), "a list of at least one check");
+  Codec<List<Check>> checks() {
+    return Codecs.list(
+        new CheckCodec(available, services, language, codecs), "a list of at least one check");
   }
 
   /**
@@ -153,21 +153,21 @@ record ScenarioGrammar(
    * @param violationNames the codec for the name of a check whose violation can be expected
    * @param sections the scenario's extensions, which the caller reads and writes
    */
-  RecordForm<Scenario> scenario(Form<String> violationNames, Extensions sections) {
+  RecordCodec<Scenario> scenario(Codec<String> violationNames, Extensions sections) {
     FaultCodec fault =
-        new FaultCodec(capabilities, time, vocabulary.withTriggersOf(sections), language, forms);
-    return forms
+        new FaultCodec(capabilities, time, vocabulary.withTriggersOf(sections), language, codecs);
+    return codecs
         .record(Scenario.class)
         .alsoAccepting(language.sectionKeys())
         .with("name", NAME)
         .orElse("about", "")
-        .with("recorded", forms.record(Recording.class).with("fingerprint", FINGERPRINT))
+        .with("recorded", codecs.record(Recording.class).with("fingerprint", FINGERPRINT))
         .with("semantics", SEMANTICS)
         .leftOut("semantics")
-        .with("seed", Forms.SEED)
+        .with("seed", Codecs.SEED)
         .orElse("seed", 1L)
         .with("randomness", chance())
-        .with("duration", Forms.LENGTH)
+        .with("duration", Codecs.LENGTH)
         .orElse("duration", DEFAULT_DURATION)
         .with("system", system)
         .with("network", network())
@@ -192,71 +192,71 @@ record ScenarioGrammar(
         .with("found", found());
   }
 
-  private Form<Chance> chance() {
-    Form<List<Duration>> changes = Forms.listOrNone(Forms.DURATION, "a list of times");
-    return forms
+  private Codec<Chance> chance() {
+    Codec<List<Duration>> changes = Codecs.listOrNone(Codecs.DURATION, "a list of times");
+    return codecs
         .record(Chance.PLAIN)
-        .with("salts", Forms.listOrNone(forms.record(Chance.Salt.class), "a list of salts"))
+        .with("salts", Codecs.listOrNone(codecs.record(Chance.Salt.class), "a list of salts"))
         .with(
             "priorities",
-            forms
+            codecs
                 .record(Chance.Priorities.class)
                 .with("changes", changes)
                 .orElse("changes", List.of()));
   }
 
-  private Form<List<PlannedOperation>> operations() {
-    return Forms.listOrNone(new OperationCodec(services, time, forms), "a list of operations");
+  private Codec<List<PlannedOperation>> operations() {
+    return Codecs.listOrNone(new OperationCodec(services, time, codecs), "a list of operations");
   }
 
-  private Form<NetworkSection> network() {
-    RecordForm<NetworkSection.Link> link =
-        forms
+  private Codec<NetworkSection> network() {
+    RecordCodec<NetworkSection.Link> link =
+        codecs
             .record(NetworkSection.Link.class)
-            .with("from", forms.nodes())
+            .with("from", codecs.nodes())
             .orElse("from", List.of())
-            .with("to", forms.nodes())
+            .with("to", codecs.nodes())
             .orElse("to", List.of());
     return geography
-        .addTo(forms.record(NetworkSection.CALM))
-        .with("links", Forms.listOrNone(link, "a list of links that differ"))
-        .with("delays", Forms.listOrNone(messageDelay(), "a list of { messages, by }"));
+        .addTo(codecs.record(NetworkSection.CALM))
+        .with("links", Codecs.listOrNone(link, "a list of links that differ"))
+        .with("delays", Codecs.listOrNone(messageDelay(), "a list of { messages, by }"));
   }
 
-  private Form<MessageDelay> messageDelay() {
-    Form<String> type =
-        vocabulary.messages().isEmpty() ? Forms.TEXT : EnumForm.of(vocabulary.messages());
-    return forms
+  private Codec<MessageDelay> messageDelay() {
+    Codec<String> type =
+        vocabulary.messages().isEmpty() ? Codecs.TEXT : EnumCodec.of(vocabulary.messages());
+    return codecs
         .record(MessageDelay.class)
-        .with("messages", Forms.list(type, "a list of message types"));
+        .with("messages", Codecs.list(type, "a list of message types"));
   }
 
-  private Form<DiskSettings> disk() {
-    return forms
+  private Codec<DiskSettings> disk() {
+    return codecs
         .record(DiskSection.of(DiskSettings.DEFAULT))
         .as(DiskSection::settings, DiskSection::of);
   }
 
-  private Form<ClockSettings> clocks() {
-    return forms
+  private Codec<ClockSettings> clocks() {
+    return codecs
         .record(ClocksSection.of(ClockSettings.TRUE))
         .with("drift", MAX_DRIFT)
         .as(ClocksSection::settings, ClocksSection::of);
   }
 
-  private Form<Bounds> bounds() {
-    return forms
+  private Codec<Bounds> bounds() {
+    return codecs
         .record(BoundsSection.of(Bounds.DEFAULT))
-        .with("events", Forms.whole(1, Long.MAX_VALUE))
-        .with("eventsPerInstant", Forms.whole(1, Long.MAX_VALUE))
+        .with("events", Codecs.whole(1, Long.MAX_VALUE))
+        .with("eventsPerInstant", Codecs.whole(1, Long.MAX_VALUE))
         .as(BoundsSection::bounds, BoundsSection::of);
   }
 
-  private Form<Found> found() {
-    return forms
+  private Codec<Found> found() {
+    return codecs
         .record(Found.class)
         .with("check", CHECK_NAME)
-        .with("witness", Forms.list(Forms.TEXT, "a list of facts in words"));
+        .with("witness", Codecs.list(Codecs.TEXT, "a list of facts in words"));
   }
 
   private static Drift notNegative(Drift drift) {

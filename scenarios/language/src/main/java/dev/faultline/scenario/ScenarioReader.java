@@ -1,11 +1,11 @@
 package dev.faultline.scenario;
 
 import dev.faultline.network.Domains;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.GeographyForms;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
@@ -52,12 +52,12 @@ record ScenarioReader(Protocols protocols, Path folder) {
     if (!(root.tree() instanceof Mapping)) {
       throw root.expected("a scenario, which has a system and more");
     }
-    Forms forms = formsWithoutNodes();
-    MisplacedKeys.refuse(root, protocols, forms);
-    Keys keys = topLevelKeys(root, forms);
-    Scenario read = sections(root, keys, forms, name);
+    Codecs codecs = formsWithoutNodes();
+    MisplacedKeys.refuse(root, protocols, codecs);
+    Keys keys = topLevelKeys(root, codecs);
+    Scenario read = sections(root, keys, codecs, name);
     // A stored run states the settings with which it ran.
-    return compatible(read.isStored() ? read : scaledToNetwork(read, keys, forms), root);
+    return compatible(read.isStored() ? read : scaledToNetwork(read, keys, codecs), root);
   }
 
   /**
@@ -65,28 +65,28 @@ record ScenarioReader(Protocols protocols, Path folder) {
    * keys and no defaults to scale, which saves half of the time.
    */
   Scenario decodeComplete(Value root, String name) {
-    Forms forms = formsWithoutNodes();
-    return compatible(sections(root, topLevelKeys(root, forms), forms, name), root);
+    Codecs codecs = formsWithoutNodes();
+    return compatible(sections(root, topLevelKeys(root, codecs), codecs, name), root);
   }
 
-  private Keys topLevelKeys(Value root, Forms forms) {
-    return forms
+  private Keys topLevelKeys(Value root, Codecs codecs) {
+    return codecs
         .record(Scenario.class)
         .alsoAccepting(protocols.language().sectionKeys())
         .keys(root);
   }
 
   /** The system and workload sections refer to no nodes, so the roster can be empty. */
-  private Forms formsWithoutNodes() {
-    return new Forms(folder, new Roster(List.of(), List.of()));
+  private Codecs formsWithoutNodes() {
+    return new Codecs(folder, new Roster(List.of(), List.of()));
   }
 
-  private Scenario sections(Value root, Keys keys, Forms forms, String name) {
-    SystemSection system = keys.require("system", new SystemCodec(protocols, forms));
+  private Scenario sections(Value root, Keys keys, Codecs codecs, String name) {
+    SystemSection system = keys.require("system", new SystemCodec(protocols, codecs));
     Semantics semantics =
         keys.read("semantics", ScenarioGrammar.SEMANTICS)
             .orElse(Scenario.defaultSemantics(isStored(keys, name)));
-    Optional<WorkloadSettings> workload = workload(keys, system, forms, semantics);
+    Optional<WorkloadSettings> workload = workload(keys, system, codecs, semantics);
     workload.ifPresent(load -> refuseTooManyClients(load.clients(), system, keys));
     ScenarioGrammar grammar =
         ScenarioGrammar.of(
@@ -96,15 +96,16 @@ record ScenarioReader(Protocols protocols, Path folder) {
             workload,
             semantics,
             end(keys),
-            roster -> domains(keys, roster, forms));
+            roster -> domains(keys, roster, codecs));
     Healing recovery = keys.read("recovery", new RecoveryCodec()).orElse(Healing.ALL);
     List<Check> checks =
-        keys.read("checks", grammar.checks()).orElseGet(() -> grammar.judged().usual(recovery));
+        keys.read("checks", grammar.checks()).orElseGet(() -> grammar.available().usual(recovery));
     Deployment<?> deployment = protocols.deploy(system);
-    Extensions sections = grammar.language().readSections(keys, grammar.forms());
-    RecordForm<Scenario> scenario =
+    Extensions sections = grammar.language().readSections(keys, grammar.codecs());
+    RecordCodec<Scenario> scenario =
         grammar
-            .scenario(EnumForm.of(grammar.judged().violationNames(checks, deployment)), sections)
+            .scenario(
+                EnumCodec.of(grammar.available().violationNames(checks, deployment)), sections)
             .orElse("name", name)
             .alreadyRead("semantics", semantics)
             .alreadyRead("system", system)
@@ -174,10 +175,10 @@ record ScenarioReader(Protocols protocols, Path folder) {
    * conflict with explicit settings, they stay unscaled, and a precheck warns of timeouts that are
    * too short.
    */
-  private Scenario scaledToNetwork(Scenario read, Keys keys, Forms forms) {
-    SystemCodec form = new SystemCodec(protocols, forms, NetworkDefaults.of(read));
+  private Scenario scaledToNetwork(Scenario read, Keys keys, Codecs codecs) {
+    SystemCodec codec = new SystemCodec(protocols, codecs, NetworkDefaults.of(read));
     try {
-      SystemSection system = keys.require("system", form);
+      SystemSection system = keys.require("system", codec);
       return read.edited(draft -> draft.system = system);
     } catch (InputException disagreement) {
       return read;
@@ -188,10 +189,10 @@ record ScenarioReader(Protocols protocols, Path folder) {
    * Reads the regions, zones and racks of the {@code network} section. It validates the section's
    * keys first, so that a misspelled key is reported rather than the errors that follow from it.
    */
-  private static Domains domains(Keys keys, Roster roster, Forms forms) {
+  private static Domains domains(Keys keys, Roster roster, Codecs codecs) {
     return keys.get("network")
-        .map(forms.record(NetworkSection.class)::keys)
-        .map(network -> GeographyForms.read(network.mapping(), roster))
+        .map(codecs.record(NetworkSection.class)::keys)
+        .map(network -> GeographyCodecs.read(network.mapping(), roster))
         .orElse(Domains.NONE);
   }
 
@@ -232,7 +233,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
         .ifPresent(command -> {
           throw keys.get("faults")
               .orElseThrow()
-              .items(Forms.TEXT)
+              .items(Codecs.TEXT)
               .get(scenario.faults().indexOf(command))
               .get(command.effect().kind())
               .orElseThrow()
@@ -241,21 +242,21 @@ record ScenarioReader(Protocols protocols, Path folder) {
   }
 
   private Optional<WorkloadSettings> workload(
-      Keys keys, SystemSection system, Forms forms, Semantics semantics) {
+      Keys keys, SystemSection system, Codecs codecs, Semantics semantics) {
     Protocol<?> protocol = protocols.guarded(system.protocol());
     List<Service> services = protocols.offeredBy(protocol);
     Optional<Value> clients = keys.get("workload").or(() -> keys.get("operations"));
     if (services.isEmpty() && clients.isPresent()) {
       throw clients.get().error(system.protocol() + " offers nothing to clients");
     }
-    WorkloadCodec form = new WorkloadCodec(services, protocol.multiplexes(), forms, semantics);
-    return keys.read("workload", form)
-        .or(() -> keys.get("operations").map(operations -> form.usual(clients(operations))));
+    WorkloadCodec codec = new WorkloadCodec(services, protocol.multiplexes(), codecs, semantics);
+    return keys.read("workload", codec)
+        .or(() -> keys.get("operations").map(operations -> codec.usual(clients(operations))));
   }
 
   /** Infers the number of clients from the explicit operations. */
   private static int clients(Value operations) {
-    return operations.items(Forms.TEXT).stream()
+    return operations.items(Codecs.TEXT).stream()
         .flatMap(operation -> operation.get("client").stream())
         .map(client -> CLIENT.matcher(client.tree().description().replace("'", "")))
         .filter(Matcher::matches)
@@ -268,6 +269,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
   private static Optional<Duration> end(Keys keys) {
     return keys.get("recorded").isPresent()
         ? Optional.empty()
-        : Optional.of(keys.read("duration", Forms.LENGTH).orElse(ScenarioGrammar.DEFAULT_DURATION));
+        : Optional.of(
+            keys.read("duration", Codecs.LENGTH).orElse(ScenarioGrammar.DEFAULT_DURATION));
   }
 }

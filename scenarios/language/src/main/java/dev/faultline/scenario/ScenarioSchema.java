@@ -30,7 +30,7 @@ public final class ScenarioSchema {
     schema.setAll(schemas.allOf(List.of(scenario)));
     ObjectNode topLevel =
         schemas.definitions().withObjectProperty("Scenario").withObjectProperty("properties");
-    grammar.language().addSectionsTo(topLevel, schemas, grammar.forms());
+    grammar.language().addSectionsTo(topLevel, schemas, grammar.codecs());
     ObjectNode definitions = schemas.definitions();
     // Keys that begin with x- hold YAML anchors, and the loader ignores them.
     definitions.withObjectProperty("Scenario").putObject("patternProperties").putObject("^x-");

@@ -1,6 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.TreePrinter;
 import dev.faultline.simulation.Protocol;
@@ -107,15 +107,15 @@ public final class ScenarioWriter {
             scenario.semantics(),
             Optional.empty(),
             roster -> scenario.network().geography().domains());
-    EnumForm<String> violationNames =
-        EnumForm.of(
+    EnumCodec<String> violationNames =
+        EnumCodec.of(
             grammar
-                .judged()
+                .available()
                 .violationNames(scenario.checks(), protocols.deploy(scenario.system())));
     Tree.Mapping components =
         (Tree.Mapping) grammar.scenario(violationNames, scenario.extensions()).write(scenario);
     List<Tree.Entry> sections =
-        grammar.language().writeSections(scenario.extensions(), grammar.forms());
+        grammar.language().writeSections(scenario.extensions(), grammar.codecs());
     return Tree.mapping(Stream.concat(components.entries().stream(), sections.stream()).toList());
   }
 }

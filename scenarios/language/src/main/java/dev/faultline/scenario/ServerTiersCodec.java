@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for {@code system.nodes}: the number of servers in the first tier, or in each tier, as in
  * {@code { servers: 100, balancers: 2 }}.
  */
-record ServerTiersCodec(List<Tier> tiers) implements Form<List<NodeId>> {
+record ServerTiersCodec(List<Tier> tiers) implements Codec<List<NodeId>> {
   /** Returns the servers when every tier has its default size. */
   List<NodeId> usual() {
     return servers(Tier::usual);
@@ -31,8 +31,8 @@ record ServerTiersCodec(List<Tier> tiers) implements Form<List<NodeId>> {
     return tiers.stream().flatMap(tier -> tier.numbered(count.apply(tier)).stream()).toList();
   }
 
-  private static Form<Integer> count(Tier tier) {
-    return Forms.count(tier.least(), SystemCodec.MAX_NODES);
+  private static Codec<Integer> count(Tier tier) {
+    return Codecs.count(tier.least(), SystemCodec.MAX_NODES);
   }
 
   @Override

@@ -2,9 +2,9 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.ScopedThreshold;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.tree.Tree;
@@ -19,7 +19,7 @@ final class SloGateScopeKeys {
   static final String WINDOW = "window";
   private static final String DURING = "during";
   private static final String FAULTS = "faults";
-  private static final Form<String> PARTS = EnumForm.of(List.of(FAULTS));
+  private static final Codec<String> PARTS = EnumCodec.of(List.of(FAULTS));
 
   private SloGateScopeKeys() {}
 
@@ -30,7 +30,7 @@ final class SloGateScopeKeys {
 
   /** Restricts a gate to the scope that the keys specify, if any. */
   static Validation read(Keys keys, Validation gate) {
-    Optional<Duration> window = keys.read(WINDOW, Forms.DURATION);
+    Optional<Duration> window = keys.read(WINDOW, Codecs.DURATION);
     if (window.filter(Duration::isZero).isPresent()) {
       throw keys.get(WINDOW).orElseThrow().expected("a duration above 0");
     }
@@ -51,7 +51,7 @@ final class SloGateScopeKeys {
           Stream.of(
               scoped
                   .window()
-                  .map(length -> Tree.entry(WINDOW, Forms.DURATION.write(length)))
+                  .map(length -> Tree.entry(WINDOW, Codecs.DURATION.write(length)))
                   .orElseGet(() -> Tree.entry(DURING, Tree.text(FAULTS))));
     }
     return Tree.mapping(Stream.concat(entries, scope).toList());
@@ -60,7 +60,7 @@ final class SloGateScopeKeys {
   /** Adds the keys to the schema of a gate's properties. */
   static ObjectNode describe(ObjectNode properties, Schemas schemas) {
     schemas.addProperty(
-        properties, WINDOW, "Applies the limit to every window of this length.", Forms.DURATION);
+        properties, WINDOW, "Applies the limit to every window of this length.", Codecs.DURATION);
     schemas.addProperty(
         properties,
         DURING,

@@ -3,7 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.metrics.StalenessThreshold;
 import dev.faultline.metrics.StalenessThreshold.Statistic;
 import dev.faultline.metrics.Threshold;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a staleness gate on one statistic: {@code { p99: "< 200ms" }}. */
-final class StalenessCodec implements Form<StalenessThreshold> {
+final class StalenessCodec implements Codec<StalenessThreshold> {
   private static final List<String> KEYS =
       Stream.of(Statistic.values()).map(Statistic::key).toList();
 
@@ -36,7 +36,7 @@ final class StalenessCodec implements Form<StalenessThreshold> {
         statistic, keys.require(statistic.key(), limit(statistic)), Optional.empty());
   }
 
-  private static Form<Threshold> limit(Statistic statistic) {
+  private static Codec<Threshold> limit(Statistic statistic) {
     return ThresholdCodecs.of(
         statistic == Statistic.SHARE ? Threshold.Unit.SHARE : Threshold.Unit.DURATION);
   }

@@ -1,10 +1,10 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
@@ -29,8 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param roundTrip the round-trip time to scale defaults to; empty for the plain defaults
  */
-record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTrip)
-    implements Form<SystemSection> {
+record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundTrip)
+    implements Codec<SystemSection> {
   static final List<String> KNOWN =
       List.of("protocol", "nodes", "spares", "config", "upgrade", "flaw", "serviceTime");
 
@@ -38,8 +38,8 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
   private static final int MAX_SPARES = 100;
   private static final String NO_FLAW = "none";
 
-  SystemCodec(Protocols protocols, Forms forms) {
-    this(protocols, forms, Optional.empty());
+  SystemCodec(Protocols protocols, Codecs codecs) {
+    this(protocols, codecs, Optional.empty());
   }
 
   @Override
@@ -52,7 +52,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     Keys keys = Keys.of(value, KNOWN, this);
     String what = "a protocol on the class path (" + String.join(", ", protocols.names()) + ")";
     Value written = keys.get("protocol").orElseThrow(() -> keys.missing("protocol", what));
-    String name = Forms.TEXT.read(written);
+    String name = Codecs.TEXT.read(written);
     protocols.requireUsefulClassPath(name);
     if (protocols.find(name).isEmpty()) {
       throw written.unknownWord(what, protocols.names());
@@ -63,18 +63,18 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
   private <C extends Record> SystemSection read(Protocol<C> protocol, Keys keys) {
     ServerTiersCodec tiers = new ServerTiersCodec(protocol.tiers());
     List<NodeId> members = keys.read("nodes", tiers).orElseGet(tiers::usual);
-    int spares = keys.read("spares", Forms.count(0, MAX_SPARES)).orElse(0);
+    int spares = keys.read("spares", Codecs.count(0, MAX_SPARES)).orElse(0);
     Tier first = protocol.tiers().getFirst();
     int nodes = first.among(members).size();
     C defaults = NetworkDefaults.defaults(protocol, roundTrip);
-    RecordForm<C> form = config(defaults, members);
+    RecordCodec<C> codec = config(defaults, members);
     Optional<Tree> written = keys.get("config").map(Value::tree);
-    ExplicitSettingsFinder settings = new ExplicitSettingsFinder(form.renamed());
-    C read = keys.read("config", form).orElse(defaults);
+    ExplicitSettingsFinder settings = new ExplicitSettingsFinder(codec.renamed());
+    C read = keys.read("config", codec).orElse(defaults);
     C config =
         protocol.adaptDefaults(read, Set.copyOf(written.map(settings::in).orElse(List.of())));
     List<String> stated =
-        written.map(tree -> settings.chosenIn(tree, read, defaults, form)).orElse(List.of());
+        written.map(tree -> settings.chosenIn(tree, read, defaults, codec)).orElse(List.of());
     SystemSection system =
         new SystemSection(
             protocol.name(),
@@ -83,21 +83,21 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
             config,
             keys.read("upgrade", config(config, members)).map(Record.class::cast),
             keys.read("flaw", flaws(protocol)).filter(flaw -> !flaw.equals(NO_FLAW)),
-            keys.read("serviceTime", forms.distribution()),
+            keys.read("serviceTime", codecs.distribution()),
             Optional.of(stated));
-    check(protocol, system, keys, form);
+    check(protocol, system, keys, codec);
     return system;
   }
 
   /** Checks that the system can be deployed, before and after an upgrade. */
   private static void check(
-      Protocol<?> protocol, SystemSection system, Keys keys, RecordForm<?> form) {
+      Protocol<?> protocol, SystemSection system, Keys keys, RecordCodec<?> codec) {
     RenamedKeys renamed = RenamedKeys.of(system.config().getClass());
     boolean hasFiles = PropertySections.areIn(system.config().getClass());
     Value config =
         keys.get("config")
             .map(renamed::normalize)
-            .map(written -> hasFiles ? PropertySections.withFiles(written, form) : written)
+            .map(written -> hasFiles ? PropertySections.withFiles(written, codec) : written)
             .orElse(keys.mapping());
     Deployment<?> deployment =
         config.checked(() -> deploy(protocol, system, keys), renamed::inMessage);
@@ -141,7 +141,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
     value
         .serviceTime()
         .ifPresent(
-            time -> entries.add(Tree.entry("serviceTime", forms.distribution().write(time))));
+            time -> entries.add(Tree.entry("serviceTime", codecs.distribution().write(time))));
     return Tree.mapping(entries);
   }
 
@@ -150,20 +150,20 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
         .write(PreparedRunBuilder.config(protocol, system.config()));
   }
 
-  <C extends Record> RecordForm<C> config(Protocol<C> protocol, List<NodeId> servers) {
+  <C extends Record> RecordCodec<C> config(Protocol<C> protocol, List<NodeId> servers) {
     return config(NetworkDefaults.defaults(protocol, Optional.empty()), servers);
   }
 
-  private <C extends Record> RecordForm<C> config(C defaults, List<NodeId> servers) {
-    return forms.with(new Roster(servers, List.of())).record(defaults);
+  private <C extends Record> RecordCodec<C> config(C defaults, List<NodeId> servers) {
+    return codecs.with(new Roster(servers, List.of())).record(defaults);
   }
 
-  private static Form<String> flaws(Protocol<?> protocol) {
+  private static Codec<String> flaws(Protocol<?> protocol) {
     Stream<String> ids = protocol.flaws().stream().map(Flaw::id);
     return protocol.flaws().isEmpty()
-        ? Forms.pattern(
+        ? Codecs.pattern(
             "no flaw, for " + protocol.name() + " has none to switch on", "^" + NO_FLAW + "$")
-        : EnumForm.of(Stream.concat(ids, Stream.of(NO_FLAW)).toList());
+        : EnumCodec.of(Stream.concat(ids, Stream.of(NO_FLAW)).toList());
   }
 
   @Override
@@ -181,7 +181,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
         properties,
         "spares",
         "The number of standby servers that an admin command can add as members.",
-        Forms.count(0, MAX_SPARES));
+        Codecs.count(0, MAX_SPARES));
     properties.set(
         "config",
         schemas.described("The settings of the protocol.", schemas.object().put("type", "object")));
@@ -199,7 +199,7 @@ record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTri
         properties,
         "serviceTime",
         "The time that a server needs to process one message; zero if omitted.",
-        forms.distribution());
+        codecs.distribution());
     ObjectNode schema = schemas.closedObject(properties, List.of("protocol"));
     return schema.setAll(
         schemas.allOf(

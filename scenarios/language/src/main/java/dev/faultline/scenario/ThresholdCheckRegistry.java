@@ -18,9 +18,9 @@ import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.metrics.StalenessThreshold;
 import dev.faultline.metrics.TimeToPage;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.values.About;
 import java.util.List;
 
@@ -29,13 +29,13 @@ final class ThresholdCheckRegistry {
   private ThresholdCheckRegistry() {}
 
   /** Returns the codec that accepts only these operation kinds; any kind if the list is empty. */
-  static OneOfForm<Validation> forms(List<String> kinds) {
-    return OneOfForm.<Validation>of("a limit such as { latency: { p99: \"< 800ms\" } }")
+  static OneOfCodec<Validation> codecs(List<String> kinds) {
+    return OneOfCodec.<Validation>of("a limit such as { latency: { p99: \"< 800ms\" } }")
         .or(
             "availability",
             AvailabilityThreshold.class.getAnnotation(About.class).value(),
             check -> ScopedThreshold.unscoped(check) instanceof AvailabilityThreshold,
-            new AvailabilityCodec(kinds.isEmpty() ? Forms.TEXT : EnumForm.of(kinds)))
+            new AvailabilityCodec(kinds.isEmpty() ? Codecs.TEXT : EnumCodec.of(kinds)))
         .or(
             "latency",
             LatencyThreshold.class.getAnnotation(About.class).value(),
@@ -78,7 +78,7 @@ final class ThresholdCheckRegistry {
             "A limit on a figure of the calls from one service to another.",
             check -> check instanceof CallGraphThreshold gate && gate.caller().isPresent(),
             new CallGraphThresholdCodec(true).as(gate -> gate, CallGraphThreshold.class::cast))
-        .or("timeToPage", TimeToPage.class, TimeToPageCodec.form())
+        .or("timeToPage", TimeToPage.class, TimeToPageCodec.codec())
         .or(
             "falsePages",
             FalsePages.class,

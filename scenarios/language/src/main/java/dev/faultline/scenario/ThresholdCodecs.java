@@ -2,34 +2,34 @@ package dev.faultline.scenario;
 
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.Threshold.Unit;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 
 /** Codecs for thresholds, one for each unit. */
 final class ThresholdCodecs {
-  static final Form<Threshold> DURATION =
+  static final Codec<Threshold> DURATION =
       threshold(
           Unit.DURATION,
           "a duration with a comparison such as \"< 800ms\"",
           "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)");
 
-  static final Form<Threshold> NUMBER =
+  static final Codec<Threshold> NUMBER =
       threshold(Unit.NUMBER, "a number with a comparison such as \"< 9\"", "[0-9]*\\.?[0-9]+");
 
-  static final Form<Threshold> NUMBER_OR_SHARE =
-      Forms.text(
+  static final Codec<Threshold> NUMBER_OR_SHARE =
+      Codecs.text(
           "a number or a share with a comparison such as \"<= 0\" or \"< 1%\"",
           "^ *(<=|>=|<|>) *([0-9]+|[0-9]*\\.?[0-9]+ *%)$",
           ThresholdCodecs::numberOrShare,
           Threshold::toString);
 
-  private static final Form<Threshold> SHARE =
+  private static final Codec<Threshold> SHARE =
       threshold(
           Unit.SHARE, "a share with a comparison such as \">= 99.9%\"", "[0-9]*\\.?[0-9]+ *%");
 
   private ThresholdCodecs() {}
 
-  static Form<Threshold> of(Unit unit) {
+  static Codec<Threshold> of(Unit unit) {
     return switch (unit) {
       case DURATION -> DURATION;
       case NUMBER -> NUMBER;
@@ -50,8 +50,8 @@ final class ThresholdCodecs {
     return Threshold.parse(text, isShare ? Unit.SHARE : Unit.NUMBER);
   }
 
-  private static Form<Threshold> threshold(Unit unit, String what, String limit) {
-    return Forms.text(
+  private static Codec<Threshold> threshold(Unit unit, String what, String limit) {
+    return Codecs.text(
         what,
         "^ *(<=|>=|<|>) *" + limit + "$",
         text -> Threshold.parse(text, unit),

@@ -2,8 +2,8 @@ package dev.faultline.scenario;
 
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.TimeToPage;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
@@ -23,13 +23,13 @@ final class TimeToPageCodec {
 
   private TimeToPageCodec() {}
 
-  static Form<TimeToPage> form() {
-    Forms forms = new Forms(Path.of(""), new Roster(List.of(), List.of()));
+  static Codec<TimeToPage> codec() {
+    Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
     return new UnionCodec<>(
         ThresholdCodecs.DURATION.what() + ", or { fault, within }",
         ThresholdCodecs.DURATION.as(
             limit -> new TimeToPage(Optional.empty(), limit), TimeToPage::threshold),
-        forms
+        codecs
             .record(PageForFault.class)
             .with("within", ThresholdCodecs.DURATION)
             .as(

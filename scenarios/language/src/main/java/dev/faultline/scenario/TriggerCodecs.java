@@ -8,29 +8,29 @@ import dev.faultline.scenario.TriggerKeys.EachFact;
 import dev.faultline.scenario.TriggerKeys.OnDisk;
 import dev.faultline.scenario.TriggerKeys.OnFact;
 import dev.faultline.scenario.TriggerKeys.RecurringTrigger;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Share;
 import java.time.Duration;
 
 /** Codecs for fault triggers, each of which is a reported fact or a disk sync. */
-record TriggerCodecs(Form<String> factName, Forms forms) {
-  private static final Form<Integer> NTH = Forms.count(1, Integer.MAX_VALUE);
+record TriggerCodecs(Codec<String> factName, Codecs codecs) {
+  private static final Codec<Integer> NTH = Codecs.count(1, Integer.MAX_VALUE);
 
   /** Returns the codec of {@code on}, which fires once. */
-  Form<Anchor> once() {
-    Form<Anchor> fact =
-        forms
+  Codec<Anchor> once() {
+    Codec<Anchor> fact =
+        codecs
             .record(OnFact.class)
             .with("fact", factName)
             .with("nth", NTH)
             .orElse("nth", 1)
             .orElse("after", Duration.ZERO)
             .as(OnFact::anchor, anchor -> OnFact.of((Anchor.OnFact) anchor));
-    Form<Anchor> disk =
-        forms
+    Codec<Anchor> disk =
+        codecs
             .record(OnDisk.class)
             .with("nth", NTH)
             .orElse("nth", 1)
@@ -44,9 +44,9 @@ record TriggerCodecs(Form<String> factName, Forms forms) {
   }
 
   /** Returns the codec of {@code each}, which fires repeatedly. */
-  Form<RecurringTrigger> recurring() {
-    Form<RecurringTrigger> fact =
-        forms
+  Codec<RecurringTrigger> recurring() {
+    Codec<RecurringTrigger> fact =
+        codecs
             .record(EachFact.class)
             .with("fact", factName)
             .orElse("chance", Share.ALL)
@@ -54,8 +54,8 @@ record TriggerCodecs(Form<String> factName, Forms forms) {
             .as(
                 EachFact::recurringTrigger,
                 each -> EachFact.of((FactReported) each.trigger(), each.chance()));
-    Form<RecurringTrigger> disk =
-        forms
+    Codec<RecurringTrigger> disk =
+        codecs
             .record(EachDisk.class)
             .orElse("chance", Share.ALL)
             .as(

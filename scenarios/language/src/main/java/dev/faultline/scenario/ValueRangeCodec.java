@@ -1,8 +1,8 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -11,29 +11,30 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a range: one value, {@code { oneOf: [1, 64] }} or {@code { between: [3, 7] }}. */
-record ValueRangeCodec<T>(Form<T> item, boolean numeric, OneOfForm<Possible<T>> several)
-    implements Form<Possible<T>> {
-  static <T> ValueRangeCodec<T> of(Class<?> type, Form<T> item) {
+record ValueRangeCodec<T>(Codec<T> item, boolean numeric, OneOfCodec<Possible<T>> several)
+    implements Codec<Possible<T>> {
+  static <T> ValueRangeCodec<T> of(Class<?> type, Codec<T> item) {
     boolean numeric = Scale.of(type).isPresent();
     return new ValueRangeCodec<>(item, numeric, numeric ? between(item, oneOf(item)) : oneOf(item));
   }
 
-  private static <T> OneOfForm<Possible<T>> oneOf(Form<T> item) {
-    return OneOfForm.<Possible<T>>of(item.what())
+  private static <T> OneOfCodec<Possible<T>> oneOf(Codec<T> item) {
+    return OneOfCodec.<Possible<T>>of(item.what())
         .or(
             "oneOf",
             "Picks one of these values; a value listed twice is twice as likely.",
             Possible.OneOf.class::isInstance,
-            Forms.list(item, "a list of at least one value")
+            Codecs.list(item, "a list of at least one value")
                 .as(Possible.OneOf::new, possible -> ((Possible.OneOf<T>) possible).values()));
   }
 
-  private static <T> OneOfForm<Possible<T>> between(Form<T> item, OneOfForm<Possible<T>> several) {
+  private static <T> OneOfCodec<Possible<T>> between(
+      Codec<T> item, OneOfCodec<Possible<T>> several) {
     return several.or(
         "between",
         "Picks a value from the range [min, max], favouring small values.",
         Possible.Between.class::isInstance,
-        Forms.list(item, "the least and the most")
+        Codecs.list(item, "the least and the most")
             .as(ValueRangeCodec::range, possible -> ends((Possible.Between<T>) possible)));
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a point in virtual time, which must be before {@code end} if that is present. */
-record VirtualTimeCodec(Optional<Duration> end) implements Form<Duration> {
+record VirtualTimeCodec(Optional<Duration> end) implements Codec<Duration> {
   @Override
   public String what() {
     return "a time with a unit such as 10s";
@@ -19,7 +19,7 @@ record VirtualTimeCodec(Optional<Duration> end) implements Form<Duration> {
 
   @Override
   public Duration read(Value value) {
-    Duration time = Forms.DURATION.read(value);
+    Duration time = Codecs.DURATION.read(value);
     if (end.isPresent() && time.compareTo(end.get()) >= 0) {
       throw value.expected("a time before the end at " + Durations.format(end.get()));
     }
@@ -28,11 +28,11 @@ record VirtualTimeCodec(Optional<Duration> end) implements Form<Duration> {
 
   @Override
   public Tree write(Duration value) {
-    return Forms.DURATION.write(value);
+    return Codecs.DURATION.write(value);
   }
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return Forms.DURATION.schema(schemas);
+    return Codecs.DURATION.schema(schemas);
   }
 }

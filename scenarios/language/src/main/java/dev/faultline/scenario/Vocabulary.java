@@ -4,9 +4,9 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.SharedInvariant;
 import dev.faultline.fault.TriggerDefinitions;
 import dev.faultline.network.Envelope;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.UnionCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.simulation.Deployment;
@@ -101,14 +101,14 @@ public record Vocabulary(List<String> facts, List<String> messages) {
    * Returns the codec for the fact that a trigger names. It also accepts {@value #FOUND_DAMAGE},
    * but does not suggest it, because reflection cannot tell whether a system uses the kit.
    */
-  Form<String> factName() {
+  Codec<String> factName() {
     if (facts.isEmpty()) {
-      return Forms.TEXT;
+      return Codecs.TEXT;
     }
-    Form<String> declared = EnumForm.of(facts);
+    Codec<String> declared = EnumCodec.of(facts);
     return new UnionCodec<>(
         declared.what(),
-        EnumForm.of(List.of(FOUND_DAMAGE)),
+        EnumCodec.of(List.of(FOUND_DAMAGE)),
         declared,
         value -> value.tree() instanceof Tree.Scalar name && name.text().equals(FOUND_DAMAGE),
         FOUND_DAMAGE::equals);

@@ -1,9 +1,9 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -22,8 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param services the services that the protocol offers, the default one first
  * @param multiplexes whether a client can have many operations in flight on one session
  */
-record WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, Semantics semantics)
-    implements Form<WorkloadSettings> {
+record WorkloadCodec(
+    List<Service> services, boolean multiplexes, Codecs codecs, Semantics semantics)
+    implements Codec<WorkloadSettings> {
   static final int MAX_CLIENTS = 10_000;
   static final int MAX_KEYS = 1_000_000;
   private static final int MAX_OPEN = 1_000_000;
@@ -70,8 +71,8 @@ record WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, S
     return WorkloadSection.of(settings, multiplexes);
   }
 
-  private EnumForm<String> names() {
-    return EnumForm.of(services.stream().map(Service::name).toList());
+  private EnumCodec<String> names() {
+    return EnumCodec.of(services.stream().map(Service::name).toList());
   }
 
   private Service named(String name) {
@@ -81,17 +82,17 @@ record WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, S
         .orElseThrow();
   }
 
-  private RecordForm<WorkloadSection> record(OperationMixCodec mix) {
-    return forms
+  private RecordCodec<WorkloadSection> record(OperationMixCodec mix) {
+    return codecs
         .record(WorkloadSection.class)
         .with("service", names())
-        .with("clients", Forms.count(1, MAX_CLIENTS))
+        .with("clients", Codecs.count(1, MAX_CLIENTS))
         .orElse("clients", 5)
-        .with("open", Forms.capacity(1, MAX_OPEN))
-        .with("keys", forms.record(KEYS).with("count", Forms.count(1, MAX_KEYS)))
+        .with("open", Codecs.capacity(1, MAX_OPEN))
+        .with("keys", codecs.record(KEYS).with("count", Codecs.count(1, MAX_KEYS)))
         .orElse("keys", KEYS)
         .with("mix", mix)
-        .with("timeout", Forms.LENGTH)
+        .with("timeout", Codecs.LENGTH)
         .orElse("timeout", defaultTimeout(services.getFirst()));
   }
 

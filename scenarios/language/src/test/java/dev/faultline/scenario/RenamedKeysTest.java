@@ -9,8 +9,8 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.faultline.protocols.paxos.PaxosConfig;
 import dev.faultline.protocols.paxos.system.PaxosProtocol;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.TreeReader;
@@ -177,10 +177,10 @@ class RenamedKeysTest {
 
   @Test
   void aUsersRecordKeepsItsNames() {
-    RecordForm<Own> form =
-        new Forms(Path.of(""), new Roster(List.of(), List.of())).record(Own.class);
+    RecordCodec<Own> codec =
+        new Codecs(Path.of(""), new Roster(List.of(), List.of())).record(Own.class);
     Value value =
         new Value(TreeReader.file("own", "{ patience: 1, timeout: 2 }").orElseThrow(), "");
-    assertThat(form.read(value)).isEqualTo(new Own(1, 2));
+    assertThat(codec.read(value)).isEqualTo(new Own(1, 2));
   }
 }

@@ -6,8 +6,8 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import java.io.IOException;
@@ -87,18 +87,18 @@ class SchemaTest {
   @Test
   void recordsOfTheSameNameAreToldApart() {
     Schemas schemas = new Schemas();
-    Forms forms = new Forms(Path.of(""), new Roster(List.of(), List.of()));
-    String one = reference(forms.record(dev.faultline.protocols.paxos.Ballot.class), schemas);
+    Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+    String one = reference(codecs.record(dev.faultline.protocols.paxos.Ballot.class), schemas);
     String other =
-        reference(forms.record(dev.faultline.protocols.multipaxos.Ballot.class), schemas);
+        reference(codecs.record(dev.faultline.protocols.multipaxos.Ballot.class), schemas);
 
     ObjectNode definitions = schemas.definitions();
     assertThat(definitions.get(one).get("properties").has("proposer")).isTrue();
     assertThat(definitions.get(other).get("properties").has("server")).isTrue();
   }
 
-  private static String reference(Form<?> form, Schemas schemas) {
-    return form.schema(schemas).get("$ref").asString().replace("#/definitions/", "");
+  private static String reference(Codec<?> codec, Schemas schemas) {
+    return codec.schema(schemas).get("$ref").asString().replace("#/definitions/", "");
   }
 
   private static Schema schema(String text) {

@@ -201,8 +201,8 @@ public class InvariantRunner implements Verdicts {
   }
 
   /** Checks the final state, quiescent or not, and appends the text to each violation's message. */
-  public void atRest(long now, long number, String circumstances) {
-    suffix = circumstances;
+  public void atRest(long now, long number, String conditions) {
+    suffix = conditions;
     fact = null;
     node = null;
     time = now;

@@ -30,7 +30,7 @@ public final class World {
   private final Hooks hooks;
   private final RunningHandler handler;
   private final TypeNames names = new TypeNames();
-  private final OwnThread thread;
+  private final ThreadGuard thread;
 
   /** The CPU meter of each container group; never iterated. */
   private final Map<NodeId, CpuMeter> cpuMeters = new HashMap<>();
@@ -72,7 +72,7 @@ public final class World {
       DiskSettings disk,
       ClockSettings clock,
       Hooks hooks) {
-    this(engine, network, recorder, choices, ordinals, disk, clock, hooks, OwnThread.UNWATCHED);
+    this(engine, network, recorder, choices, ordinals, disk, clock, hooks, ThreadGuard.NONE);
   }
 
   /** Creates a world in which {@code thread} confines nodes to the simulation thread. */
@@ -85,7 +85,7 @@ public final class World {
       DiskSettings disk,
       ClockSettings clock,
       Hooks hooks,
-      OwnThread thread) {
+      ThreadGuard thread) {
     this.engine = engine;
     this.network = network;
     this.recorder = recorder;
@@ -96,6 +96,23 @@ public final class World {
     this.hooks = hooks;
     this.thread = thread;
     this.handler = new RunningHandler(choices);
+  }
+
+  /**
+   * @deprecated Pass a {@link ThreadGuard}.
+   */
+  @Deprecated
+  public World(
+      Engine engine,
+      Network network,
+      Recorder recorder,
+      Choices choices,
+      Ordinals ordinals,
+      DiskSettings disk,
+      ClockSettings clock,
+      Hooks hooks,
+      OwnThread thread) {
+    this(engine, network, recorder, choices, ordinals, disk, clock, hooks, (ThreadGuard) thread);
   }
 
   public Engine engine() {
@@ -176,7 +193,7 @@ public final class World {
     return measured;
   }
 
-  OwnThread thread() {
+  ThreadGuard thread() {
     return thread;
   }
 

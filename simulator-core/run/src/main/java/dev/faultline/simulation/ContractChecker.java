@@ -5,7 +5,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.fault.Cluster;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
-import dev.faultline.node.OwnThread;
+import dev.faultline.node.ThreadGuard;
 import java.util.List;
 
 /**
@@ -16,7 +16,7 @@ import java.util.List;
 final class ContractChecker {
   private final Deployment<?> system;
 
-  private final OwnThread thread;
+  private final ThreadGuard thread;
   private boolean setUpFailed;
 
   ContractChecker(Deployment<?> system) {
@@ -26,14 +26,14 @@ final class ContractChecker {
   }
 
   /** Returns the guard that confines the run's nodes to the simulation thread. */
-  OwnThread thread() {
+  ThreadGuard thread() {
     return thread;
   }
 
   /** Reports the contract violations found before the first event. */
-  void checkSetUp(InvariantRunner judges) {
+  void checkSetUp(InvariantRunner invariantRunner) {
     List<Violation> violations = GuardedDeployment.violations(system);
-    violations.forEach(judges::add);
+    violations.forEach(invariantRunner::add);
     setUpFailed = !violations.isEmpty();
   }
 
@@ -43,14 +43,14 @@ final class ContractChecker {
   }
 
   /** Reports the contract violations that are found only at the end of the run. */
-  void checkEnd(Cluster cluster, InvariantRunner judges, long now) {
+  void checkEnd(Cluster cluster, InvariantRunner invariantRunner, long now) {
     if (!GuardedDeployment.isGuarded(system) || setUpFailed) {
       return;
     }
     thread
-        .trespass()
+        .violation()
         .ifPresent(refusal ->
-            judges.add(
+            invariantRunner.add(
                 Violation.thrown(
                     String.valueOf(refusal.getMessage()), refusal, now, Violation.AT_THE_END)));
     ContractViolations views = new ContractViolations(now, Violation.AT_THE_END);
@@ -60,9 +60,9 @@ final class ContractChecker {
         views.returnsValue(program, "view", () -> program.view());
       }
     }
-    views.all().forEach(judges::add);
+    views.all().forEach(invariantRunner::add);
     for (Violation violation : GuardedDeployment.violations(system)) {
-      judges.add(violation.foundAtTheEnd(now));
+      invariantRunner.add(violation.foundAtTheEnd(now));
     }
   }
 }

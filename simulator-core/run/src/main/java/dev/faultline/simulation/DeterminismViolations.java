@@ -2,7 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
-import dev.faultline.node.OwnThread;
+import dev.faultline.node.ThreadGuard;
 import dev.faultline.node.World;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * Reports each nondeterministic action of a handler once, as a violation at the event where it
  * happened. The program cannot hide it by catching the resulting exception.
  */
-final class DeterminismViolations implements OwnThread.Witness {
+final class DeterminismViolations implements ThreadGuard.Listener {
   private final World world;
-  private final InvariantRunner judges;
+  private final InvariantRunner invariantRunner;
   private final Set<String> reported = new HashSet<>();
 
-  DeterminismViolations(World world, InvariantRunner judges) {
+  DeterminismViolations(World world, InvariantRunner invariantRunner) {
     this.world = world;
-    this.judges = judges;
+    this.invariantRunner = invariantRunner;
   }
 
   @Override
@@ -37,7 +37,7 @@ final class DeterminismViolations implements OwnThread.Witness {
   @Override
   public void sees(String action, String remedy, Throwable place) {
     if (reported.add(action)) {
-      judges.add(
+      invariantRunner.add(
           Violation.ofDeterminism(
               world.acting() + " " + action,
               remedy,

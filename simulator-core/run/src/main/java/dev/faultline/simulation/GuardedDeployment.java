@@ -10,7 +10,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.node.OwnThread;
+import dev.faultline.node.ThreadGuard;
 import dev.faultline.order.Administrator;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
@@ -46,7 +46,7 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
   private final Deployment<M> system;
   private final Class<?> protocol;
   private final List<NodeId> servers;
-  private final Function<Class<?>, OwnThread> threads;
+  private final Function<Class<?>, ThreadGuard> threads;
   private final ContractViolations violations;
   private final boolean multiplexes;
   private final Consumer<RunSettings> callProtocol;
@@ -62,7 +62,7 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
       Deployment<M> system,
       Class<?> protocol,
       List<NodeId> servers,
-      Function<Class<?>, OwnThread> threads,
+      Function<Class<?>, ThreadGuard> threads,
       ContractViolations violations,
       boolean multiplexes,
       Consumer<RunSettings> callProtocol) {
@@ -104,10 +104,10 @@ public final class GuardedDeployment<M> implements Deployment<M>, ConsistencyGua
   }
 
   /** Returns the guard that confines the nodes of a new run to the simulation thread. */
-  static OwnThread threadOf(Deployment<?> deployment) {
+  static ThreadGuard threadOf(Deployment<?> deployment) {
     return initial(deployment) instanceof GuardedDeployment<?> guarded
         ? guarded.threads.apply(guarded.system.getClass())
-        : OwnThread.UNWATCHED;
+        : ThreadGuard.NONE;
   }
 
   /** Returns the system's contract violations so far. */

@@ -5,6 +5,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
+import dev.faultline.node.ThreadGuard;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
 import dev.faultline.values.NodeId;
@@ -28,7 +29,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
       Services.all().stream().map(Service::name).toList();
 
   private final Protocol<C> protocol;
-  private final Function<Class<?>, OwnThread> threads;
+  private final Function<Class<?>, ThreadGuard> threads;
 
   /**
    * Supplies the collector for the violations of a call. Loading a scenario discards them; each
@@ -37,13 +38,22 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   private final Supplier<ContractViolations> collector;
 
   /** Wraps a protocol; {@code threads} creates the thread guard for a run of the given class. */
+  public static <C extends Record> GuardedProtocol<C> of(
+      Protocol<C> protocol, Function<Class<?>, ThreadGuard> threads) {
+    return new GuardedProtocol<>(protocol, threads, ContractViolations::new);
+  }
+
+  /**
+   * @deprecated Use {@link #of}.
+   */
+  @Deprecated
   public GuardedProtocol(Protocol<C> protocol, Function<Class<?>, OwnThread> threads) {
-    this(protocol, threads, ContractViolations::new);
+    this(protocol, threads::apply, ContractViolations::new);
   }
 
   private GuardedProtocol(
       Protocol<C> protocol,
-      Function<Class<?>, OwnThread> threads,
+      Function<Class<?>, ThreadGuard> threads,
       Supplier<ContractViolations> collector) {
     this.protocol = protocol;
     this.threads = threads;

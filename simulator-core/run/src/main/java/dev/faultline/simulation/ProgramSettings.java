@@ -1,6 +1,6 @@
 package dev.faultline.simulation;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +19,7 @@ public interface ProgramSettings {
   Duration preemptionDelay();
 
   /** Returns a copy with random values for the settings that explore races, except those stated. */
-  Record vary(Collection<String> stated, Luck luck);
+  Record vary(Collection<String> stated, SeededRandom random);
 
   /**
    * Returns the files and folders of this machine that the settings name, as entries of a class

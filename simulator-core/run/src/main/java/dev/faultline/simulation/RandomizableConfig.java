@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ public interface RandomizableConfig {
    * Draws a record of the same class that is valid for these servers. It keeps the names that a
    * scenario's faults may refer to.
    */
-  Record draw(List<NodeId> servers, Luck luck);
+  Record draw(List<NodeId> servers, SeededRandom random);
 
   /** Returns the numbers of keys to draw from, if the few that cause conflicts are too few. */
   default List<Integer> keyCounts() {
@@ -29,7 +29,7 @@ public interface RandomizableConfig {
   }
 
   /** Returns the servers of a seed: the given ones, perhaps followed by an optional tier. */
-  default List<NodeId> drawServers(List<NodeId> servers, Luck luck) {
+  default List<NodeId> drawServers(List<NodeId> servers, SeededRandom random) {
     return servers;
   }
 
@@ -37,7 +37,7 @@ public interface RandomizableConfig {
    * Draws faults within the budget that a campaign adds to its own, each once and for several time
    * scales. Most of its own faults end before a timeout of seconds notices them.
    */
-  default List<Effect> drawLongFaults(List<NodeId> servers, Luck luck) {
+  default List<Effect> drawLongFaults(List<NodeId> servers, SeededRandom random) {
     return List.of();
   }
 

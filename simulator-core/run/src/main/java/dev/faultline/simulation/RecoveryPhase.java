@@ -21,7 +21,7 @@ final class RecoveryPhase {
   private static final long MIN_POLL_NANOS = 100_000_000;
 
   private final Simulation simulation;
-  private final InvariantRunner judges;
+  private final InvariantRunner invariantRunner;
   private final RecoveryBounds bounds;
   private final List<CheckResult> checks = new ArrayList<>();
 
@@ -29,13 +29,13 @@ final class RecoveryPhase {
 
   RecoveryPhase(Simulation simulation) {
     this.simulation = simulation;
-    this.judges = simulation.judges();
+    this.invariantRunner = simulation.judges();
     this.bounds = new RecoveryBounds(simulation);
   }
 
   /** Heals the faults, runs the phase and returns the results of its checks. */
   List<CheckResult> run(Workload workload) {
-    judges.onRecoveryStart();
+    invariantRunner.onRecoveryStart();
     Recovery recovery = simulation.deployment().recovery(simulation.settings().semantics());
     Optional<ConvergenceValidation> eventual =
         simulation.options().validations().stream()
@@ -50,7 +50,7 @@ final class RecoveryPhase {
         recovery.proof() == Recovery.Proof.PROBES
             ? probe(workload, recovery, core)
             : checkGoodput(recovery);
-    if (works && judges.wantRest()) {
+    if (works && invariantRunner.wantRest()) {
       checkQuiescentState(workload, recovery);
     }
     if (works && !simulation.isStopped()) {
@@ -98,18 +98,20 @@ final class RecoveryPhase {
 
   private void report(LivenessResult found) {
     if (found.verdict() == Verdict.VIOLATION) {
-      judges.add(found.asViolation(simulation.engine().now(), simulation.recorder().events()));
+      invariantRunner.add(
+          found.asViolation(simulation.engine().now(), simulation.recorder().events()));
     }
     checks.add(found.asCheck());
   }
 
   private void awaitQuiescence(long limit) {
     long begin = simulation.engine().now();
-    if (!judges.canDetectQuiescence()) {
+    if (!invariantRunner.canDetectQuiescence()) {
       simulation.runUntil(Duration.ofNanos(begin + limit));
       return;
     }
-    for (long waited = 0; waited < limit && !simulation.isStopped() && !judges.isQuiescent(); ) {
+    for (long waited = 0;
+        waited < limit && !simulation.isStopped() && !invariantRunner.isQuiescent(); ) {
       waited = Math.min(limit, waited + Math.max(MIN_POLL_NANOS, waited / 8));
       simulation.runUntil(Duration.ofNanos(begin + waited));
     }
@@ -119,7 +121,7 @@ final class RecoveryPhase {
   private void checkQuiescentState(Workload workload, Recovery recovery) {
     repeatWhileReplicating(() -> awaitQuiescence(beginRest(workload, recovery)));
     if (!simulation.isStopped()) {
-      judges.atRest(
+      invariantRunner.atRest(
           simulation.engine().now(),
           simulation.recorder().events(),
           OverloadDiagnosis.suffixAtQuiescence(simulation));
@@ -158,7 +160,7 @@ final class RecoveryPhase {
     workload.end();
     simulation.recorder().sealFingerprint();
     Runnable wait = () -> simulation.runFor(Duration.ofNanos(beginRest(workload, recovery)));
-    if (!judges.wantRest()) {
+    if (!invariantRunner.wantRest()) {
       repeatWhileReplicating(wait);
     }
     return readFinalState(check, workload)

@@ -44,7 +44,7 @@ import java.util.function.LongFunction;
 final class RunMetrics {
   private final Period period;
   private final boolean severalOpen;
-  private final Optional<StreamingOperationStats> tallier;
+  private final Optional<StreamingOperationStats> stats;
   private final OperationStatsAccumulator totals;
   private final BatchingOperationCounter counter;
   private final int closedLoops;
@@ -89,9 +89,9 @@ final class RunMetrics {
         && GuardedDeployment.service(service.get(), system) instanceof LongRunningService) {
       totals.ignoreOutages();
     }
-    this.tallier =
+    this.stats =
         keepsHistory ? Optional.empty() : Optional.of(new StreamingOperationStats(period, totals));
-    Consumer<LedgerEntry> count = tallier.isPresent() ? tallier.get()::add : totals::add;
+    Consumer<LedgerEntry> count = stats.isPresent() ? stats.get()::add : totals::add;
     this.counter =
         new BatchingOperationCounter(
             figures.isPresent() ? count.andThen(this::passToMeters) : count);
@@ -166,7 +166,7 @@ final class RunMetrics {
             .orElse(FaultTimes.NEVER);
     return new Readings(
         period,
-        tallier.map(counted -> counted.tally(end, firstActed)),
+        stats.map(counted -> counted.tally(end, firstActed)),
         List.copyOf(servers.values()),
         servers.isEmpty() ? List.of() : groups(system, servers),
         severalOpen,
@@ -179,7 +179,7 @@ final class RunMetrics {
         network.hasIdleBandwidth(),
         new LedgerContext(
             ledger.interrupted(),
-            tallier.isPresent()
+            stats.isPresent()
                 ? Optional.empty()
                 : Optional.of(totals.breakdown(end, firstActed, List.of())),
             closedLoops,

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Takes a run through its phases: faults, recovery and final checks. */
 final class RunPhases {
   private final Simulation simulation;
-  private final InvariantRunner judges;
+  private final InvariantRunner invariantRunner;
   private final List<CheckResult> checks = new ArrayList<>();
   private final List<String> undecided = new ArrayList<>();
 
@@ -27,7 +27,7 @@ final class RunPhases {
 
   RunPhases(Simulation simulation) {
     this.simulation = simulation;
-    this.judges = simulation.judges();
+    this.invariantRunner = simulation.judges();
   }
 
   RunResult toEnd() {
@@ -63,7 +63,7 @@ final class RunPhases {
     List<Operation> history = workload == null ? List.of() : workload.history().operations();
     RunSettings settings = simulation.settings();
     long now = simulation.engine().now();
-    simulation.contract().checkEnd(simulation.cluster(), judges, now);
+    simulation.contract().checkEnd(simulation.cluster(), invariantRunner, now);
     simulation.releaseNodes();
     List<FaultSpan> spans = simulation.faults().spans();
     Ending ending =
@@ -80,14 +80,14 @@ final class RunPhases {
     if (workload != null) {
       checkOperations(workload, Traffic.of(ending));
     }
-    checks.addAll(0, judges.results());
+    checks.addAll(0, invariantRunner.results());
     for (Validation validation : simulation.options().validations()) {
       validate(validation, ending);
     }
 
     long planned = settings.duration().toNanos();
     return RunResult.builder(settings.seed(), verdict(), ending)
-        .findings(judges.violations(), checks, undecided)
+        .findings(invariantRunner.violations(), checks, undecided)
         .duration(planned)
         .events(simulation.recorder().events(), simulation.recorder().fingerprint())
         .recording(
@@ -102,7 +102,7 @@ final class RunPhases {
         validation instanceof ConvergenceValidation && convergence.isPresent()
             ? convergence.get()
             : validation.judge(ending);
-    judgement.violation().ifPresent(judges::add);
+    judgement.violation().ifPresent(invariantRunner::add);
     checks.add(
         new CheckResult(
             validation.name(),
@@ -122,7 +122,7 @@ final class RunPhases {
   }
 
   private Verdict verdict() {
-    if (judges.hasViolations() || anyCheck(Verdict.VIOLATION)) {
+    if (invariantRunner.hasViolations() || anyCheck(Verdict.VIOLATION)) {
       return Verdict.VIOLATION;
     }
     return undecided.isEmpty() && !anyCheck(Verdict.UNDECIDED) ? Verdict.PASS : Verdict.UNDECIDED;

@@ -44,7 +44,7 @@ public final class Simulation {
   private final SimulationAssembler wiring;
   private final Engine engine;
   private final Recorder recorder;
-  private final InvariantRunner judges;
+  private final InvariantRunner invariantRunner;
   private final ContractChecker contract;
   private final List<FactWatch> watches = new ArrayList<>();
   private @Nullable LongConsumer beforeEach;
@@ -86,7 +86,7 @@ public final class Simulation {
     this.wiring = new SimulationAssembler(deployment, settings, options, this::onFact, onSetUpStep);
     this.engine = wiring.engine;
     this.recorder = wiring.recorder;
-    this.judges = wiring.judges;
+    this.invariantRunner = wiring.invariantRunner;
     this.contract = wiring.contract;
     this.onSetUpStep = null;
   }
@@ -235,7 +235,7 @@ public final class Simulation {
 
   /** Returns whether a violation or an event limit has ended the run. */
   public boolean isStopped() {
-    return (judges.hasViolations() && (!options.keepGoing() || contract.setUpFailed()))
+    return (invariantRunner.hasViolations() && (!options.keepGoing() || contract.setUpFailed()))
         || recorder.isExceeded();
   }
 
@@ -334,7 +334,7 @@ public final class Simulation {
 
   /** Returns the violations found so far. */
   public List<Violation> violations() {
-    return judges.violations();
+    return invariantRunner.violations();
   }
 
   /** Returns the hash of every event, fact and operation so far. */
@@ -432,7 +432,7 @@ public final class Simulation {
   }
 
   InvariantRunner judges() {
-    return judges;
+    return invariantRunner;
   }
 
   ContractChecker contract() {

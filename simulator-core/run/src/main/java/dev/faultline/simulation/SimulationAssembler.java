@@ -67,7 +67,7 @@ final class SimulationAssembler {
   final Recorder recorder;
   final Network network;
   final FaultInjector faults;
-  final InvariantRunner judges;
+  final InvariantRunner invariantRunner;
   final ContractChecker contract;
   final RunMetrics metrics;
   final @Nullable Workload workload;
@@ -99,10 +99,11 @@ final class SimulationAssembler {
     this.settings = settings;
     this.listener = listener;
     this.onSetUpStep = onSetUpStep;
-    this.judges = new InvariantRunner(options.invariants().orElseGet(deployment::invariants));
+    this.invariantRunner =
+        new InvariantRunner(options.invariants().orElseGet(deployment::invariants));
     if (LogMeters.isPartitionedLog(deployment) || Meters.isMetered(deployment)) {
       // Figures such as losses are only known once retries, consumers and repairs have finished.
-      judges.detectQuiescenceWith(deployment::invariants);
+      invariantRunner.detectQuiescenceWith(deployment::invariants);
     }
     this.pooled =
         settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
@@ -115,7 +116,7 @@ final class SimulationAssembler {
             settings.bounds().eventsPerInstant(),
             new FactRouter(),
             options.tape().orElse(null));
-    recorder.watch(judges.watched(), node -> cluster.get(node).disk().unsynced());
+    recorder.watch(invariantRunner.watched(), node -> cluster.get(node).disk().unsynced());
     recorder.reportHandlers(
         GuardedDeployment.as(HandlerStarted.Subscriber.class, deployment).isPresent());
     Choices choices =
@@ -157,7 +158,7 @@ final class SimulationAssembler {
     }
     this.log = metrics.log().orElse(null);
     this.figures = metrics.figures().orElse(null);
-    contract.thread().tell(new DeterminismViolations(world, judges));
+    contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
     addServers(deployment, world);
     if (settings.semantics().isAtLeast(Semantics.V6)) {
       declareStandaloneServers();
@@ -179,7 +180,7 @@ final class SimulationAssembler {
     if (workload != null && settings.recovery() != Healing.NONE) {
       GoodputRecoveryCheck.prepare(deployment, settings.semantics(), workload.ledger());
     }
-    contract.checkSetUp(judges);
+    contract.checkSetUp(invariantRunner);
     if (!contract.setUpFailed()) {
       try {
         contract.thread().during(this::begin);
@@ -223,7 +224,7 @@ final class SimulationAssembler {
   private final class FactRouter implements Recorder.FactListener {
     @Override
     public void on(Fact fact, NodeId reporter, long time, long event) {
-      judges.on(fact, reporter, time, event);
+      invariantRunner.on(fact, reporter, time, event);
       NodeId node = pooled ? reporter.machine() : reporter;
       for (FactObserver observer : observers) {
         observer.on(fact, node, time, event);
@@ -248,14 +249,14 @@ final class SimulationAssembler {
       }
       passToMeters(fact, node, time);
       metrics.watch().on(fact, pooled ? node.machine() : node, time, event);
-      int before = judges.violationCount();
-      judges.on(fact, node, time, event);
+      int before = invariantRunner.violationCount();
+      invariantRunner.on(fact, node, time, event);
       Tape tape = recorder.tape();
       if (tape instanceof LogTape logs && (fact instanceof LogLine || fact instanceof LogMark)) {
         logs.logged(event, time, node, fact);
       }
       // Traces and explanations have to show the step that violated an invariant.
-      if (tape != null && judges.violationCount() > before) {
+      if (tape != null && invariantRunner.violationCount() > before) {
         tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));
       }
     }
@@ -276,7 +277,7 @@ final class SimulationAssembler {
         if (recorder.tape() instanceof LogTape logs) {
           logs.failed(recorder.events(), engine.now(), node, failure.check());
         }
-        judges.add(
+        invariantRunner.add(
             new Violation(
                 failure.check(),
                 node + " " + failure.getMessage(),
@@ -287,12 +288,12 @@ final class SimulationAssembler {
         return;
       }
       String what = node + " threw " + thrown + " while handling " + handler;
-      judges.add(Violation.thrown(what, thrown, engine.now(), recorder.current()));
+      invariantRunner.add(Violation.thrown(what, thrown, engine.now(), recorder.current()));
     }
 
     @Override
     public void stopped(NodeId node) {
-      judges.on(new Crashed(), node, engine.now(), recorder.events());
+      invariantRunner.on(new Crashed(), node, engine.now(), recorder.events());
       passToMeters(new Crashed(), node, engine.now());
       gauges.stopped(node, engine.now());
       network.stopped(node);
@@ -306,7 +307,7 @@ final class SimulationAssembler {
 
     @Override
     public void wiped(NodeId node) {
-      judges.on(new Wiped(), node, engine.now(), recorder.events());
+      invariantRunner.on(new Wiped(), node, engine.now(), recorder.events());
       passToMeters(new Wiped(), node, engine.now());
     }
 

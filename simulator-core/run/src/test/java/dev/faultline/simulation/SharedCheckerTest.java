@@ -132,10 +132,11 @@ class SharedCheckerTest {
   }
 
   private static List<CheckResult> resultsAfterOneFact(Invariant invariant, boolean mayBeIdle) {
-    InvariantRunner judges = new InvariantRunner(List.of(new SameRule(invariant, mayBeIdle)));
-    judges.on(new Stage.Seen("done"), NodeId.of("n1"), 0, 0);
-    judges.atRest(1, 1);
-    return judges.results();
+    InvariantRunner invariantRunner =
+        new InvariantRunner(List.of(new SameRule(invariant, mayBeIdle)));
+    invariantRunner.on(new Stage.Seen("done"), NodeId.of("n1"), 0, 0);
+    invariantRunner.atRest(1, 1);
+    return invariantRunner.results();
   }
 
   @Test
@@ -148,9 +149,10 @@ class SharedCheckerTest {
 
   @Test
   void aViolationIsReportedEvenWithoutEvaluations() {
-    InvariantRunner judges = new InvariantRunner(List.of(new SameRule(new WorkFinishes(), true)));
-    judges.atRest(1, 1);
-    assertThat(judges.results())
+    InvariantRunner invariantRunner =
+        new InvariantRunner(List.of(new SameRule(new WorkFinishes(), true)));
+    invariantRunner.atRest(1, 1);
+    assertThat(invariantRunner.results())
         .extracting(CheckResult::verdict)
         .containsExactly(Verdict.VIOLATION);
   }

@@ -8,7 +8,7 @@ import dev.faultline.protocols.kafka.config.ClusterPlan;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.kafka.config.KafkaWarnings;
 import dev.faultline.protocols.kafka.config.RebalanceProtocol;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunSettings;
@@ -31,7 +31,7 @@ class DrawnSettingsTest {
       List<NodeId> nodes = new ArrayList<>(ClusterPlan.BROKERS.numbered(1 + seed % 5));
       nodes.addAll(ClusterPlan.CONSUMERS.numbered(seed % 4));
       ClusterPlan plan =
-          ClusterPlan.of(KafkaConfig.DEFAULT.draw(nodes, Luck.of("test", seed)), nodes);
+          ClusterPlan.of(KafkaConfig.DEFAULT.draw(nodes, SeededRandom.of("test", seed)), nodes);
       assertThat(KafkaWarnings.misfits(plan, RunSettings.calm(seed, Duration.ofSeconds(1), nodes)))
           .isEmpty();
       plans.add(plan);

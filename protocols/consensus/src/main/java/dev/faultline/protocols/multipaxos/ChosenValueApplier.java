@@ -6,7 +6,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosFact.InstalledSnapshot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.MembersChosen;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.MembersGovern;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.TookSnapshot;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Command.NoOp;
 import dev.faultline.protocols.replicated.Command.OpenSession;
@@ -23,7 +23,7 @@ record ChosenValueApplier(
     Configurations configurations,
     Sessions machine,
     ServerState state,
-    Answers<MultiPaxosMessage> answers,
+    ClientResponder<MultiPaxosMessage> responder,
     int snapshotEvery) {
 
   /** Rebuilds the state machine after a restart, from the snapshot and the chosen slots on disk. */
@@ -60,14 +60,14 @@ record ChosenValueApplier(
       case OpenSession opening -> {
         Session session = machine.open(slot, opening);
         if (isOwnProposal(slot)) {
-          answers.opened(opening, session);
+          responder.opened(opening, session);
         }
       }
       case Own own -> machine.execute(own.operation());
       case Write write -> {
         Sessions.Executed executed = machine.apply(slot, write);
         if (isOwnProposal(slot)) {
-          answers.executed(write, executed);
+          responder.executed(write, executed);
         }
       }
       case Configuration configuration -> {

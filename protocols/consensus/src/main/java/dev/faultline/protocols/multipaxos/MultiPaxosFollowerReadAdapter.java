@@ -3,7 +3,7 @@ package dev.faultline.protocols.multipaxos;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.AskReadSlot;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.ClientRequest;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.FollowerReads;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
@@ -17,7 +17,7 @@ record MultiPaxosFollowerReadAdapter(
     Storage storage,
     ServerState state,
     Configurations configurations,
-    Answers<MultiPaxosMessage> answers)
+    ClientResponder<MultiPaxosMessage> responder)
     implements FollowerReads.Host<Ballot, ClientRequest> {
 
   @Override
@@ -61,11 +61,11 @@ record MultiPaxosFollowerReadAdapter(
 
   @Override
   public void answer(ClientRequest read) {
-    answers.read(read.session(), read.sequence(), read.operation());
+    responder.read(read.session(), read.sequence(), read.operation());
   }
 
   @Override
   public void refuse(ClientRequest read) {
-    answers.refuse(read.session(), read.sequence());
+    responder.refuse(read.session(), read.sequence());
   }
 }

@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadsBegan;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.ClientRequest;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.ReadSlot;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.values.NodeId;
 
@@ -17,7 +17,7 @@ final class MultiPaxosLeaderReads extends LeaderReads<MultiPaxosLeaderReads.Read
   private final Storage storage;
   private final ServerState state;
   private final Leader leader;
-  private final Answers<MultiPaxosMessage> answers;
+  private final ClientResponder<MultiPaxosMessage> responder;
 
   private Ballot lastBallotWithReads = Ballot.NONE;
 
@@ -34,13 +34,13 @@ final class MultiPaxosLeaderReads extends LeaderReads<MultiPaxosLeaderReads.Read
       ServerState state,
       Leader leader,
       Replication replication,
-      Answers<MultiPaxosMessage> answers) {
+      ClientResponder<MultiPaxosMessage> responder) {
     super(replication);
     this.context = context;
     this.storage = storage;
     this.state = state;
     this.leader = leader;
-    this.answers = answers;
+    this.responder = responder;
   }
 
   @Override
@@ -60,7 +60,7 @@ final class MultiPaxosLeaderReads extends LeaderReads<MultiPaxosLeaderReads.Read
   protected void answer(Read read) {
     switch (read) {
       case Read.OfClient(ClientRequest request) ->
-          answers.read(request.session(), request.sequence(), request.operation());
+          responder.read(request.session(), request.sequence(), request.operation());
       case Read.OfServer(NodeId server, long number) ->
           context.send(server, new ReadSlot(state.ballot(), number, storage.slots().chosen()));
     }
@@ -70,7 +70,7 @@ final class MultiPaxosLeaderReads extends LeaderReads<MultiPaxosLeaderReads.Read
   @Override
   protected void refuse(Read read) {
     if (read instanceof Read.OfClient(ClientRequest request)) {
-      answers.refuse(request.session(), request.sequence());
+      responder.refuse(request.session(), request.sequence());
     }
   }
 }

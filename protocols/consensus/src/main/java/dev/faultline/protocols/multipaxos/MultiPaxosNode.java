@@ -34,7 +34,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.SessionRequest;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.SnapshotPart;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.StandNow;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.WhichDisk;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Command.OpenSession;
 import dev.faultline.protocols.replicated.Command.Write;
@@ -44,8 +44,8 @@ import dev.faultline.protocols.replicated.KvStore;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.protocols.replicated.LogServer;
 import dev.faultline.protocols.replicated.Member;
-import dev.faultline.protocols.replicated.Openings;
 import dev.faultline.protocols.replicated.QuorumCheck;
+import dev.faultline.protocols.replicated.SessionRateLimiter;
 import dev.faultline.protocols.replicated.Sessions;
 import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.values.NodeId;
@@ -69,8 +69,8 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final PhaseOne phaseOne;
   private final Election election;
   private final Leader leader;
-  private final Openings openings;
-  private final Answers<MultiPaxosMessage> answers;
+  private final SessionRateLimiter sessionLimiter;
+  private final ClientResponder<MultiPaxosMessage> responder;
   private final MultiPaxosLeaderReads reads;
   private final FollowerReads<Ballot, ClientRequest> followerReads;
   private final QuorumCheck quorumCheck;
@@ -106,18 +106,19 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
         new Configurations(config.quorum(), config.window(), Configuration.initial(initialMembers));
     state = new ServerState(context.self(), rules, storage, configurations);
     Sessions machine = new Sessions(rules, stateMachine);
-    openings = new Openings(context, config.sessions(), config.clientRetry(), machine);
-    answers =
-        new Answers<>(
+    sessionLimiter =
+        new SessionRateLimiter(context, config.sessions(), config.clientRetry(), machine);
+    responder =
+        new ClientResponder<>(
             context,
             machine,
-            openings,
+            sessionLimiter,
             MultiPaxosWire::message,
             () -> state.hint(context.random()),
             Acknowledged::new);
     applier =
         new ChosenValueApplier(
-            context, storage, configurations, machine, state, answers, config.snapshotEvery());
+            context, storage, configurations, machine, state, responder, config.snapshotEvery());
     acceptor = new Acceptor(context, rules, storage, config.entriesPerAppend());
     learner = new Learner(context, rules, storage, applier, config);
     phaseOne = new PhaseOne(context, rules, storage, state, configurations, learner);
@@ -139,7 +140,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             learner,
             replication,
             this::serve);
-    reads = new MultiPaxosLeaderReads(context, storage, state, leader, replication, answers);
+    reads = new MultiPaxosLeaderReads(context, storage, state, leader, replication, responder);
     followerReads =
         new FollowerReads<>(
             context,
@@ -147,7 +148,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             config.heartbeat(),
             config.electionTimeout(),
             new MultiPaxosFollowerReadAdapter(
-                context, rules, storage, state, configurations, answers));
+                context, rules, storage, state, configurations, responder));
     quorumCheck =
         new QuorumCheck(
             context,
@@ -346,7 +347,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
       context.report(new BecameLeader(state.ballot(), storage.slots().chosen() + 1));
       election.stopTimer();
       quorumCheck.start();
-      openings.start();
+      sessionLimiter.start();
       leader.start();
       program.begin();
     }
@@ -384,18 +385,18 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   /** Redirects the clients of unfinished reads and commands. */
   private void redirectClients(List<Command> unfinished) {
     reads.giveUp();
-    unfinished.forEach(answers::giveUp);
+    unfinished.forEach(responder::giveUp);
   }
 
   private void receive(ClientRequest request) {
-    boolean isRead = answers.isRead(request.operation());
+    boolean isRead = responder.isRead(request.operation());
     if (!state.leads()) {
       if (!isRead || !followerReads.accepts(request)) {
-        answers.refuse(request.session(), request.sequence());
+        responder.refuse(request.session(), request.sequence());
       }
     } else if (isRead) {
       reads.add(new Read.OfClient(request));
-    } else if (!answers.repeat(request.session(), request.sequence())) {
+    } else if (!responder.repeat(request.session(), request.sequence())) {
       Write write = new Write(request.session(), request.sequence(), request.operation());
       leader.propose(write);
     }
@@ -404,18 +405,18 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   /** Handles a session request. A late retry opens a second session, which expires unused. */
   private void receive(SessionRequest request) {
     if (!state.leads()) {
-      answers.refuse(request.session(), request.sequence());
-    } else if (!openings.mayOpen()) {
-      answers.putOff(request.session(), request.sequence());
+      responder.refuse(request.session(), request.sequence());
+    } else if (!sessionLimiter.mayOpen()) {
+      responder.putOff(request.session(), request.sequence());
     } else {
-      open(new OpenSession(request.session(), request.sequence(), openings.most()));
+      open(new OpenSession(request.session(), request.sequence(), sessionLimiter.most()));
     }
   }
 
   /** Proposes a session registration, unless a duplicate of it is already queued. */
   private void open(OpenSession opening) {
     if (!leader.isWaiting(opening)) {
-      openings.proposed();
+      sessionLimiter.proposed();
       leader.propose(opening);
     }
   }

@@ -3,13 +3,13 @@ package dev.faultline.protocols.raft;
 import dev.faultline.protocols.raft.RaftLeaderReads.Read;
 import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
 import dev.faultline.protocols.raft.RaftMessage.SessionRequest;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Command.OpenSession;
 import dev.faultline.protocols.replicated.Command.Write;
 import dev.faultline.protocols.replicated.FollowerReads;
-import dev.faultline.protocols.replicated.Openings;
 import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.replicated.SessionRateLimiter;
 import dev.faultline.protocols.replicated.Sessions.Executed;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles client requests on a server (paper, section 8; dissertation, chapter 6). */
 record ClientRequestHandler(
-    Answers<RaftMessage> answers,
-    Openings openings,
+    ClientResponder<RaftMessage> responder,
+    SessionRateLimiter sessionLimiter,
     RaftLog log,
     ServerState state,
     RaftLeaderReads reads,
@@ -27,7 +27,7 @@ record ClientRequestHandler(
     Consumer<Command> appendToLog) {
 
   void receive(ClientRequest request) {
-    boolean isRead = answers.isRead(request.operation());
+    boolean isRead = responder.isRead(request.operation());
     if (state.leads()) {
       if (isRead) {
         reads.add(new Read.OfClient(request));
@@ -35,29 +35,30 @@ record ClientRequestHandler(
         write(request);
       }
     } else if (!isRead || !followerReads.accepts(request)) {
-      answers.refuse(request.session(), request.sequence());
+      responder.refuse(request.session(), request.sequence());
     }
   }
 
   /** Handles a session request. A duplicate opens a second session, which expires unused. */
   void receive(SessionRequest request) {
     if (!state.leads()) {
-      answers.refuse(request.session(), request.sequence());
-    } else if (transferInProgress.getAsBoolean() || !openings.mayOpen()) {
-      answers.putOff(request.session(), request.sequence());
+      responder.refuse(request.session(), request.sequence());
+    } else if (transferInProgress.getAsBoolean() || !sessionLimiter.mayOpen()) {
+      responder.putOff(request.session(), request.sequence());
     } else {
-      openings.proposed();
-      appendToLog.accept(new OpenSession(request.session(), request.sequence(), openings.most()));
+      sessionLimiter.proposed();
+      appendToLog.accept(
+          new OpenSession(request.session(), request.sequence(), sessionLimiter.most()));
     }
   }
 
   /** Proposes a write, or repeats the cached result if it was executed (dissertation, 6.3). */
   private void write(ClientRequest request) {
-    if (answers.repeat(request.session(), request.sequence())) {
+    if (responder.repeat(request.session(), request.sequence())) {
       return;
     }
     if (transferInProgress.getAsBoolean()) {
-      answers.putOff(request.session(), request.sequence());
+      responder.putOff(request.session(), request.sequence());
     } else {
       appendToLog.accept(new Write(request.session(), request.sequence(), request.operation()));
     }
@@ -66,14 +67,14 @@ record ClientRequestHandler(
   /** Answers the client of an applied write, if this leader appended the entry. */
   void applied(Entry entry, Write write, @Nullable Executed executed) {
     if (isOwn(entry)) {
-      answers.executed(write, executed);
+      responder.executed(write, executed);
     }
   }
 
   /** Answers the client of an opened session, if this leader appended the entry. */
   void opened(Entry entry, OpenSession opening, Session session) {
     if (isOwn(entry)) {
-      answers.opened(opening, session);
+      responder.opened(opening, session);
     }
   }
 
@@ -87,7 +88,7 @@ record ClientRequestHandler(
   }
 
   void start() {
-    openings.start();
+    sessionLimiter.start();
   }
 
   /** Redirects the clients of unfinished reads and writes when this leader steps down. */
@@ -96,7 +97,7 @@ record ClientRequestHandler(
     for (long index = state.commitIndex() + 1; index <= log.lastIndex(); index++) {
       Entry entry = log.entry(index);
       if (entry.term() == ledTerm) {
-        answers.giveUp(entry.command());
+        responder.giveUp(entry.command());
       }
     }
   }

@@ -3,7 +3,7 @@ package dev.faultline.protocols.raft;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.raft.RaftMessage.AskReadIndex;
 import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.FollowerReads;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
@@ -15,7 +15,7 @@ record RaftFollowerReadAdapter(
     ClusterMembership cluster,
     RaftRules rules,
     ServerState state,
-    Answers<RaftMessage> answers)
+    ClientResponder<RaftMessage> responder)
     implements FollowerReads.Host<Long, ClientRequest> {
 
   @Override
@@ -55,11 +55,11 @@ record RaftFollowerReadAdapter(
 
   @Override
   public void answer(ClientRequest read) {
-    answers.read(read.session(), read.sequence(), read.operation());
+    responder.read(read.session(), read.sequence(), read.operation());
   }
 
   @Override
   public void refuse(ClientRequest read) {
-    answers.refuse(read.session(), read.sequence());
+    responder.refuse(read.session(), read.sequence());
   }
 }

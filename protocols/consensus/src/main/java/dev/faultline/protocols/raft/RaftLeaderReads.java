@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
 import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
 import dev.faultline.protocols.raft.RaftMessage.ReadIndex;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.values.NodeId;
 
@@ -17,7 +17,7 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
   private final RaftRules rules;
   private final RaftLog log;
   private final ServerState state;
-  private final Answers<RaftMessage> answers;
+  private final ClientResponder<RaftMessage> responder;
 
   private long lastTermWithReads;
   private long examinedTerm;
@@ -39,13 +39,13 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
       RaftLog log,
       ServerState state,
       Replication replication,
-      Answers<RaftMessage> answers) {
+      ClientResponder<RaftMessage> responder) {
     super(replication);
     this.context = context;
     this.rules = rules;
     this.log = log;
     this.state = state;
-    this.answers = answers;
+    this.responder = responder;
   }
 
   @Override
@@ -83,7 +83,7 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
   protected void answer(Read read) {
     switch (read) {
       case Read.OfClient(ClientRequest request) ->
-          answers.read(request.session(), request.sequence(), request.operation());
+          responder.read(request.session(), request.sequence(), request.operation());
       case Read.OfFollower(NodeId follower, long number) ->
           context.send(follower, new ReadIndex(state.term(), number, state.commitIndex()));
       case Read.OfOperator(Runnable answer) -> answer.run();
@@ -94,7 +94,7 @@ final class RaftLeaderReads extends LeaderReads<RaftLeaderReads.Read> {
   @Override
   protected void refuse(Read read) {
     if (read instanceof Read.OfClient(ClientRequest request)) {
-      answers.refuse(request.session(), request.sequence());
+      responder.refuse(request.session(), request.sequence());
     }
   }
 }

@@ -31,15 +31,15 @@ import dev.faultline.protocols.raft.RaftMessage.Superseded;
 import dev.faultline.protocols.raft.RaftMessage.TimeoutNow;
 import dev.faultline.protocols.raft.RaftMessage.ToOperator;
 import dev.faultline.protocols.raft.RaftMessage.Vote;
-import dev.faultline.protocols.replicated.Answers;
+import dev.faultline.protocols.replicated.ClientResponder;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.FollowerReads;
 import dev.faultline.protocols.replicated.KvStore;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.protocols.replicated.LogServer;
-import dev.faultline.protocols.replicated.Openings;
 import dev.faultline.protocols.replicated.QuorumCheck;
+import dev.faultline.protocols.replicated.SessionRateLimiter;
 import dev.faultline.protocols.replicated.Sessions;
 import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.values.NodeId;
@@ -107,22 +107,23 @@ public final class RaftNode implements LogServer<RaftMessage> {
             this::stepDown);
     transfer = new LeadershipTransfer(context, config, log, state, replication);
     Sessions machine = new Sessions(rules.sessions(), stateMachine);
-    Openings openings = new Openings(context, config.sessions(), config.clientRetry(), machine);
-    Answers<RaftMessage> answers =
-        new Answers<>(
-            context, machine, openings, RaftWire::message, state::hint, Acknowledged::new);
-    reads = new RaftLeaderReads(context, rules, log, state, replication, answers);
+    SessionRateLimiter sessionLimiter =
+        new SessionRateLimiter(context, config.sessions(), config.clientRetry(), machine);
+    ClientResponder<RaftMessage> responder =
+        new ClientResponder<>(
+            context, machine, sessionLimiter, RaftWire::message, state::hint, Acknowledged::new);
+    reads = new RaftLeaderReads(context, rules, log, state, replication, responder);
     followerReads =
         new FollowerReads<>(
             context,
             config.followerReads(),
             config.heartbeat(),
             config.electionTimeout(),
-            new RaftFollowerReadAdapter(context, cluster, rules, state, answers));
+            new RaftFollowerReadAdapter(context, cluster, rules, state, responder));
     requests =
         new ClientRequestHandler(
-            answers,
-            openings,
+            responder,
+            sessionLimiter,
             log,
             state,
             reads,
@@ -213,11 +214,11 @@ public final class RaftNode implements LogServer<RaftMessage> {
   }
 
   private boolean answersStaleTerm(NodeId from, Internal outdated) {
-    boolean answers = rules.answersOldTerm();
-    if (!answers && outdated instanceof Request) {
+    boolean responder = rules.answersOldTerm();
+    if (!responder && outdated instanceof Request) {
       context.report(new LeftUnanswered(state.term(), from, outdated.term()));
     }
-    return answers;
+    return responder;
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.controller;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
@@ -62,7 +62,8 @@ public final class ControllerProtocol extends EnsembleProtocol {
                 .invariants(() -> List.of(CoordinationInvariants.ofContenders(NAME)))
                 .mustSee("obeyed", ControllerFact.Obeyed.class)
                 .goal(() ->
-                    Sign.again(NAME + "/controller-replaced", ControllerFact.TookControl.class))
+                    FactCoverageGoal.again(
+                        NAME + "/controller-replaced", ControllerFact.TookControl.class))
                 .maySee("order-refused", ControllerFact.Disobeyed.class);
     return new Cluster(
         EnsembleSpec.of(NAME, ensemble, ControllerMessage.OfService::new, own), ensemble.log());

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.controller;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.client.Errand;
-import dev.faultline.protocols.client.ErrandClient;
+import dev.faultline.protocols.client.MultiStepClient;
+import dev.faultline.protocols.client.MultiStepOperation;
 import dev.faultline.protocols.controller.ControllerMessage.OfService;
 import dev.faultline.protocols.controller.FleetService.Deploy;
 import dev.faultline.protocols.controller.FleetService.Deployed;
@@ -17,7 +17,7 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /** An operator's client: it writes the desired release to the tree, and waits for the rollout. */
-final class FleetClient extends ErrandClient<ControllerMessage, Deploy, Deployed> {
+final class FleetClient extends MultiStepClient<ControllerMessage, Deploy, Deployed> {
   private final Connection connection;
 
   FleetClient(Context<ControllerMessage> context, Ensemble ensemble) {
@@ -26,31 +26,31 @@ final class FleetClient extends ErrandClient<ControllerMessage, Deploy, Deployed
   }
 
   @Override
-  protected void run(Deploy deploy, Errand<Deployed> errand) {
+  protected void run(Deploy deploy, MultiStepOperation<Deployed> operation) {
     connection.call(
         new Request.Put(FleetDataTreePaths.DESIRED, deploy.release(), Optional.empty()),
         response -> {
-          if (errand.isAwaited()) {
-            errand.whenGivenUp(errand::end);
-            await(((Written) response).version(), errand);
+          if (operation.isAwaited()) {
+            operation.whenGivenUp(operation::end);
+            await(((Written) response).version(), operation);
           } else {
-            errand.end();
+            operation.end();
           }
         });
   }
 
-  private void await(long version, Errand<Deployed> errand) {
-    if (errand.isAwaited()) {
+  private void await(long version, MultiStepOperation<Deployed> operation) {
+    if (operation.isAwaited()) {
       connection.watch(
           Watch.entry(FleetDataTreePaths.APPLIED),
           done -> {
-            if (errand.isAwaited()
+            if (operation.isAwaited()
                 && done instanceof Found found
                 && Long.parseLong(found.data()) >= version) {
-              errand.succeed(new Deployed(version));
+              operation.succeed(new Deployed(version));
             }
           },
-          () -> await(version, errand));
+          () -> await(version, operation));
     }
   }
 

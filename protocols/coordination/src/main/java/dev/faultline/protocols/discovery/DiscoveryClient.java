@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.Errand;
-import dev.faultline.protocols.client.ErrandClient;
+import dev.faultline.protocols.client.MultiStepClient;
+import dev.faultline.protocols.client.MultiStepOperation;
 import dev.faultline.protocols.coordination.Connection;
 import dev.faultline.protocols.coordination.CoordinationMessage;
 import dev.faultline.protocols.coordination.Ensemble;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A client of the service {@code endpoints}. It never retries a call, so that every call to a dead
  * instance shows in the results.
  */
-final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, Endpoints> {
+final class DiscoveryClient extends MultiStepClient<DiscoveryMessage, Operation, Endpoints> {
   private final Context<DiscoveryMessage> context;
   private final Connection connection;
   private final CachingEndpointResolver resolver;
@@ -38,7 +38,7 @@ final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, En
   private long calls;
 
   /** The operation that is waiting for the response of an instance. */
-  private @Nullable Errand<Endpoints> pendingCall;
+  private @Nullable MultiStepOperation<Endpoints> pendingCall;
 
   DiscoveryClient(Context<DiscoveryMessage> context, Ensemble ensemble, DiscoveryConfig config) {
     super(context);
@@ -51,33 +51,35 @@ final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, En
   }
 
   @Override
-  protected void run(Operation operation, Errand<Endpoints> errand) {
+  protected void run(Operation operation, MultiStepOperation<Endpoints> running) {
     if (!caches) {
       context.report(new DiscoveryFact.Resolving());
     }
-    serve(operation, errand, resolver.fresh());
+    serve(operation, running, resolver.fresh());
   }
 
   private void serve(
-      Operation operation, Errand<Endpoints> errand, Optional<List<NodeId>> endpoints) {
-    if (!errand.isAwaited()) {
-      errand.end();
+      Operation operation,
+      MultiStepOperation<Endpoints> running,
+      Optional<List<NodeId>> endpoints) {
+    if (!running.isAwaited()) {
+      running.end();
     } else if (endpoints.isEmpty()) {
       resolver.refresh(
-          found -> serve(operation, errand, caches ? resolver.fresh() : Optional.of(found)));
+          found -> serve(operation, running, caches ? resolver.fresh() : Optional.of(found)));
     } else {
       switch (operation) {
         case Resolve resolve -> {
           context.report(new Resolved(endpoints.get()));
-          errand.succeed(new Endpoints(endpoints.get()));
+          running.succeed(new Endpoints(endpoints.get()));
         }
-        case Call call -> call(endpoints.get(), errand);
+        case Call call -> call(endpoints.get(), running);
       }
     }
   }
 
-  private void call(List<NodeId> endpoints, Errand<Endpoints> errand) {
-    pendingCall = errand;
+  private void call(List<NodeId> endpoints, MultiStepOperation<Endpoints> running) {
+    pendingCall = running;
     if (endpoints.isEmpty()) {
       endCall(new Outcome.Failed<>("no instance is registered"));
       return;
@@ -89,11 +91,11 @@ final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, En
   }
 
   private void endCall(Outcome<Endpoints> outcome) {
-    Errand<Endpoints> errand = requireNonNull(pendingCall);
+    MultiStepOperation<Endpoints> running = requireNonNull(pendingCall);
     pendingCall = null;
     callTimer.cancel();
-    errand.answer(outcome);
-    errand.end();
+    running.answer(outcome);
+    running.end();
   }
 
   @Override

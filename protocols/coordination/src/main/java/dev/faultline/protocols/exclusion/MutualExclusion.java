@@ -1,9 +1,9 @@
 package dev.faultline.protocols.exclusion;
 
 import dev.faultline.check.Claim;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.exclusion.ExclusionFact.Locked;
@@ -37,7 +37,7 @@ public final class MutualExclusion extends NamedInvariant {
 
   /** Returns the required coverage goal that a resource stores a write. */
   public static Sometimes written(String system) {
-    return new Sign<>(system + "/written", true, ValueStored.class, any -> true);
+    return new FactCoverageGoal<>(system + "/written", true, ValueStored.class, any -> true);
   }
 
   @Override

@@ -9,8 +9,8 @@ import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
 import dev.faultline.protocols.coordination.system.EnsembleProtocol;
 import dev.faultline.protocols.coordination.system.EnsembleSpec;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
+import dev.faultline.protocols.exclusion.CriticalSectionClient;
 import dev.faultline.protocols.exclusion.ExclusionFact;
-import dev.faultline.protocols.exclusion.Holder;
 import dev.faultline.protocols.exclusion.LocksService;
 import dev.faultline.protocols.exclusion.MonotonicFencingTokenInvariant;
 import dev.faultline.protocols.exclusion.MutualExclusion;
@@ -66,7 +66,7 @@ public final class LockProtocol extends EnsembleProtocol {
                             ResourceMessage.class))
                 .standalone(resources)
                 .client(context ->
-                    new Holder<>(
+                    new CriticalSectionClient<>(
                         context.embed(OfResource::new),
                         new QueueLockAcquirer(context, ensemble),
                         resources,

@@ -2,8 +2,8 @@ package dev.faultline.protocols.timedlock;
 
 import static dev.faultline.simulation.Timeout.Waiting.CLIENTS;
 
+import dev.faultline.protocols.exclusion.CriticalSectionClient;
 import dev.faultline.protocols.exclusion.Fence;
-import dev.faultline.protocols.exclusion.Holder;
 import dev.faultline.protocols.exclusion.MutualExclusion;
 import dev.faultline.protocols.exclusion.Resource;
 import dev.faultline.protocols.exclusion.ResourceMessage;
@@ -85,7 +85,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
             .standalone(servers)
             .standalone(resources)
             .client(context ->
-                new Holder<>(
+                new CriticalSectionClient<>(
                     context.embed(OfResource::new),
                     new MajorityLockAcquirer(context, config, this::serversOf),
                     resources,
@@ -119,7 +119,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
   private List<NodeId> serversOf(String lock) {
     return switch (storage) {
       case MEMORY -> servers;
-      case FILES -> List.of(Holder.inChargeOf(lock, servers));
+      case FILES -> List.of(CriticalSectionClient.inChargeOf(lock, servers));
     };
   }
 

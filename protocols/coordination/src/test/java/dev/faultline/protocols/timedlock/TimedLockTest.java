@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.network.Envelope;
-import dev.faultline.protocols.exclusion.Holder;
+import dev.faultline.protocols.exclusion.CriticalSectionClient;
 import dev.faultline.protocols.exclusion.LocksService;
 import dev.faultline.protocols.exclusion.LocksService.Hold;
 import dev.faultline.protocols.exclusion.ResourceMessage;
@@ -33,8 +33,8 @@ class TimedLockTest {
 
   private final FakeContext<TimedLockMessage> context = new FakeContext<>("c1");
   private final List<Outcome<LocksService.Raised>> told = new ArrayList<>();
-  private final Holder<TimedLockMessage> holder =
-      new Holder<>(
+  private final CriticalSectionClient<TimedLockMessage> holder =
+      new CriticalSectionClient<>(
           context.embed("resource", OfResource::new),
           new MajorityLockAcquirer(context, CONFIG, lock -> SERVERS),
           List.of(RESOURCE),

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.clocks;
 
 import dev.faultline.protocols.client.Waits;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.Durations;
@@ -67,13 +67,13 @@ public record ClocksConfig(
   }
 
   @Override
-  public ClocksConfig draw(List<NodeId> servers, Luck luck) {
-    Duration tick = MICROSECOND.multipliedBy(Math.round(luck.at("resolution").magnitude(1, 1e6)));
+  public ClocksConfig draw(List<NodeId> servers, SeededRandom random) {
+    Duration tick = MICROSECOND.multipliedBy(Math.round(random.at("resolution").magnitude(1, 1e6)));
     // A whole number of ticks, so that some messages are exactly at the limit.
-    Duration offset = tick.multipliedBy((long) luck.at("maxOffset").magnitude(0.5, 1e4));
+    Duration offset = tick.multipliedBy((long) random.at("maxOffset").magnitude(0.5, 1e4));
     return new ClocksConfig(
         tick,
-        luck.at("limited").chance(0.25) ? Optional.of(offset) : Optional.empty(),
-        luck.at("clientRetry").multipleOf(clientRetry, 0.5, 2));
+        random.at("limited").chance(0.25) ? Optional.of(offset) : Optional.empty(),
+        random.at("clientRetry").multipleOf(clientRetry, 0.5, 2));
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coap;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
@@ -96,15 +96,15 @@ public record CoapConfig(
 
   /** Favours short lifetimes and narrow IDs, so that IDs expire and return within a run. */
   @Override
-  public CoapConfig draw(List<NodeId> servers, Luck luck) {
-    Duration timeout = luck.at("ackTimeout").multipleOf(ackTimeout, 0.25, 2);
+  public CoapConfig draw(List<NodeId> servers, SeededRandom random) {
+    Duration timeout = random.at("ackTimeout").multipleOf(ackTimeout, 0.25, 2);
     return new CoapConfig(
         timeout,
-        luck.at("ackRandomFactor").pick(List.of(1.0, 1.1, 1.5, 1.5, 3.0)),
-        luck.at("maxRetransmit").pick(List.of(0, 1, 1, 2, 2, 3, 4, 4, 8)),
-        luck.at("nstart").pick(List.of(1, 1, 2, 4, 32)),
-        luck.at("maxLatency").multipleOf(timeout, 0.1, 50),
-        luck.at("messageIdBits").pick(List.of(1, 3, 4, 5, 6, 8, 16, 16)),
-        luck.at("deduplication").pick(List.of(Deduplication.values())));
+        random.at("ackRandomFactor").pick(List.of(1.0, 1.1, 1.5, 1.5, 3.0)),
+        random.at("maxRetransmit").pick(List.of(0, 1, 1, 2, 2, 3, 4, 4, 8)),
+        random.at("nstart").pick(List.of(1, 1, 2, 4, 32)),
+        random.at("maxLatency").multipleOf(timeout, 0.1, 50),
+        random.at("messageIdBits").pick(List.of(1, 3, 4, 5, 6, 8, 16, 16)),
+        random.at("deduplication").pick(List.of(Deduplication.values())));
   }
 }

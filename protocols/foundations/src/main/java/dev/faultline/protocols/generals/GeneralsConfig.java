@@ -1,6 +1,6 @@
 package dev.faultline.protocols.generals;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.Durations;
@@ -80,16 +80,16 @@ public record GeneralsConfig(
   }
 
   @Override
-  public GeneralsConfig draw(List<NodeId> servers, Luck luck) {
+  public GeneralsConfig draw(List<NodeId> servers, SeededRandom random) {
     int generals = Math.clamp(servers.size(), 2, MAX_GENERALS);
     // Fewer than four generals tolerate a traitor only with signatures.
-    boolean signed = luck.at("signed").chance(generals < 4 ? 0.85 : 0.5);
+    boolean signed = random.at("signed").chance(generals < 4 ? 0.85 : 0.5);
     int most = signed ? generals - 2 : (generals - 1) / 3;
     return new GeneralsConfig(
         signed ? Algorithm.SIGNED : Algorithm.ORAL,
-        luck.at("most").chance(0.6)
+        random.at("most").chance(0.6)
             ? most
-            : luck.at("maxTraitors").whole(0, Math.min(most + 1, generals - 2)),
-        Collections.min(List.of(MAX_ROUND, luck.at("round").multipleOf(round, 1, 4))));
+            : random.at("maxTraitors").whole(0, Math.min(most + 1, generals - 2)),
+        Collections.min(List.of(MAX_ROUND, random.at("round").multipleOf(round, 1, 4))));
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.link.checksum.Checksum;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
@@ -133,22 +133,22 @@ public record LinkConfig(
 
   /** Favours few sequence numbers, so that they wrap, and draws only errors that are detectable. */
   @Override
-  public Record draw(List<NodeId> servers, Luck luck) {
-    int bits = luck.at("sequenceBits").pick(List.of(1, 1, 2, 2, 3, 4, 7, 16, 30));
-    int frames = luck.at("window").whole(1, Math.min(1 << (bits - 1), 32));
-    Duration wait = luck.at("timeout").multipleOf(timeout, 0.5, 4);
-    ChecksumKind kind = luck.at("checksum").pick(List.of(ChecksumKind.values()));
+  public Record draw(List<NodeId> servers, SeededRandom random) {
+    int bits = random.at("sequenceBits").pick(List.of(1, 1, 2, 2, 3, 4, 7, 16, 30));
+    int frames = random.at("window").whole(1, Math.min(1 << (bits - 1), 32));
+    Duration wait = random.at("timeout").multipleOf(timeout, 0.5, 4);
+    ChecksumKind kind = random.at("checksum").pick(List.of(ChecksumKind.values()));
     return new LinkConfig(
-        luck.at("scheme").pick(List.of(Scheme.values())),
+        random.at("scheme").pick(List.of(Scheme.values())),
         bits,
-        luck.at("largestWindow").chance(0.6) ? Optional.empty() : Optional.of(frames),
-        luck.at("frameTime").multipleOf(wait, 0.02, 0.3),
+        random.at("largestWindow").chance(0.6) ? Optional.empty() : Optional.of(frames),
+        random.at("frameTime").multipleOf(wait, 0.02, 0.3),
         wait,
-        luck.at("ordered").chance(0.5),
-        luck.at("frameLifetime").multipleOf(wait, 1, 3),
+        random.at("ordered").chance(0.5),
+        random.at("frameLifetime").multipleOf(wait, 1, 3),
         kind,
-        luck.at("modulus").pick(List.of(3, 7, 251, 65_521)),
-        kind == ChecksumKind.CRC32C ? luck.at("bitErrors").whole(1, 3) : 1,
+        random.at("modulus").pick(List.of(3, 7, 251, 65_521)),
+        kind == ChecksumKind.CRC32C ? random.at("bitErrors").whole(1, 3) : 1,
         Optional.empty());
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mqtt;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
@@ -106,21 +106,21 @@ public record MqttConfig(
   }
 
   @Override
-  public MqttConfig draw(List<NodeId> servers, Luck luck) {
-    Duration scale = luck.at("keepAlive").multipleOf(Duration.ofSeconds(1), 0.2, 2);
-    Duration backoff = luck.at("backoff").multipleOf(scale, 0.02, 0.5);
+  public MqttConfig draw(List<NodeId> servers, SeededRandom random) {
+    Duration scale = random.at("keepAlive").multipleOf(Duration.ofSeconds(1), 0.2, 2);
+    Duration backoff = random.at("backoff").multipleOf(scale, 0.02, 0.5);
     return new MqttConfig(
-        luck.at("qos").pick(List.of(0, 1, 1, 2, 2, 2)),
-        luck.at("subscriptionQos").pick(List.of(0, 1, 1, 2, 2, 2, 2)),
-        luck.at("cleanSession").chance(0.25),
-        luck.at("maxInflight").pick(List.of(1, 2, 3, 10, 100, MAX_16_BITS)),
+        random.at("qos").pick(List.of(0, 1, 1, 2, 2, 2)),
+        random.at("subscriptionQos").pick(List.of(0, 1, 1, 2, 2, 2, 2)),
+        random.at("cleanSession").chance(0.25),
+        random.at("maxInflight").pick(List.of(1, 2, 3, 10, 100, MAX_16_BITS)),
         scale,
-        luck.at("connectTimeout").multipleOf(scale, 0.7, 2),
-        new DurationRange(backoff, luck.at("maxBackoff").multipleOf(backoff, 1, 8)),
-        new Share(luck.at("jitter").pick(List.of(0.0, 0.2, 1.0))),
-        luck.at("handshakes").chance(0.5)
-            ? luck.at("handshakeTime").multipleOf(scale, 0.001, 0.01)
+        random.at("connectTimeout").multipleOf(scale, 0.7, 2),
+        new DurationRange(backoff, random.at("maxBackoff").multipleOf(backoff, 1, 8)),
+        new Share(random.at("jitter").pick(List.of(0.0, 0.2, 1.0))),
+        random.at("handshakes").chance(0.5)
+            ? random.at("handshakeTime").multipleOf(scale, 0.001, 0.01)
             : Duration.ZERO,
-        luck.at("backlog").pick(List.of(0, 2, 8, 1024)));
+        random.at("backlog").pick(List.of(0, 2, 8, 1024)));
   }
 }

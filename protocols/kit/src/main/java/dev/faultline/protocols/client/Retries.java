@@ -28,7 +28,7 @@ public final class Retries<K> {
   private final Context<?> context;
   private final DurationRange backoffRange;
   private final Consumer<K> ask;
-  private final TimerQueue<K> alarms;
+  private final TimerQueue<K> timers;
 
   /** Allows one retry at growing intervals while the retry budget is empty. */
   private final Timer freeRetryTimer;
@@ -55,7 +55,7 @@ public final class Retries<K> {
     this.context = context;
     this.backoffRange = backoffRange;
     this.ask = ask;
-    this.alarms = new TimerQueue<>(context, name, this::queueRetry);
+    this.timers = new TimerQueue<>(context, name, this::queueRetry);
     this.freeRetryTimer = context.timer(name + " allowance", this::sendQueuedRetries);
     this.freeRetryInterval = backoffRange.min().toNanos();
     this.lastRetry = context.nanoTime();
@@ -68,7 +68,7 @@ public final class Retries<K> {
 
   private void sendAttempt(K key, long backoff) {
     backoffs.put(key, doubled(backoff));
-    alarms.set(key, Duration.ofNanos(backoff));
+    timers.set(key, Duration.ofNanos(backoff));
     ask.accept(key);
   }
 
@@ -114,7 +114,7 @@ public final class Retries<K> {
   /** Abandons a request without refilling the budget. */
   public void giveUp(K key) {
     backoffs.remove(key);
-    alarms.cancel(key);
+    timers.cancel(key);
     if (!waiting.isEmpty()) {
       waiting.remove(key);
     }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
@@ -145,12 +145,12 @@ public final class DeploymentSpec<M> {
 
   /** Adds a required coverage goal: a campaign in which no node reports the fact proves nothing. */
   public <F extends Fact> DeploymentSpec<M> mustSee(String name, Class<F> fact) {
-    return goal(() -> new Sign<>(prefix + name, true, fact, any -> true));
+    return goal(() -> new FactCoverageGoal<>(prefix + name, true, fact, any -> true));
   }
 
   /** Adds an optional coverage goal: some node reports the fact. */
   public <F extends Fact> DeploymentSpec<M> maySee(String name, Class<F> fact) {
-    return goal(() -> new Sign<>(prefix + name, fact));
+    return goal(() -> new FactCoverageGoal<>(prefix + name, fact));
   }
 
   /** Adds any other coverage goal. The supplier must create a new one on every call. */

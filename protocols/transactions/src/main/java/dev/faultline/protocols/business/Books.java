@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The ledger of one server: the balances of its services, and an {@linkplain Entry entry} for each
- * state change of a step in an unfinished order.
+ * The step ledger of one server: the balances of its services, and an {@linkplain Entry entry} for
+ * each state change of a step in an unfinished order.
  */
 public final class Books {
   private static final SequencedMap<String, List<Entry>> NONE =

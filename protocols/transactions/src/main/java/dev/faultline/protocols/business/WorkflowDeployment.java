@@ -1,6 +1,6 @@
 package dev.faultline.protocols.business;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
@@ -79,10 +79,10 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig> extends Sh
   @Override
   public List<Sometimes> sometimes() {
     return List.of(
-        new Sign<>(protocol + "/completed", true, Ended.class, Ended::completed),
-        new Sign<>(protocol + "/undone", false, Ended.class, it -> !it.completed()),
-        new Sign<>(protocol + "/set-aside", CannotUndo.class),
-        new Sign<>(protocol + "/resumed", Resumed.class));
+        new FactCoverageGoal<>(protocol + "/completed", true, Ended.class, Ended::completed),
+        new FactCoverageGoal<>(protocol + "/undone", false, Ended.class, it -> !it.completed()),
+        new FactCoverageGoal<>(protocol + "/set-aside", CannotUndo.class),
+        new FactCoverageGoal<>(protocol + "/resumed", Resumed.class));
   }
 
   /** Adds the timeouts of the steps before the pivot, except steps that run on the frontend. */

@@ -28,7 +28,7 @@ final class EventSender {
   private final ChoreographyConfig config;
   private final Function<List<Event>, ChoreographyMessage> wrap;
   private final SortedMap<NodeId, Channel> channels = new TreeMap<>();
-  private final TimerQueue<NodeId> alarms;
+  private final TimerQueue<NodeId> timers;
 
   private final class Channel {
     /** The unacknowledged events, each with the time of its {@link #deliver} call. */
@@ -54,7 +54,7 @@ final class EventSender {
     this.context = context;
     this.config = config;
     this.wrap = wrap;
-    this.alarms = new TimerQueue<>(context, name, this::retransmit);
+    this.timers = new TimerQueue<>(context, name, this::retransmit);
   }
 
   private Channel channel(NodeId to) {
@@ -77,8 +77,8 @@ final class EventSender {
       context.send(to, wrap.apply(List.copyOf(channel.waiting)));
       channel.waiting.clear();
       channel.messages++;
-      if (!alarms.isSet(to)) {
-        alarms.set(to, Duration.ofNanos(channel.timeoutNanos));
+      if (!timers.isSet(to)) {
+        timers.set(to, Duration.ofNanos(channel.timeoutNanos));
       }
     }
   }
@@ -106,7 +106,7 @@ final class EventSender {
       }
     }
     if (channel.unacknowledged.isEmpty()) {
-      alarms.cancel(to);
+      timers.cancel(to);
     }
     send(to, channel);
   }

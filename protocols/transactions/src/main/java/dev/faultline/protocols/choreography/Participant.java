@@ -44,7 +44,7 @@ final class Participant implements Role<ChoreographyMessage> {
   private final ChoreographyRules rules;
   private final ServiceState service;
   private final ServiceLog log;
-  private final StepExecutor desk;
+  private final StepExecutor executor;
   private final OrderGauges gauges;
 
   /** The message relay, which publishes the outbox to the broker. */
@@ -88,7 +88,8 @@ final class Participant implements Role<ChoreographyMessage> {
             rules,
             this::advance,
             this::announce);
-    this.desk = new StepExecutor(context, service.books(), rules, config.isolation(), this::enter);
+    this.executor =
+        new StepExecutor(context, service.books(), rules, config.isolation(), this::enter);
     this.gauges = new OrderGauges(context);
     this.relay = new EventSender(context, config, "outbox", Publish::new);
     this.undoing = new Retries<>(context, "undo", config.retry(), this::tryToUndo);
@@ -114,7 +115,7 @@ final class Participant implements Role<ChoreographyMessage> {
       frontend.ifPresent(OrderFrontend::start);
       service.books().entries().forEach(this::report);
       if (plan.hasUnmatchedEffects()) {
-        desk.recover(plan);
+        executor.recover(plan);
         gauges.tellUnmatched(service.books());
       }
       publish(service.outbox());
@@ -161,7 +162,7 @@ final class Participant implements Role<ChoreographyMessage> {
     if (state.isOver()) {
       // A step whose status is still being queried may have ended the order by refusing it.
       own(plan.steps()).forEach(step -> stop(new Compensation(state.id(), step.name())));
-      desk.settle(state.id());
+      executor.settle(state.id());
     } else if (order.isPresent()) {
       advance(state, order.get());
     }
@@ -174,9 +175,9 @@ final class Participant implements Role<ChoreographyMessage> {
       own(plan.undoable(state.toCompensate()))
           .forEach(step -> undo(state, new Compensation(state.id(), step.name())));
     } else if (state.isAbandoned()) {
-      own(plan.pivot().stream().toList()).forEach(step -> desk.refuse(state.id(), order, step));
+      own(plan.pivot().stream().toList()).forEach(step -> executor.refuse(state.id(), order, step));
     } else {
-      own(plan.ready(state.done())).forEach(step -> desk.carryOut(state.id(), order, step));
+      own(plan.ready(state.done())).forEach(step -> executor.carryOut(state.id(), order, step));
     }
   }
 
@@ -194,8 +195,8 @@ final class Participant implements Role<ChoreographyMessage> {
   private void tryToUndo(Compensation task) {
     OrderState state = service.state(task.id());
     Step step = plan.step(task.step());
-    desk.undo(task.id(), state.order().orElseThrow(), step, state.isResumed());
-    if (desk.isWorking(task.id(), step)) {
+    executor.undo(task.id(), state.order().orElseThrow(), step, state.isResumed());
+    if (executor.isWorking(task.id(), step)) {
       return; // The next attempt queries its status again.
     }
     boolean stuck =
@@ -266,6 +267,6 @@ final class Participant implements Role<ChoreographyMessage> {
 
   @Override
   public Record view() {
-    return new View(service.books().held(), desk.waiting(), relay.unacknowledged());
+    return new View(service.books().held(), executor.waiting(), relay.unacknowledged());
   }
 }

@@ -35,7 +35,7 @@ final class Participant implements Role<SagaMessage> {
   private final Plan plan;
   private final DurableState<Books.Change> wal;
   private final Books books;
-  private final StepExecutor desk;
+  private final StepExecutor executor;
   private final OrderGauges gauges;
 
   /** The number of the last ledger entry that was reported. */
@@ -56,7 +56,7 @@ final class Participant implements Role<SagaMessage> {
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
-    this.desk =
+    this.executor =
         new StepExecutor(context, books, rules, config.isolation(), this::write, this::reportGauge);
     this.gauges = new OrderGauges(context);
   }
@@ -68,7 +68,7 @@ final class Participant implements Role<SagaMessage> {
       ready = true;
       books.entries().forEach(this::report);
       if (plan.hasUnmatchedEffects()) {
-        desk.recover(plan);
+        executor.recover(plan);
         gauges.tellUnmatched(books);
       }
       if (wal.size() > 0) {
@@ -96,24 +96,24 @@ final class Participant implements Role<SagaMessage> {
       case Do(Txid id, Txid oldest, Order order, String step) -> {
         Optional<Entry> before = books.entry(id, step);
         if (plan.step(step).hasIdempotencyKey()) {
-          desk.carryOut(id, order, plan.step(step));
+          executor.carryOut(id, order, plan.step(step));
         } else {
-          desk.carryOutWithoutKey(id, order, plan.step(step));
+          executor.carryOutWithoutKey(id, order, plan.step(step));
         }
         repeat(before, books.entry(id, step), Participant::answerToDo);
       }
       case Refuse(Txid id, Txid oldest, Order order, String step) -> {
         Optional<Entry> before = books.entry(id, step);
-        desk.refuse(id, order, plan.step(step));
+        executor.refuse(id, order, plan.step(step));
         repeat(before, books.entry(id, step), Participant::answerToDo);
       }
       case Undo(Txid id, Txid oldest, Order order, String step, boolean mended) -> {
         Optional<Entry> before = books.entry(id, step);
-        desk.undo(id, order, plan.step(step), mended);
+        executor.undo(id, order, plan.step(step), mended);
         repeat(before, books.entry(id, step), Participant::answerToUndo);
       }
       case Settle(Txid id, Txid oldest) -> {
-        desk.settle(id);
+        executor.settle(id);
         wal.whenDurable(() -> context.send(orchestrator, new Settled(id)));
       }
     }
@@ -177,6 +177,6 @@ final class Participant implements Role<SagaMessage> {
 
   @Override
   public Record view() {
-    return new View(books.held(), desk.waiting());
+    return new View(books.held(), executor.waiting());
   }
 }

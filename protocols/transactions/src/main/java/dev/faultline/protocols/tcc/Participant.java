@@ -39,7 +39,7 @@ final class Participant implements Role<TccMessage> {
   private final TccRules rules;
   private final DurableState<Books.Change> wal;
   private final Books books;
-  private final StepExecutor desk;
+  private final StepExecutor executor;
   private final OrderGauges gauges;
   private final TimerQueue<Txid> expiries;
 
@@ -68,7 +68,7 @@ final class Participant implements Role<TccMessage> {
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
-    this.desk = new StepExecutor(context, books, rules, Business.ISOLATION, this::write);
+    this.executor = new StepExecutor(context, books, rules, Business.ISOLATION, this::write);
     this.gauges = new OrderGauges(context);
     this.expiries = new TimerQueue<>(context, "reservations", this::expire);
   }
@@ -108,7 +108,7 @@ final class Participant implements Role<TccMessage> {
   private void allOverBefore(Txid first) {
     if (first.compareTo(oldest) > 0) {
       oldest = first;
-      desk.undoBefore(first);
+      executor.undoBefore(first);
       // Entries must be reported before they are dropped; recovery cannot report them later.
       wal.whenDurable(() -> books.allOverBefore(first));
     }
@@ -121,13 +121,17 @@ final class Participant implements Role<TccMessage> {
   private void carryOut(Request request) {
     switch (request) {
       case Try(Txid id, Txid oldest, Order order, String step) ->
-          answer(id, step, () -> desk.carryOut(id, order, plan.step(step)), Participant::replyFor);
+          answer(
+              id, step, () -> executor.carryOut(id, order, plan.step(step)), Participant::replyFor);
       case Confirm(Txid id, Txid oldest, String step) ->
-          answer(id, step, () -> desk.settle(id), entry -> new Confirmed(id, step));
+          answer(id, step, () -> executor.settle(id), entry -> new Confirmed(id, step));
       case Cancel(Txid id, Txid oldest, Order order, String step) ->
           answer(
-              id, step, () -> desk.undo(id, order, plan.step(step), false), Participant::replyFor);
-      case Unknown(Txid id, Txid oldest) -> desk.undo(id);
+              id,
+              step,
+              () -> executor.undo(id, order, plan.step(step), false),
+              Participant::replyFor);
+      case Unknown(Txid id, Txid oldest) -> executor.undo(id);
     }
   }
 
@@ -189,7 +193,7 @@ final class Participant implements Role<TccMessage> {
       context.send(coordinator, new Inquiry(id));
       updateExpiry(id);
     } else {
-      desk.undo(id);
+      executor.undo(id);
     }
   }
 
@@ -201,6 +205,6 @@ final class Participant implements Role<TccMessage> {
 
   @Override
   public Record view() {
-    return new View(books.held(), desk.waiting());
+    return new View(books.held(), executor.waiting());
   }
 }

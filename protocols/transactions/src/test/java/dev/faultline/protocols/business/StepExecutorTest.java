@@ -24,7 +24,7 @@ class StepExecutorTest {
 
   private final Books books = new Books(1);
 
-  private StepExecutor desk(Countermeasure... measures) {
+  private StepExecutor executor(Countermeasure... measures) {
     return new StepExecutor(
         new FakeContext<>("n2"), books, new StepRules(), List.of(measures), books::enter);
   }
@@ -36,11 +36,11 @@ class StepExecutorTest {
   @Test
   @DisplayName("who finds nothing because of an open order waits, and gets what that gives back")
   void semanticLock() {
-    StepExecutor desk = desk(Countermeasure.values());
-    desk.carryOut(FIRST, ORDER, RESERVE);
-    desk.carryOut(SECOND, ORDER, RESERVE);
+    StepExecutor executor = executor(Countermeasure.values());
+    executor.carryOut(FIRST, ORDER, RESERVE);
+    executor.carryOut(SECOND, ORDER, RESERVE);
     assertThat(state(SECOND)).isEmpty();
-    desk.undo(FIRST, ORDER, RESERVE, false);
+    executor.undo(FIRST, ORDER, RESERVE, false);
     assertThat(state(SECOND)).contains(State.DONE);
     assertThat(books.left(SHELF)).isZero();
   }
@@ -48,10 +48,10 @@ class StepExecutorTest {
   @Test
   @DisplayName("who waits for an order that is completed is refused then")
   void soldOut() {
-    StepExecutor desk = desk(Countermeasure.values());
-    desk.carryOut(FIRST, ORDER, RESERVE);
-    desk.carryOut(SECOND, ORDER, RESERVE);
-    desk.settle(FIRST);
+    StepExecutor executor = executor(Countermeasure.values());
+    executor.carryOut(FIRST, ORDER, RESERVE);
+    executor.carryOut(SECOND, ORDER, RESERVE);
+    executor.settle(FIRST);
     assertThat(state(SECOND)).contains(State.REFUSED);
     assertThat(books.held()).isZero();
   }
@@ -60,10 +60,10 @@ class StepExecutorTest {
   @DisplayName(
       "what is left of orders that are over is undone, and nobody gets it who waited for one")
   void over() {
-    StepExecutor desk = desk(Countermeasure.values());
-    desk.carryOut(FIRST, ORDER, RESERVE);
-    desk.carryOut(SECOND, ORDER, RESERVE);
-    desk.undoBefore(new Txid(2, 1));
+    StepExecutor executor = executor(Countermeasure.values());
+    executor.carryOut(FIRST, ORDER, RESERVE);
+    executor.carryOut(SECOND, ORDER, RESERVE);
+    executor.undoBefore(new Txid(2, 1));
     assertThat(state(SECOND)).isEmpty();
     assertThat(books.left(SHELF)).isEqualTo(1);
   }
@@ -71,20 +71,20 @@ class StepExecutorTest {
   @Test
   @DisplayName("without the lock, an order is refused for want of what comes back")
   void dirtyRead() {
-    StepExecutor desk = desk(Countermeasure.COMMUTATIVE_UPDATE);
-    desk.carryOut(FIRST, ORDER, RESERVE);
-    desk.carryOut(SECOND, ORDER, RESERVE);
+    StepExecutor executor = executor(Countermeasure.COMMUTATIVE_UPDATE);
+    executor.carryOut(FIRST, ORDER, RESERVE);
+    executor.carryOut(SECOND, ORDER, RESERVE);
     assertThat(state(SECOND)).contains(State.REFUSED);
   }
 
   private long leftAfterUndoingTheFirstOfTwo(Countermeasure... measures) {
     Books plenty = new Books(10);
-    StepExecutor desk =
+    StepExecutor executor =
         new StepExecutor(
             new FakeContext<>("n2"), plenty, new StepRules(), List.of(measures), plenty::enter);
-    desk.carryOut(FIRST, ORDER, RESERVE);
-    desk.carryOut(SECOND, ORDER, RESERVE);
-    desk.undo(FIRST, ORDER, RESERVE, false);
+    executor.carryOut(FIRST, ORDER, RESERVE);
+    executor.carryOut(SECOND, ORDER, RESERVE);
+    executor.undo(FIRST, ORDER, RESERVE, false);
     return plenty.left(SHELF);
   }
 
@@ -99,9 +99,9 @@ class StepExecutorTest {
   @Test
   @DisplayName("what is undone before it was done gives nothing back, and is never done")
   void undoneFirst() {
-    StepExecutor desk = desk(Countermeasure.values());
-    desk.undo(FIRST, ORDER, RESERVE, false);
-    desk.carryOut(FIRST, ORDER, RESERVE);
+    StepExecutor executor = executor(Countermeasure.values());
+    executor.undo(FIRST, ORDER, RESERVE, false);
+    executor.carryOut(FIRST, ORDER, RESERVE);
     assertThat(state(FIRST)).contains(State.UNDONE);
     assertThat(books.left(SHELF)).isEqualTo(1);
   }
@@ -109,12 +109,12 @@ class StepExecutorTest {
   @Test
   @DisplayName("who gives an order up refuses what waits, and leaves alone what is done")
   void givenUp() {
-    StepExecutor desk = desk(Countermeasure.values());
-    desk.carryOut(FIRST, ORDER, RESERVE);
-    desk.carryOut(SECOND, ORDER, RESERVE);
-    desk.refuse(FIRST, ORDER, RESERVE);
-    desk.refuse(SECOND, ORDER, RESERVE);
-    desk.undo(FIRST, ORDER, RESERVE, false);
+    StepExecutor executor = executor(Countermeasure.values());
+    executor.carryOut(FIRST, ORDER, RESERVE);
+    executor.carryOut(SECOND, ORDER, RESERVE);
+    executor.refuse(FIRST, ORDER, RESERVE);
+    executor.refuse(SECOND, ORDER, RESERVE);
+    executor.undo(FIRST, ORDER, RESERVE, false);
     assertThat(state(SECOND)).contains(State.REFUSED);
     assertThat(books.left(SHELF)).isEqualTo(1);
   }
@@ -122,12 +122,12 @@ class StepExecutorTest {
   @Test
   @DisplayName("whatever is asked for twice happens once")
   void repeated() {
-    StepExecutor desk = desk(Countermeasure.values());
-    desk.carryOut(FIRST, ORDER, RESERVE);
-    desk.carryOut(FIRST, ORDER, RESERVE);
+    StepExecutor executor = executor(Countermeasure.values());
+    executor.carryOut(FIRST, ORDER, RESERVE);
+    executor.carryOut(FIRST, ORDER, RESERVE);
     assertThat(books.left(SHELF)).isZero();
-    desk.undo(FIRST, ORDER, RESERVE, false);
-    desk.undo(FIRST, ORDER, RESERVE, false);
+    executor.undo(FIRST, ORDER, RESERVE, false);
+    executor.undo(FIRST, ORDER, RESERVE, false);
     assertThat(books.left(SHELF)).isEqualTo(1);
   }
 
@@ -146,13 +146,13 @@ class StepExecutorTest {
             Optional.of(Share.ALL),
             RESERVE.pivot(),
             RESERVE.within());
-    StepExecutor desk = desk(Countermeasure.values());
-    desk.carryOut(FIRST, ORDER, sticky);
-    desk.undo(FIRST, ORDER, sticky, false);
-    desk.undo(FIRST, ORDER, sticky, false);
+    StepExecutor executor = executor(Countermeasure.values());
+    executor.carryOut(FIRST, ORDER, sticky);
+    executor.undo(FIRST, ORDER, sticky, false);
+    executor.undo(FIRST, ORDER, sticky, false);
     assertThat(state(FIRST)).contains(State.STUCK);
     assertThat(books.held()).isEqualTo(1);
-    desk.undo(FIRST, ORDER, sticky, true);
+    executor.undo(FIRST, ORDER, sticky, true);
     assertThat(books.left(SHELF)).isEqualTo(1);
     assertThat(books.held()).isZero();
   }

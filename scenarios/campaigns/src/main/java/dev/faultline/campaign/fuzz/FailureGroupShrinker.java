@@ -5,14 +5,14 @@ import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.campaign.Shift;
+import dev.faultline.campaign.WatchedFuture;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.ProcessorTime;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ProgressAggregator;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class FailureGroupShrinker {
   private static final Duration MIN_TIME = Duration.ofSeconds(1);
 
   private interface Work {
-    Optional<Minimal> shrink(Vigil vigil, Progress progress);
+    Optional<Minimal> shrink(SimulationListener simulationListener, Progress progress);
   }
 
   private final FuzzListener listener;
@@ -115,8 +115,8 @@ final class FailureGroupShrinker {
                 : new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));
     List<Work> work = new ArrayList<>();
     for (FailureGroup group : tried) {
-      work.add((vigil, progress) ->
-          brief.watchedBy(vigil).shrink(group.smallest().scenario(), progress));
+      work.add((simulationListener, progress) ->
+          brief.withListener(simulationListener).shrink(group.smallest().scenario(), progress));
     }
     List<Integer> all = IntStream.range(0, tried.size()).boxed().toList();
     run(all, work, groups);
@@ -151,13 +151,14 @@ final class FailureGroupShrinker {
     for (int group : unfinished) {
       Minimal cut = Objects.requireNonNull(minimals.get(group));
       Shrinker rest = shrinker.with(new Effort(effortPerFailure.runs() - cut.runs(), time));
-      work.add((vigil, progress) -> Optional.of(rest.watchedBy(vigil).further(cut, progress)));
+      work.add((simulationListener, progress) ->
+          Optional.of(rest.withListener(simulationListener).further(cut, progress)));
     }
     run(unfinished, work, groups);
   }
 
   private void run(List<Integer> numbers, List<Work> work, List<FailureGroup> groups) {
-    List<Shift.End<Optional<Minimal>>> ends;
+    List<WatchedFuture.End<Optional<Minimal>>> ends;
     try (ProgressMonitor.Task bar = listener.startTask("shrinking")) {
       ProgressAggregator shares = new ProgressAggregator(bar, work.size());
       ends =
@@ -172,13 +173,13 @@ final class FailureGroupShrinker {
     }
   }
 
-  private Function<Vigil, Optional<Minimal>> timed(
+  private Function<SimulationListener, Optional<Minimal>> timed(
       Work work, Progress progress, FailureGroup group) {
     LongSupplier clock = ProcessorTime.clockFor(group.smallest().scenario());
-    return vigil -> {
+    return simulationListener -> {
       long began = clock.getAsLong();
       try {
-        return work.shrink(vigil, progress);
+        return work.shrink(simulationListener, progress);
       } finally {
         budget.spend(clock.getAsLong() - began);
       }
@@ -186,20 +187,20 @@ final class FailureGroupShrinker {
   }
 
   /** Records a task's outcome. If the task did not complete, the group keeps its last result. */
-  private void recordOutcome(int group, String name, Shift.End<Optional<Minimal>> end) {
+  private void recordOutcome(int group, String name, WatchedFuture.End<Optional<Minimal>> end) {
     switch (end) {
-      case Shift.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
+      case WatchedFuture.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
           minimal.ifPresent(smaller -> minimals.put(group, smaller));
-      case Shift.End.Threw<Optional<Minimal>>(Throwable thrown) ->
+      case WatchedFuture.End.Threw<Optional<Minimal>>(Throwable thrown) ->
           giveUp(group, name, thrown.toString());
-      case Shift.End.Skipped<Optional<Minimal>> skipped ->
+      case WatchedFuture.End.Skipped<Optional<Minimal>> skipped ->
           giveUp(
               group,
               name,
               listener.isCancelled()
                   ? "interrupted"
                   : "all workers hang in candidates of other failures");
-      case Shift.End.Stuck<Optional<Minimal>>(Hang hang) -> {
+      case WatchedFuture.End.Stuck<Optional<Minimal>>(Hang hang) -> {
         hangs.add(hang);
         giveUp(group, name, "in a smaller scenario, " + hang.describe());
       }

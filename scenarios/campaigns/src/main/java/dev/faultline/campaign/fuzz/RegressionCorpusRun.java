@@ -3,7 +3,7 @@ package dev.faultline.campaign.fuzz;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.Shift;
+import dev.faultline.campaign.WatchedFuture;
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
@@ -33,16 +33,18 @@ final class RegressionCorpusRun {
   void run(List<Path> files, CampaignSettings settings) {
     long began = System.nanoTime();
     ScenarioLoader loader = new ScenarioLoader(runner.protocols());
-    try (CampaignThreadPool crew = new CampaignThreadPool(settings.jobs())) {
-      List<Shift<SeedRun>> shifts = new ArrayList<>();
+    try (CampaignThreadPool pool = new CampaignThreadPool(settings.jobs())) {
+      List<WatchedFuture<SeedRun>> futures = new ArrayList<>();
       for (Path file : files) {
-        shifts.add(crew.submit(vigil -> runner.watchedBy(vigil).run(loader.load(file, List.of()))));
+        futures.add(
+            pool.submit(simulationListener ->
+                runner.withListener(simulationListener).run(loader.load(file, List.of()))));
       }
       for (int i = 0; i < files.size(); i++) {
-        Shift.End<SeedRun> end =
-            shifts.get(i).await(settings.patience(), () -> isInterrupted(crew, settings, began));
-        if (end instanceof Shift.End.Stuck<SeedRun>) {
-          crew.replaceOne();
+        WatchedFuture.End<SeedRun> end =
+            futures.get(i).await(settings.patience(), () -> isInterrupted(pool, settings, began));
+        if (end instanceof WatchedFuture.End.Stuck<SeedRun>) {
+          pool.replaceOne();
         }
         recordOutcome(files.get(i), end);
       }
@@ -56,20 +58,20 @@ final class RegressionCorpusRun {
   }
 
   /** Returns whether to abandon runs in progress. After the time limit, no further run starts. */
-  private boolean isInterrupted(CampaignThreadPool crew, CampaignSettings settings, long began) {
+  private boolean isInterrupted(CampaignThreadPool pool, CampaignSettings settings, long began) {
     if (settings.isUp(began)) {
-      crew.dismiss();
+      pool.dismiss();
     }
     return listener.isCancelled();
   }
 
-  private void recordOutcome(Path file, Shift.End<SeedRun> end) {
+  private void recordOutcome(Path file, WatchedFuture.End<SeedRun> end) {
     switch (end) {
-      case Shift.End.Done<SeedRun>(SeedRun run) -> recordOutcome(file, run);
-      case Shift.End.Stuck<SeedRun>(Hang hang) ->
+      case WatchedFuture.End.Done<SeedRun>(SeedRun run) -> recordOutcome(file, run);
+      case WatchedFuture.End.Stuck<SeedRun>(Hang hang) ->
           regressions.add(new RegressionFailure.Hung(file, hang));
-      case Shift.End.Threw<SeedRun>(Throwable thrown) -> recordOutcome(file, thrown);
-      case Shift.End.Skipped<SeedRun> skip -> skipped++;
+      case WatchedFuture.End.Threw<SeedRun>(Throwable thrown) -> recordOutcome(file, thrown);
+      case WatchedFuture.End.Skipped<SeedRun> skip -> skipped++;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.campaign.run;
 
 import dev.faultline.check.FactObserver;
 import dev.faultline.execution.RunSetup;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -12,29 +13,37 @@ import java.util.List;
 /** Runs single scenarios. It is stateless and thread-safe. */
 public final class SeedRunner {
   private final Protocols protocols;
-  private final Vigil vigil;
+  private final SimulationListener listener;
 
   public SeedRunner(Protocols protocols) {
-    this(protocols, Vigil.NONE);
+    this(protocols, SimulationListener.NONE);
   }
 
-  private SeedRunner(Protocols protocols, Vigil vigil) {
+  private SeedRunner(Protocols protocols, SimulationListener listener) {
     this.protocols = protocols;
-    this.vigil = vigil;
+    this.listener = listener;
   }
 
   /** Returns a copy that reports each run to this listener, such as a watchdog, and to no other. */
-  public SeedRunner watchedBy(Vigil other) {
+  public SeedRunner withListener(SimulationListener other) {
     return new SeedRunner(protocols, other);
   }
 
+  /**
+   * @deprecated Use {@link #withListener}.
+   */
+  @Deprecated
+  public SeedRunner watchedBy(Vigil vigil) {
+    return withListener(vigil::sees);
+  }
+
   /** Returns a copy that reports each run to this listener too. */
-  public SeedRunner alsoWatchedBy(Vigil other) {
+  public SeedRunner withAddedListener(SimulationListener other) {
     return new SeedRunner(
         protocols,
         (scenario, simulation) -> {
-          vigil.sees(scenario, simulation);
-          other.sees(scenario, simulation);
+          listener.onProgress(scenario, simulation);
+          other.onProgress(scenario, simulation);
         });
   }
 
@@ -44,7 +53,7 @@ public final class SeedRunner {
 
   /** Runs a scenario to its end, and passes every fact to the given observers too. */
   public SeedRun run(Scenario scenario, FactObserver... observers) {
-    RunSetup setup = new RunSetup(scenario, protocols, vigil);
+    RunSetup setup = new RunSetup(scenario, protocols, listener);
     Census census = new Census(setup.prepared().deployment().sometimes());
     List<FactObserver> all = new ArrayList<>(List.of(observers));
     all.addFirst(census);

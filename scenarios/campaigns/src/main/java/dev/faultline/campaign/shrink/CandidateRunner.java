@@ -2,7 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunSetup;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -36,7 +36,7 @@ final class CandidateRunner {
   private final Predicate<Scenario> valid;
   private final Effort effort;
   private final Progress progress;
-  private final Vigil vigil;
+  private final SimulationListener listener;
   private final BooleanSupplier interruption;
   private final LongSupplier clock;
   private final long began;
@@ -72,13 +72,13 @@ final class CandidateRunner {
       Predicate<Scenario> valid,
       Effort effort,
       Progress progress,
-      Vigil vigil,
+      SimulationListener listener,
       BooleanSupplier interruption,
       LongSupplier clock) {
     this.clock = clock;
     this.began = clock.getAsLong();
     this.progress = progress;
-    this.vigil = vigil;
+    this.listener = listener;
     this.protocols = protocols;
     this.failure = failure;
     this.permitted = permitted;
@@ -158,7 +158,7 @@ final class CandidateRunner {
   /** Creates the simulation of a scenario; empty if its settings contradict each other. */
   private Optional<Simulation> simulation(Scenario scenario, Options options) {
     try {
-      return Optional.of(new RunSetup(scenario, protocols, vigil).start(options));
+      return Optional.of(new RunSetup(scenario, protocols, listener).start(options));
     } catch (IllegalArgumentException invalid) {
       return Optional.empty();
     }

@@ -5,7 +5,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.fault.Traits;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.util.List;
@@ -33,7 +33,8 @@ final class FaultWeakener {
   }
 
   private static Stream<Effect> effects(Effect effect) {
-    return Stream.of(fewerNodes(effect), simplerKinds(effect), Traits.of(effect).milder(effect))
+    return Stream.of(
+            fewerNodes(effect), simplerKinds(effect), FaultDescriptor.of(effect).milder(effect))
         .flatMap(x -> x);
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.fault.Traits;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.values.Durations;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -73,7 +73,7 @@ record ScenarioCostFunction(Scenario defaults) {
 
   private static long of(FaultAction action) {
     return FAULT
-        + Traits.of(action.effect()).strangeness(action.effect())
+        + FaultDescriptor.of(action.effect()).strangeness(action.effect())
         + SERVER * NodeRenamer.nodes(action.effect()).size()
         + (action.anchor() instanceof Anchor.At ? 0 : SERVER);
   }

@@ -4,6 +4,7 @@ import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.execution.Progress;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
@@ -56,39 +57,47 @@ public final class Shrinker {
   private final Protocols protocols;
   private final String version;
   private final Effort effort;
-  private final Vigil vigil;
+  private final SimulationListener listener;
   private final BooleanSupplier interruption;
 
   /** Creates a shrinker, which writes the program's {@code version} into minimal scenarios. */
   public Shrinker(Protocols protocols, String version, Effort effort) {
-    this(protocols, version, effort, Vigil.NONE, () -> false);
+    this(protocols, version, effort, SimulationListener.NONE, () -> false);
   }
 
   private Shrinker(
       Protocols protocols,
       String version,
       Effort effort,
-      Vigil vigil,
+      SimulationListener listener,
       BooleanSupplier interruption) {
     this.protocols = protocols;
     this.version = version;
     this.effort = effort;
-    this.vigil = vigil;
+    this.listener = listener;
     this.interruption = interruption;
   }
 
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
-  public Shrinker watchedBy(Vigil other) {
+  public Shrinker withListener(SimulationListener other) {
     return new Shrinker(protocols, version, effort, other, interruption);
   }
 
+  /**
+   * @deprecated Use {@link #withListener}.
+   */
+  @Deprecated
+  public Shrinker watchedBy(Vigil vigil) {
+    return withListener(vigil::sees);
+  }
+
   public Shrinker with(Effort other) {
-    return new Shrinker(protocols, version, other, vigil, interruption);
+    return new Shrinker(protocols, version, other, listener, interruption);
   }
 
   /** Returns a copy that stops with its best result soon after the condition becomes true. */
   public Shrinker until(BooleanSupplier other) {
-    return new Shrinker(protocols, version, effort, vigil, other);
+    return new Shrinker(protocols, version, effort, listener, other);
   }
 
   /** Shrinks a scenario; returns empty if it violates no check. */
@@ -155,7 +164,7 @@ public final class Shrinker {
 
   private ScenarioWithResult run(Scenario scenario) {
     return new ScenarioWithResult(
-        scenario, new SeedRunner(protocols).watchedBy(vigil).run(scenario).result());
+        scenario, new SeedRunner(protocols).withListener(listener).run(scenario).result());
   }
 
   private CandidateRunner runner(TargetFailure failure, Scenario scenario, Progress progress) {
@@ -168,7 +177,7 @@ public final class Shrinker {
         validator::accepts,
         effort,
         progress,
-        vigil,
+        listener,
         interruption,
         ProcessorTime.clockFor(scenario));
   }

@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ enum ConfigGenerationMode {
   private static final List<ConfigGenerationMode> WEIGHTED =
       List.of(PLAIN, GUARDED, MIXED, MIXED, MIXED);
 
-  static ConfigGenerationMode draw(Luck luck) {
-    return luck.pick(WEIGHTED);
+  static ConfigGenerationMode draw(SeededRandom random) {
+    return random.pick(WEIGHTED);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Possible.OneOf;
@@ -95,8 +95,8 @@ record DefaultFuzzRanges(double timeScaleNanos, boolean highContention, boolean 
   }
 
   /** Draws a log-uniform duration between {@code least} and {@code most} time scales. */
-  Duration drawn(double least, double most, Luck luck) {
-    return times(luck.magnitude(least, most));
+  Duration drawn(double least, double most, SeededRandom random) {
+    return times(random.magnitude(least, most));
   }
 
   DefaultFuzzRanges withHighContention(boolean enabled) {

@@ -1,7 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
 import java.util.List;
@@ -13,9 +13,9 @@ final class DistributionGenerator {
   private DistributionGenerator() {}
 
   /** Draws a constant, uniform, exponential or lognormal distribution with about this median. */
-  static Distribution around(Duration median, Luck luck) {
+  static Distribution around(Duration median, SeededRandom random) {
     double nanos = (double) median.toNanos();
-    return switch (luck.at("kind").whole(0, 3)) {
+    return switch (random.at("kind").whole(0, 3)) {
       case 0 -> new Distribution.Constant(median);
       case 1 ->
           new Distribution.Uniform(
@@ -23,7 +23,7 @@ final class DistributionGenerator {
       case 2 -> new Distribution.Exponential(ValueRangeSampler.duration(nanos * 1.4));
       default ->
           new Distribution.Lognormal(
-              median, ValueRangeSampler.duration(nanos * luck.at("tail").pick(TAILS)));
+              median, ValueRangeSampler.duration(nanos * random.at("tail").pick(TAILS)));
     };
   }
 }

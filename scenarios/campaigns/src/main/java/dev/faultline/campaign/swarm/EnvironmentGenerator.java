@@ -8,7 +8,7 @@ import dev.faultline.network.Domains;
 import dev.faultline.network.Geography;
 import dev.faultline.network.TcpSettings;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Possible;
@@ -29,29 +29,29 @@ record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   /** The ratio of the 99th percentile of latency to its median, under high contention. */
   private static final int LONG_TAIL = 100;
 
-  NetworkSection network(List<NodeId> nodes, Luck luck) {
-    boolean reliable = luck.at("faultless").chance(RELIABLE_PROBABILITY);
-    Optional<TcpSettings> tcp = tcp(luck.at("tcp"));
+  NetworkSection network(List<NodeId> nodes, SeededRandom random) {
+    boolean reliable = random.at("faultless").chance(RELIABLE_PROBABILITY);
+    Optional<TcpSettings> tcp = tcp(random.at("tcp"));
     return new NetworkSection(
-            latency(luck.at("latency")),
-            share(fuzz.loss(), DefaultFuzzRanges.LOSS, reliable, luck.at("loss")),
+            latency(random.at("latency")),
+            share(fuzz.loss(), DefaultFuzzRanges.LOSS, reliable, random.at("loss")),
             share(
                 fuzz.duplicate(),
                 DefaultFuzzRanges.DUPLICATE,
                 reliable || tcp.isPresent(),
-                luck.at("duplicate")),
-            share(fuzz.corrupt(), DefaultFuzzRanges.CORRUPT, reliable, luck.at("corrupt")),
-            burst(luck.at("burst"), !reliable),
+                random.at("duplicate")),
+            share(fuzz.corrupt(), DefaultFuzzRanges.CORRUPT, reliable, random.at("corrupt")),
+            burst(random.at("burst"), !reliable),
             tcp.isEmpty()
                 && ValueRangeSampler.draw(
-                    fuzz.fifo().orElse(DefaultFuzzRanges.FIFO), luck.at("fifo")),
+                    fuzz.fifo().orElse(DefaultFuzzRanges.FIFO), random.at("fifo")),
             true,
-            links(nodes, luck.at("links")))
+            links(nodes, random.at("links")))
         .over(tcp);
   }
 
   /** Declares regions at random distances, for half of the seeds with two racks each. */
-  Geography geography(List<String> names, Luck luck) {
+  Geography geography(List<String> names, SeededRandom random) {
     List<Domain> regions = new ArrayList<>();
     List<Domain> racks = new ArrayList<>();
     List<Geography.RoundTrip> matrix = new ArrayList<>();
@@ -59,10 +59,10 @@ record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
       for (Domain other : regions) {
         matrix.add(
             new Geography.RoundTrip(
-                other.name(), name, usual.drawn(0.002, 0.1, luck.at(other.name()).at(name))));
+                other.name(), name, usual.drawn(0.002, 0.1, random.at(other.name()).at(name))));
       }
       List<String> parts =
-          luck.at("racks").chance(0.5) ? List.of(name + "-a", name + "-b") : List.of();
+          random.at("racks").chance(0.5) ? List.of(name + "-a", name + "-b") : List.of();
       parts.forEach(rack -> racks.add(new Domain(rack, List.of(), List.of())));
       regions.add(new Domain(name, List.of(), parts));
     }
@@ -71,67 +71,73 @@ record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   }
 
   /** Sometimes enables TCP, unless {@code fuzz} specifies ordering or duplication. */
-  private Optional<TcpSettings> tcp(Luck luck) {
-    if (fuzz.fifo().isPresent() || fuzz.duplicate().isPresent() || !luck.chance(TCP_PROBABILITY)) {
+  private Optional<TcpSettings> tcp(SeededRandom random) {
+    if (fuzz.fifo().isPresent()
+        || fuzz.duplicate().isPresent()
+        || !random.chance(TCP_PROBABILITY)) {
       return Optional.empty();
     }
     return Optional.of(
-        luck.at("patient").chance(0.5)
+        random.at("patient").chance(0.5)
             ? TcpSettings.DEFAULT
-            : new TcpSettings(usual.drawn(0.5, 10, luck.at("timeout"))));
+            : new TcpSettings(usual.drawn(0.5, 10, random.at("timeout"))));
   }
 
   private static Share share(
-      Optional<Possible<Share>> stated, Possible<Share> usually, boolean reliable, Luck luck) {
+      Optional<Possible<Share>> stated,
+      Possible<Share> usually,
+      boolean reliable,
+      SeededRandom random) {
     if (stated.isEmpty() && reliable) {
       return Share.NONE;
     }
-    return ValueRangeSampler.draw(stated.orElse(usually), luck);
+    return ValueRangeSampler.draw(stated.orElse(usually), random);
   }
 
-  private Distribution latency(Luck luck) {
-    Duration median = ValueRangeSampler.draw(fuzz.latency().orElseGet(usual::latency), luck);
+  private Distribution latency(SeededRandom random) {
+    Duration median = ValueRangeSampler.draw(fuzz.latency().orElseGet(usual::latency), random);
     return usual.highContention() && fuzz.latency().isEmpty()
         ? new Distribution.Lognormal(median, median.multipliedBy(LONG_TAIL))
-        : DistributionGenerator.around(median, luck.at("shape"));
+        : DistributionGenerator.around(median, random.at("shape"));
   }
 
-  private Optional<BurstLoss> burst(Luck luck, boolean usually) {
+  private Optional<BurstLoss> burst(SeededRandom random, boolean usually) {
     boolean present =
         fuzz.burst().isPresent()
-            ? ValueRangeSampler.draw(fuzz.burst().get(), luck)
-            : usually && ValueRangeSampler.draw(DefaultFuzzRanges.BURST, luck);
-    return present ? Optional.of(bursts(luck)) : Optional.empty();
+            ? ValueRangeSampler.draw(fuzz.burst().get(), random)
+            : usually && ValueRangeSampler.draw(DefaultFuzzRanges.BURST, random);
+    return present ? Optional.of(bursts(random)) : Optional.empty();
   }
 
   /** Draws bursts of message loss that last from a single message to several timeouts. */
-  BurstLoss bursts(Luck luck) {
+  BurstLoss bursts(SeededRandom random) {
     return new BurstLoss(
-        usual.drawn(0.1, 30, luck.at("good")),
-        usual.drawn(0.01, 3, luck.at("bad")),
-        new Share(luck.at("share").pick(List.of(0.2, 0.5, 0.9, 1.0))));
+        usual.drawn(0.1, 30, random.at("good")),
+        usual.drawn(0.01, 3, random.at("bad")),
+        new Share(random.at("share").pick(List.of(0.2, 0.5, 0.9, 1.0))));
   }
 
   /** Draws one-way links that are slower, faster or lossier than the rest. */
-  private List<NetworkSection.Link> links(List<NodeId> nodes, Luck luck) {
-    int count = ValueRangeSampler.draw(fuzz.links().orElse(DefaultFuzzRanges.LINKS), luck);
+  private List<NetworkSection.Link> links(List<NodeId> nodes, SeededRandom random) {
+    int count = ValueRangeSampler.draw(fuzz.links().orElse(DefaultFuzzRanges.LINKS), random);
     List<NetworkSection.Link> links = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      links.add(link(nodes, luck.at("link", i)));
+      links.add(link(nodes, random.at("link", i)));
     }
     return links;
   }
 
-  private NetworkSection.Link link(List<NodeId> nodes, Luck luck) {
-    boolean anywhere = luck.at("anywhere").chance(0.3);
-    boolean lossy = luck.at("lossy").chance(0.3);
+  private NetworkSection.Link link(List<NodeId> nodes, SeededRandom random) {
+    boolean anywhere = random.at("anywhere").chance(0.3);
+    boolean lossy = random.at("lossy").chance(0.3);
     return new NetworkSection.Link(
-        List.of(luck.at("from").pick(nodes)),
-        anywhere ? List.of() : List.of(luck.at("to").pick(nodes)),
-        Optional.of(latency(luck.at("latency"))),
+        List.of(random.at("from").pick(nodes)),
+        anywhere ? List.of() : List.of(random.at("to").pick(nodes)),
+        Optional.of(latency(random.at("latency"))),
         lossy
             ? Optional.of(
-                ValueRangeSampler.draw(fuzz.loss().orElse(DefaultFuzzRanges.LOSS), luck.at("loss")))
+                ValueRangeSampler.draw(
+                    fuzz.loss().orElse(DefaultFuzzRanges.LOSS), random.at("loss")))
             : Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -139,18 +145,18 @@ record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
         Optional.empty());
   }
 
-  DiskSettings disk(Luck luck) {
-    Duration sync = ValueRangeSampler.draw(fuzz.sync().orElseGet(usual::sync), luck.at("sync"));
+  DiskSettings disk(SeededRandom random) {
+    Duration sync = ValueRangeSampler.draw(fuzz.sync().orElseGet(usual::sync), random.at("sync"));
     return new DiskSettings(
-        DistributionGenerator.around(sync, luck.at("shape")),
-        ValueRangeSampler.draw(fuzz.damage().orElse(DefaultFuzzRanges.DAMAGE), luck.at("damage")),
-        ValueRangeSampler.draw(fuzz.holes().orElse(DefaultFuzzRanges.HOLES), luck.at("holes")),
+        DistributionGenerator.around(sync, random.at("shape")),
+        ValueRangeSampler.draw(fuzz.damage().orElse(DefaultFuzzRanges.DAMAGE), random.at("damage")),
+        ValueRangeSampler.draw(fuzz.holes().orElse(DefaultFuzzRanges.HOLES), random.at("holes")),
         true);
   }
 
-  ClockSettings clocks(Luck luck) {
+  ClockSettings clocks(SeededRandom random) {
     return new ClockSettings(
-        ValueRangeSampler.draw(fuzz.drift().orElse(DefaultFuzzRanges.DRIFT), luck.at("drift")),
-        ValueRangeSampler.draw(fuzz.offset().orElseGet(usual::offset), luck.at("offset")));
+        ValueRangeSampler.draw(fuzz.drift().orElse(DefaultFuzzRanges.DRIFT), random.at("drift")),
+        ValueRangeSampler.draw(fuzz.offset().orElseGet(usual::offset), random.at("offset")));
   }
 }

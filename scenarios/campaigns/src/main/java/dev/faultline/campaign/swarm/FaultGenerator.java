@@ -8,11 +8,11 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.Cuts;
 import dev.faultline.scenario.fault.FaultKind;
-import dev.faultline.scenario.fault.Pool;
+import dev.faultline.scenario.fault.FaultParameterSource;
+import dev.faultline.scenario.fault.RandomPartitions;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
@@ -47,23 +47,23 @@ record FaultGenerator(
    * @param kinds the allowed fault kinds; their order in the list does not affect what is drawn for
    *     each
    */
-  List<Fault> draw(List<FaultKind> kinds, Luck luck) {
-    double intensity = luck.at("mood").pick(KIND_PROBABILITIES);
+  List<Fault> draw(List<FaultKind> kinds, SeededRandom random) {
+    double intensity = random.at("mood").pick(KIND_PROBABILITIES);
     Duration from =
-        luck.at("quiet").chance(QUIET_START_PROBABILITY)
-            ? quietStart(luck.at("from"))
+        random.at("quiet").chance(QUIET_START_PROBABILITY)
+            ? quietStart(random.at("from"))
             : Duration.ZERO;
     List<Fault> faults = new ArrayList<>();
     List<Fault> wipes = new ArrayList<>();
     boolean fewerMembers = false;
     for (FaultKind kind : kinds) {
-      Luck own = luck.at(kind.word());
+      SeededRandom own = random.at(kind.word());
       int count =
           own.at("present").chance(chance(kind, intensity)) ? own.at("count").pick(COUNTS) : 0;
       fewerMembers |= count > 0 && (kind == FaultKind.REMOVE || kind == FaultKind.MEMBERS);
       for (int i = 1; i <= count; i++) {
         String id = kind.word() + "-" + i;
-        Luck each = own.at("fault", i);
+        SeededRandom each = own.at("fault", i);
         if (kind == FaultKind.WIPE) {
           wipes.add(wipe(id, own.at("who"), each));
         } else if (kind == FaultKind.REMOVE) {
@@ -80,9 +80,9 @@ record FaultGenerator(
   }
 
   /** Draws the length of the fault-free start: enough for some work, and at most half the run. */
-  private Duration quietStart(Luck luck) {
+  private Duration quietStart(SeededRandom random) {
     Duration half = scene.duration().dividedBy(2);
-    Duration drawn = usual.drawn(2, 8, luck);
+    Duration drawn = usual.drawn(2, 8, random);
     return drawn.compareTo(half) < 0 ? drawn : half;
   }
 
@@ -90,13 +90,13 @@ record FaultGenerator(
    * Usually draws a partial partition that lasts to the end of the fault phase. It continues into
    * the recovery phase if only a core of the servers is healed then.
    */
-  List<Fault> lastingPartition(List<FaultKind> kinds, Luck luck) {
-    if (!kinds.contains(FaultKind.PARTITION) || luck.at("none").chance(0.2)) {
+  List<Fault> lastingPartition(List<FaultKind> kinds, SeededRandom random) {
+    if (!kinds.contains(FaultKind.PARTITION) || random.at("none").chance(0.2)) {
       return List.of();
     }
-    Pool pool = new FaultParameterGenerator(scene, world, usual, false);
-    Effect effect = new Effect.Partition(Cuts.partial(pool, luck.at("cut")));
-    return List.of(once("partition-0", randomTime(luck.at("at")), Optional.empty(), effect));
+    FaultParameterSource parameters = new FaultParameterGenerator(scene, world, usual, false);
+    Effect effect = new Effect.Partition(RandomPartitions.partial(parameters, random.at("cut")));
+    return List.of(once("partition-0", randomTime(random.at("at")), Optional.empty(), effect));
   }
 
   /**
@@ -104,8 +104,8 @@ record FaultGenerator(
    * A leader with the slow clock then trusts its lease for as long as possible, while the others
    * consider it expired as early as possible.
    */
-  List<Fault> worstCaseDrift(Drift most, Luck luck) {
-    NodeId slow = luck.at("slow").pick(scene.servers());
+  List<Fault> worstCaseDrift(Drift most, SeededRandom random) {
+    NodeId slow = random.at("slow").pick(scene.servers());
     List<NodeId> others = scene.servers().stream().filter(server -> !server.equals(slow)).toList();
     List<Fault> faults = new ArrayList<>();
     faults.add(driftFault("slow", List.of(slow), new Drift(-most.partsPerBillion())));
@@ -125,12 +125,12 @@ record FaultGenerator(
   }
 
   /** Schedules those effects whose kinds are allowed, each for longer than most timeouts. */
-  List<Fault> longFaults(List<Effect> effects, List<FaultKind> kinds, Luck luck) {
+  List<Fault> longFaults(List<Effect> effects, List<FaultKind> kinds, SeededRandom random) {
     List<Fault> faults = new ArrayList<>();
     for (int i = 1; i <= effects.size(); i++) {
       Effect effect = effects.get(i - 1);
       FaultKind kind = FaultKind.of(effect);
-      Luck own = luck.at("fault", i);
+      SeededRandom own = random.at("fault", i);
       if (kinds.contains(kind)) {
         Duration lasts = usual.drawn(2, 8, own.at("for"));
         faults.add(
@@ -141,11 +141,11 @@ record FaultGenerator(
   }
 
   /** Draws permanent crashes, which may hit any number of servers. */
-  List<Fault> permanentCrashes(Luck luck) {
+  List<Fault> permanentCrashes(SeededRandom random) {
     List<Fault> crashes = new ArrayList<>();
-    int count = luck.at("count").pick(COUNTS);
+    int count = random.at("count").pick(COUNTS);
     for (int i = 1; i <= count; i++) {
-      Luck own = luck.at("stop", i);
+      SeededRandom own = random.at("stop", i);
       Target target =
           own.at("target")
               .pick(
@@ -166,36 +166,36 @@ record FaultGenerator(
    * systems support.
    */
   private static double chance(FaultKind kind, double intensity) {
-    return kind.traits().isFrequent() ? Math.min(0.8, 2.5 * intensity) : intensity;
+    return kind.descriptor().isFrequent() ? Math.min(0.8, 2.5 * intensity) : intensity;
   }
 
-  private Fault repeated(FaultKind kind, String id, Duration from, Luck luck) {
+  private Fault repeated(FaultKind kind, String id, Duration from, SeededRandom random) {
     FaultScheduleGenerator timing =
-        new FaultScheduleGenerator(scene, load, usual, from, kind, luck);
+        new FaultScheduleGenerator(scene, load, usual, from, kind, random);
     Schedule schedule = timing.schedule();
     Effect effect =
-        kind.traits()
+        kind.descriptor()
             .draw(
                 new FaultParameterGenerator(scene, world, usual, schedule instanceof Each),
-                luck.at("effect"));
-    DurationRange lasts = effect instanceof Effect.Order ? commandTimeout(luck) : timing.lasts();
+                random.at("effect"));
+    DurationRange lasts = effect instanceof Effect.Order ? commandTimeout(random) : timing.lasts();
     return new Fault.Repeated(new FaultRule(id, schedule, Optional.of(lasts), effect));
   }
 
   /** Draws the timeout of an admin command. */
-  private DurationRange commandTimeout(Luck luck) {
-    return DurationRange.of(usual.drawn(1, 30, luck.at("patience")));
+  private DurationRange commandTimeout(SeededRandom random) {
+    return DurationRange.of(usual.drawn(1, 30, random.at("patience")));
   }
 
   /**
    * Draws two admin commands that remove a member and later add it back, so that the cluster does
    * not stay smaller. Returns none if the second would come after the fault phase.
    */
-  private List<Fault> removal(int number, Luck luck) {
-    Target member = new Target.Named(List.of(luck.at("member").pick(scene.members())));
-    Duration leaves = randomTime(luck.at("at"));
-    Duration returns = leaves.plus(usual.drawn(0.1, 10, luck.at("away")));
-    Optional<Duration> commandTimeout = Optional.of(commandTimeout(luck).max());
+  private List<Fault> removal(int number, SeededRandom random) {
+    Target member = new Target.Named(List.of(random.at("member").pick(scene.members())));
+    Duration leaves = randomTime(random.at("at"));
+    Duration returns = leaves.plus(usual.drawn(0.1, 10, random.at("away")));
+    Optional<Duration> commandTimeout = Optional.of(commandTimeout(random).max());
     Effect add = new Effect.Order(new Ask.Add(false), member);
     Effect remove = new Effect.Order(new Ask.Remove(), member);
     return returns.compareTo(scene.duration()) < 0
@@ -206,17 +206,18 @@ record FaultGenerator(
   }
 
   /** Draws a time that is before the end of the fault phase even after rounding. */
-  private Duration randomTime(Luck luck) {
-    return ValueRangeSampler.duration(luck.unit() * scene.duration().toNanos() * 0.95);
+  private Duration randomTime(SeededRandom random) {
+    return ValueRangeSampler.duration(random.unit() * scene.duration().toNanos() * 0.95);
   }
 
   /**
    * Draws a crash that wipes a server's disk. All wipes of a run hit the same server, because a
    * fault budget that allows wipes allows only one lost disk.
    */
-  private Fault wipe(String id, Luck who, Luck luck) {
+  private Fault wipe(String id, SeededRandom who, SeededRandom random) {
     Target target = new Target.Named(List.of(who.pick(scene.losable())));
-    Duration lasts = usual.drawn(0.01, 10, luck.at("for"));
-    return once(id, randomTime(luck.at("at")), Optional.of(lasts), new Effect.Crash(target, true));
+    Duration lasts = usual.drawn(0.01, 10, random.at("for"));
+    return once(
+        id, randomTime(random.at("at")), Optional.of(lasts), new Effect.Crash(target, true));
   }
 }

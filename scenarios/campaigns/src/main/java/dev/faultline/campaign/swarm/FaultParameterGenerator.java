@@ -4,8 +4,8 @@ import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.Placement.Site;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.fault.Pool;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.List;
  */
 record FaultParameterGenerator(
     Scene scene, EnvironmentGenerator world, DefaultFuzzRanges usual, boolean reported)
-    implements Pool {
+    implements FaultParameterSource {
   private static final double GROUP_PROBABILITY = 0.5;
   private static final double CLIENT_PROBABILITY = 0.15;
   private static final double SITE_PROBABILITY = 0.4;
@@ -31,32 +31,32 @@ record FaultParameterGenerator(
    * and only if the system has groups of servers with different roles.
    */
   @Override
-  public Target anybody(Luck luck) {
+  public Target anybody(SeededRandom random) {
     boolean client =
         !scene.groups().isEmpty()
             && !scene.clients().isEmpty()
-            && luck.at("client").chance(CLIENT_PROBABILITY);
-    return client ? of(Target.Group.CLIENTS, luck) : target(luck);
+            && random.at("client").chance(CLIENT_PROBABILITY);
+    return client ? of(Target.Group.CLIENTS, random) : target(random);
   }
 
-  private static Target of(String group, Luck luck) {
-    return luck.at("all").chance(0.3) ? new Target.Group(group) : new Target.RandomOf(1, group);
+  private static Target of(String group, SeededRandom random) {
+    return random.at("all").chance(0.3) ? new Target.Group(group) : new Target.RandomOf(1, group);
   }
 
   @Override
-  public Target target(Luck luck) {
-    if (reported && luck.at("reporter").chance(0.7)) {
+  public Target target(SeededRandom random) {
+    if (reported && random.at("reporter").chance(0.7)) {
       return new Target.Reporter();
     }
-    if (!scene.sites().isEmpty() && luck.at("sited").chance(SITE_PROBABILITY)) {
-      return site(luck);
+    if (!scene.sites().isEmpty() && random.at("sited").chance(SITE_PROBABILITY)) {
+      return site(random);
     }
-    if (!scene.groups().isEmpty() && luck.at("grouped").chance(GROUP_PROBABILITY)) {
-      return of(luck.at("group").pick(scene.groups()), luck);
+    if (!scene.groups().isEmpty() && random.at("grouped").chance(GROUP_PROBABILITY)) {
+      return of(random.at("group").pick(scene.groups()), random);
     }
     List<Target> targets = new ArrayList<>();
     targets.add(new Target.RandomNodes(1));
-    targets.add(new Target.Named(List.of(luck.at("server").pick(scene.servers()))));
+    targets.add(new Target.Named(List.of(random.at("server").pick(scene.servers()))));
     targets.add(new Target.All());
     if (scene.servers().size() > 1) {
       targets.add(new Target.RandomNodes(1));
@@ -69,13 +69,13 @@ record FaultParameterGenerator(
       targets.add(new Target.Minority());
       targets.add(new Target.RandomNodes(2));
     }
-    return luck.at("target").pick(targets);
+    return random.at("target").pick(targets);
   }
 
   /** Draws a region, zone or rack: a fixed one, or a random one of its kind at each injection. */
-  private Target site(Luck luck) {
-    Site site = luck.at("site").pick(scene.sites());
-    if (luck.at("same").chance(0.3)) {
+  private Target site(SeededRandom random) {
+    Site site = random.at("site").pick(scene.sites());
+    if (random.at("same").chance(0.3)) {
       return new Target.Named(site.servers());
     }
     return new Target.RandomSets(
@@ -87,37 +87,38 @@ record FaultParameterGenerator(
   }
 
   @Override
-  public Target one(Luck luck) {
+  public Target one(SeededRandom random) {
     Target any = reported ? new Target.Reporter() : new Target.RandomNodes(1);
-    return luck.at("one")
+    return random
+        .at("one")
         .pick(List.of(any, new Target.Leader(), new Target.Leader(), new Target.Follower()));
   }
 
   @Override
-  public List<NodeId> some(Luck luck) {
-    NodeId first = luck.at("first").pick(scene.servers());
-    NodeId second = luck.at("second").pick(scene.servers());
-    boolean two = luck.at("two").chance(0.3) && !first.equals(second);
+  public List<NodeId> some(SeededRandom random) {
+    NodeId first = random.at("first").pick(scene.servers());
+    NodeId second = random.at("second").pick(scene.servers());
+    boolean two = random.at("two").chance(0.3) && !first.equals(second);
     return two ? List.of(first, second) : List.of(first);
   }
 
   @Override
-  public double size(double least, double most, Luck luck) {
-    return ValueRangeSampler.rounded(luck.magnitude(least, most));
+  public double size(double least, double most, SeededRandom random) {
+    return ValueRangeSampler.rounded(random.magnitude(least, most));
   }
 
   @Override
-  public Duration time(double least, double most, Luck luck) {
-    return usual.drawn(least, most, luck);
+  public Duration time(double least, double most, SeededRandom random) {
+    return usual.drawn(least, most, random);
   }
 
   @Override
-  public Distribution around(Duration median, Luck luck) {
-    return DistributionGenerator.around(median, luck);
+  public Distribution around(Duration median, SeededRandom random) {
+    return DistributionGenerator.around(median, random);
   }
 
   @Override
-  public BurstLoss bursts(Luck luck) {
-    return world.bursts(luck);
+  public BurstLoss bursts(SeededRandom random) {
+    return world.bursts(random);
   }
 }

@@ -8,7 +8,7 @@ import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.FactReported;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.FaultRule.Trigger;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.DurationRange;
@@ -56,7 +56,7 @@ final class FaultScheduleGenerator {
   private final Scene scene;
   private final DefaultFuzzRanges usual;
   private final Duration from;
-  private final Luck luck;
+  private final SeededRandom random;
   private final boolean brief;
   private final double maxInjections;
 
@@ -71,12 +71,12 @@ final class FaultScheduleGenerator {
       DefaultFuzzRanges usual,
       Duration from,
       FaultKind kind,
-      Luck luck) {
+      SeededRandom random) {
     this.scene = scene;
     this.usual = usual;
     this.from = from;
-    this.luck = luck;
-    this.brief = luck.at("brief").chance(kind.traits().brief());
+    this.random = random;
+    this.brief = random.at("brief").chance(kind.descriptor().brief());
     this.maxInjections =
         RESTARTING.contains(kind) ? maxRestarts(scene.duration(), load) : MAX_INJECTIONS;
   }
@@ -89,17 +89,17 @@ final class FaultScheduleGenerator {
 
   DurationRange lasts() {
     double longest = scene.duration().toNanos() / 2.0;
-    Luck own = luck.at("for");
+    SeededRandom own = random.at("for");
     double least =
         brief
             ? own.magnitude(MIN_BRIEF_NANOS, MAX_BRIEF_NANOS)
             : own.magnitude(MAX_BRIEF_NANOS, longest);
-    double most = least * luck.at("width").pick(WIDTHS);
+    double most = least * random.at("width").pick(WIDTHS);
     return new DurationRange(ValueRangeSampler.duration(least), ValueRangeSampler.duration(most));
   }
 
   Schedule schedule() {
-    return switch (luck.at("when").whole(0, 9)) {
+    return switch (random.at("when").whole(0, 9)) {
       case 0 -> every();
       case 1, 2, 3 -> random();
       case 4, 5 -> each(new DiskReached(point(), triggerServer()));
@@ -113,19 +113,19 @@ final class FaultScheduleGenerator {
 
   private Schedule random() {
     Rate rate = new Rate(ValueRangeSampler.rounded(1e9 / intervalNanos()));
-    Duration stability = luck.at("stable").chance(0.5) ? stability() : Duration.ZERO;
+    Duration stability = random.at("stable").chance(0.5) ? stability() : Duration.ZERO;
     return new AtRandom(rate, stability, from, Optional.empty());
   }
 
   private double intervalNanos() {
     double longest = brief ? MAX_BRIEF_INTERVAL_NANOS : 3.0 * scene.duration().toNanos();
     double shortest = Math.min(MIN_INTERVAL_NANOS, usual.timeScaleNanos() / 10);
-    return Math.max(minInterval(), luck.at("wait").magnitude(shortest, longest));
+    return Math.max(minInterval(), random.at("wait").magnitude(shortest, longest));
   }
 
   private Schedule each(Trigger trigger) {
-    double chance = Math.min(1, luck.at("chance").magnitude(0.03, 5));
-    boolean stable = chance > NEARLY_ALWAYS || luck.at("stable").chance(0.5);
+    double chance = Math.min(1, random.at("chance").magnitude(0.03, 5));
+    boolean stable = chance > NEARLY_ALWAYS || random.at("stable").chance(0.5);
     return new Each(
         trigger,
         new Share(ValueRangeSampler.rounded(chance)),
@@ -140,7 +140,7 @@ final class FaultScheduleGenerator {
   }
 
   private Duration stability() {
-    return usual.drawn(0.01, 3, luck.at("stability"));
+    return usual.drawn(0.01, 3, random.at("stability"));
   }
 
   /**
@@ -149,20 +149,20 @@ final class FaultScheduleGenerator {
    * server with a conflicting view.
    */
   private Optional<NodeId> triggerServer() {
-    return luck.at("anyone").chance(0.5)
+    return random.at("anyone").chance(0.5)
         ? Optional.empty()
-        : Optional.of(luck.at("only").pick(scene.servers()));
+        : Optional.of(random.at("only").pick(scene.servers()));
   }
 
   private DiskPoint point() {
-    return luck.at("point").pick(List.of(DiskPoint.values()));
+    return random.at("point").pick(List.of(DiskPoint.values()));
   }
 
   private FactReported fact() {
     Duration most =
-        luck.at("later").chance(0.5) ? usual.drawn(1e-4, 1, luck.at("after")) : Duration.ZERO;
-    Duration least = luck.at("exactly").chance(0.5) ? most : Duration.ZERO;
-    String fact = luck.at("fact").pick(scene.facts());
+        random.at("later").chance(0.5) ? usual.drawn(1e-4, 1, random.at("after")) : Duration.ZERO;
+    Duration least = random.at("exactly").chance(0.5) ? most : Duration.ZERO;
+    String fact = random.at("fact").pick(scene.facts());
     return new FactReported(fact, triggerServer(), new DurationRange(least, most));
   }
 }

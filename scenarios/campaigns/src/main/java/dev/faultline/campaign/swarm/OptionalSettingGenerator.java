@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -57,25 +57,26 @@ final class OptionalSettingGenerator {
    *
    * @param isValid tests whether the protocol accepts a value; it is called for each change
    */
-  Object draw(Object value, Type type, Predicate<Object> isValid, Luck luck) {
+  Object draw(Object value, Type type, Predicate<Object> isValid, SeededRandom random) {
     Object drawn =
         switch (value) {
-          case List<?> list -> elements(list, isValid, luck);
+          case List<?> list -> elements(list, isValid, random);
           case Optional<?> section when section.orElse(null) instanceof Record present ->
               Optional.of(
-                  components(present, changed -> isValid.test(Optional.of(changed)), false, luck));
+                  components(
+                      present, changed -> isValid.test(Optional.of(changed)), false, random));
           case Optional<?> given when given.orElse(null) instanceof List<?> list ->
-              Optional.of(elements(list, changed -> isValid.test(Optional.of(changed)), luck));
-          case Capacity limit when limit.isUnlimited() && luck.chance(FILL_PROBABILITY) ->
-              luck.at("limit").pick(LIMITS);
-          case Map<?, ?> map when map.isEmpty() && luck.chance(FILL_PROBABILITY) ->
-              perServer(type, luck).orElse(value);
+              Optional.of(elements(list, changed -> isValid.test(Optional.of(changed)), random));
+          case Capacity limit when limit.isUnlimited() && random.chance(FILL_PROBABILITY) ->
+              random.at("limit").pick(LIMITS);
+          case Map<?, ?> map when map.isEmpty() && random.chance(FILL_PROBABILITY) ->
+              perServer(type, random).orElse(value);
           default -> value;
         };
     return drawn.equals(value) || isValid.test(drawn) ? drawn : value;
   }
 
-  private List<?> elements(List<?> list, Predicate<Object> isValid, Luck luck) {
+  private List<?> elements(List<?> list, Predicate<Object> isValid, SeededRandom random) {
     List<Object> drawn = new ArrayList<>(list);
     for (int i = 0; i < drawn.size(); i++) {
       if (drawn.get(i) instanceof Record element) {
@@ -86,7 +87,7 @@ final class OptionalSettingGenerator {
               tried.set(place, changed);
               return isValid.test(List.copyOf(tried));
             };
-        Luck own = luck.at("element", i);
+        SeededRandom own = random.at("element", i);
         drawn.set(i, variant(components(element, fits, true, own), fits, own.at("variant")));
       }
     }
@@ -94,24 +95,24 @@ final class OptionalSettingGenerator {
   }
 
   /** For some seeds, replaces a list element with one of the variants that it offers. */
-  private Object variant(Object element, Predicate<Object> isValid, Luck luck) {
+  private Object variant(Object element, Predicate<Object> isValid, SeededRandom random) {
     List<? extends Varied> variants =
         element instanceof Varied varied ? varied.variants(servers) : List.of();
-    if (variants.isEmpty() || !luck.chance(FILL_PROBABILITY)) {
+    if (variants.isEmpty() || !random.chance(FILL_PROBABILITY)) {
       return element;
     }
-    Object drawn = luck.at("choice").pick(variants);
+    Object drawn = random.at("choice").pick(variants);
     return isValid.test(drawn) ? drawn : element;
   }
 
   private Object components(
-      Record record, Predicate<Object> isValid, boolean isElement, Luck luck) {
+      Record record, Predicate<Object> isValid, boolean isElement, SeededRandom random) {
     RecordShape shape = RecordShape.of(record.getClass());
     List<RecordComponent> components = shape.components();
     Object drawn = record;
     for (int i = 0; i < shape.size(); i++) {
       if (Optional.empty().equals(shape.read(record, i))) {
-        Optional<?> value = omitted(components.get(i), isElement, luck.at(shape.name(i)));
+        Optional<?> value = omitted(components.get(i), isElement, random.at(shape.name(i)));
         if (value.isPresent()) {
           drawn = shape.with(drawn, i, value).filter(isValid).orElse(drawn);
         }
@@ -120,25 +121,25 @@ final class OptionalSettingGenerator {
     return drawn;
   }
 
-  private Optional<?> omitted(RecordComponent component, boolean isElement, Luck luck) {
+  private Optional<?> omitted(RecordComponent component, boolean isElement, SeededRandom random) {
     List<Type> held = arguments(component.getGenericType());
-    if (isElement && held.equals(List.of(Share.class)) && luck.chance(FILL_PROBABILITY)) {
-      return Optional.of(luck.at("share").pick(SHARES));
+    if (isElement && held.equals(List.of(Share.class)) && random.chance(FILL_PROBABILITY)) {
+      return Optional.of(random.at("share").pick(SHARES));
     }
     boolean isTimeout =
         held.equals(List.of(Duration.class)) && component.getName().endsWith("Timeout");
-    return isTimeout && luck.chance(2 * FILL_PROBABILITY)
-        ? Optional.of(pace.drawn(0.4, 1.5, luck.at("timeout")))
+    return isTimeout && random.chance(2 * FILL_PROBABILITY)
+        ? Optional.of(pace.drawn(0.4, 1.5, random.at("timeout")))
         : Optional.empty();
   }
 
-  private Optional<Object> perServer(Type type, Luck luck) {
+  private Optional<Object> perServer(Type type, SeededRandom random) {
     List<Type> held = arguments(type);
     SortedMap<NodeId, Object> drawn = new TreeMap<>();
     if (held.equals(List.of(NodeId.class, Share.class))) {
-      drawn.put(luck.at("server").pick(servers), luck.at("share").pick(SHARES));
+      drawn.put(random.at("server").pick(servers), random.at("share").pick(SHARES));
     } else if (held.equals(List.of(NodeId.class, Integer.class))) {
-      servers.forEach(server -> drawn.put(server, luck.at(server.toString()).whole(1, 4)));
+      servers.forEach(server -> drawn.put(server, random.at(server.toString()).whole(1, 4)));
     }
     return drawn.isEmpty() ? Optional.empty() : Optional.of(drawn);
   }

@@ -6,10 +6,10 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultKind;
-import dev.faultline.scenario.fault.Pool;
+import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -46,17 +46,17 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
   private static final List<Integer> TRIGGERED_COUNTS = List.of(0, 0, 2, 4, 6);
 
   /** Draws faults of these kinds: timed ones in the order of their start, then triggered ones. */
-  List<Fault> draw(List<FaultKind> kinds, Luck luck) {
+  List<Fault> draw(List<FaultKind> kinds, SeededRandom random) {
     List<FaultKind> weighted =
         kinds.stream().flatMap(kind -> Collections.nCopies(weight(kind), kind).stream()).toList();
     if (weighted.isEmpty()) {
       return List.of();
     }
-    int count = luck.at("count").pick(COUNTS);
-    List<Duration> starts = starts(count, luck.at("starts"));
+    int count = random.at("count").pick(COUNTS);
+    List<Duration> starts = starts(count, random.at("starts"));
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      Luck own = luck.at("fault", i);
+      SeededRandom own = random.at("fault", i);
       FaultKind kind = own.at("kind").pick(weighted);
       faults.add(
           new Fault.Once(
@@ -67,9 +67,9 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
                   effect(kind, false, own.at("effect")))));
     }
     int triggered =
-        sizes.scene().facts().isEmpty() ? 0 : luck.at("triggers").pick(TRIGGERED_COUNTS);
+        sizes.scene().facts().isEmpty() ? 0 : random.at("triggers").pick(TRIGGERED_COUNTS);
     for (int i = 0; i < triggered; i++) {
-      Luck own = luck.at("triggered", i);
+      SeededRandom own = random.at("triggered", i);
       FaultKind kind = own.at("kind").pick(weighted);
       faults.add(
           new Fault.Repeated(
@@ -83,27 +83,29 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
   }
 
   /** Draws a trigger that fires at a fact or shortly after it, and then rests for a while. */
-  private FaultRule.Schedule onFact(Duration from, Luck luck) {
+  private FaultRule.Schedule onFact(Duration from, SeededRandom random) {
     Duration after =
-        luck.at("later").chance(0.5)
-            ? ValueRangeSampler.duration(luck.at("after").magnitude(1e7, 1e10))
+        random.at("later").chance(0.5)
+            ? ValueRangeSampler.duration(random.at("after").magnitude(1e7, 1e10))
             : Duration.ZERO;
     return new FaultRule.Each(
         new FaultRule.FactReported(
-            luck.at("fact").pick(sizes.scene().facts()), Optional.empty(), DurationRange.of(after)),
-        luck.at("chance").pick(List.of(Share.ALL, Share.ALL, new Share(0.3))),
-        ValueRangeSampler.duration(luck.at("stability").magnitude(1e10, 3e11)),
+            random.at("fact").pick(sizes.scene().facts()),
+            Optional.empty(),
+            DurationRange.of(after)),
+        random.at("chance").pick(List.of(Share.ALL, Share.ALL, new Share(0.3))),
+        ValueRangeSampler.duration(random.at("stability").magnitude(1e10, 3e11)),
         from,
         Optional.empty());
   }
 
   /** Draws the loss of some or all hosts for good. */
-  Fault permanentCrash(Luck luck) {
-    Target hosts = luck.at("target").pick(List.of(new Target.Majority(), new Target.All()));
+  Fault permanentCrash(SeededRandom random) {
+    Target hosts = random.at("target").pick(List.of(new Target.Majority(), new Target.All()));
     return new Fault.Once(
         new FaultAction(
             "crash-for-good",
-            new Anchor.At(starts(1, luck).getFirst()),
+            new Anchor.At(starts(1, random).getFirst()),
             Optional.empty(),
             new Effect.Crash(hosts, false)));
   }
@@ -119,11 +121,11 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
   }
 
   /** Leaves the last third of the fault phase for the faults to take effect. */
-  private List<Duration> starts(int count, Luck luck) {
+  private List<Duration> starts(int count, SeededRandom random) {
     double latest = sizes.scene().duration().toNanos() * 2.0 / 3;
     List<Duration> starts = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      Luck own = luck.at("start", i);
+      SeededRandom own = random.at("start", i);
       double nanos =
           i > 0 && own.at("overlap").chance(OVERLAP_PROBABILITY)
               ? starts.getLast().toNanos() + own.magnitude(1e9, 2e10)
@@ -133,22 +135,22 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
     return starts.stream().sorted().toList();
   }
 
-  private static Duration length(Luck luck) {
+  private static Duration length(SeededRandom random) {
     return ValueRangeSampler.duration(
-        luck.at("brief").chance(BRIEF_PROBABILITY)
-            ? luck.magnitude(1e8, 1e10)
-            : luck.magnitude(1e10, 4e11));
+        random.at("brief").chance(BRIEF_PROBABILITY)
+            ? random.magnitude(1e8, 1e10)
+            : random.magnitude(1e10, 4e11));
   }
 
-  private Effect effect(FaultKind kind, boolean isTriggered, Luck luck) {
-    Pool pool = new OrchestratedFaultPool(sizes, parts, canHitPods(kind));
-    Effect drawn = kind.traits().draw(pool, luck);
+  private Effect effect(FaultKind kind, boolean isTriggered, SeededRandom random) {
+    FaultParameterSource parameters = new OrchestratedFaultPool(sizes, parts, canHitPods(kind));
+    Effect drawn = kind.descriptor().draw(parameters, random);
     // Most facts are steps of the control plane, which must survive an interruption after each.
-    if (isTriggered && canHitPods(kind) && luck.at("interrupts").chance(INTERRUPT_PROBABILITY)) {
+    if (isTriggered && canHitPods(kind) && random.at("interrupts").chance(INTERRUPT_PROBABILITY)) {
       return drawn.aimedAt(
-          new Target.Named(List.of(luck.at("component").pick(parts.infrastructure()))));
+          new Target.Named(List.of(random.at("component").pick(parts.infrastructure()))));
     }
-    return luck.at("onEdge").chance(EDGE_PROBABILITY) ? onEdge(drawn, luck.at("edge")) : drawn;
+    return random.at("onEdge").chance(EDGE_PROBABILITY) ? onEdge(drawn, random.at("edge")) : drawn;
   }
 
   /** A pod shares the disk, the clock and the network interface of its host. */
@@ -163,8 +165,8 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
    * Moves a fault of links, which has the components {@code from} and {@code to}, to the requests
    * or the responses of one edge of the call graph. Returns any other fault unchanged.
    */
-  private Effect onEdge(Effect effect, Luck luck) {
-    CallGraph.Edge edge = luck.pick(parts.graph().edges());
+  private Effect onEdge(Effect effect, SeededRandom random) {
+    CallGraph.Edge edge = random.pick(parts.graph().edges());
     List<NodeId> callers =
         edge.from().equals(CallGraph.INGRESS)
             ? sizes.scene().clients()
@@ -173,7 +175,7 @@ record OrchestratedFaultGenerator(FaultParameterGenerator sizes, Orchestration p
       return effect;
     }
     List<NodeId> callee = List.of(NodeId.of(edge.to()));
-    boolean hitsRequests = luck.at("requests").chance(0.5);
+    boolean hitsRequests = random.at("requests").chance(0.5);
     // The drawn type of message may never travel on this edge.
     Map<String, Object> link =
         Map.of(

@@ -3,8 +3,8 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.fault.Pool;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.values.NodeId;
@@ -19,7 +19,8 @@ import java.util.List;
  * @param includesPods whether services, pods and the control plane are targets too
  */
 record OrchestratedFaultPool(
-    FaultParameterGenerator sizes, Orchestration parts, boolean includesPods) implements Pool {
+    FaultParameterGenerator sizes, Orchestration parts, boolean includesPods)
+    implements FaultParameterSource {
 
   private static final double POD_PROBABILITY = 0.55;
   private static final double INFRASTRUCTURE_PROBABILITY = 0.15;
@@ -31,53 +32,53 @@ record OrchestratedFaultPool(
   }
 
   @Override
-  public Target anybody(Luck luck) {
-    return includesPods && luck.at("infrastructure").chance(INFRASTRUCTURE_PROBABILITY)
-        ? new Target.Named(List.of(luck.at("component").pick(parts.infrastructure())))
-        : target(luck);
+  public Target anybody(SeededRandom random) {
+    return includesPods && random.at("infrastructure").chance(INFRASTRUCTURE_PROBABILITY)
+        ? new Target.Named(List.of(random.at("component").pick(parts.infrastructure())))
+        : target(random);
   }
 
   @Override
-  public Target target(Luck luck) {
-    if (includesPods && luck.at("pods").chance(POD_PROBABILITY)) {
-      NodeId service = luck.at("service").pick(scene().services());
-      return luck.at("whole").chance(0.5)
+  public Target target(SeededRandom random) {
+    if (includesPods && random.at("pods").chance(POD_PROBABILITY)) {
+      NodeId service = random.at("service").pick(scene().services());
+      return random.at("whole").chance(0.5)
           ? new Target.Named(List.of(service))
           : new Target.RandomOf(1, service.name());
     }
-    if (!scene().sites().isEmpty() && luck.at("sited").chance(SITE_PROBABILITY)) {
-      return new Target.Named(luck.at("site").pick(scene().sites()).servers());
+    if (!scene().sites().isEmpty() && random.at("sited").chance(SITE_PROBABILITY)) {
+      return new Target.Named(random.at("site").pick(scene().sites()).servers());
     }
-    return new Target.Named(some(luck));
+    return new Target.Named(some(random));
   }
 
   @Override
-  public Target one(Luck luck) {
-    return new Target.Named(List.of(luck.at("one").pick(scene().servers())));
+  public Target one(SeededRandom random) {
+    return new Target.Named(List.of(random.at("one").pick(scene().servers())));
   }
 
   @Override
-  public List<NodeId> some(Luck luck) {
-    return sizes.some(luck);
+  public List<NodeId> some(SeededRandom random) {
+    return sizes.some(random);
   }
 
   @Override
-  public double size(double least, double most, Luck luck) {
-    return sizes.size(least, most, luck);
+  public double size(double least, double most, SeededRandom random) {
+    return sizes.size(least, most, random);
   }
 
   @Override
-  public Duration time(double least, double most, Luck luck) {
-    return sizes.time(least, most, luck);
+  public Duration time(double least, double most, SeededRandom random) {
+    return sizes.time(least, most, random);
   }
 
   @Override
-  public Distribution around(Duration median, Luck luck) {
-    return sizes.around(median, luck);
+  public Distribution around(Duration median, SeededRandom random) {
+    return sizes.around(median, random);
   }
 
   @Override
-  public BurstLoss bursts(Luck luck) {
-    return sizes.bursts(luck);
+  public BurstLoss bursts(SeededRandom random) {
+    return sizes.bursts(random);
   }
 }

@@ -1,10 +1,10 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.Judged;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Possible.Between;
@@ -29,7 +29,7 @@ import java.util.Optional;
  * faults and the duration are drawn, and of the rest only what the {@code fuzz} section states.
  */
 record OrchestratedScenarioGenerator(
-    Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, Luck luck) {
+    Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, SeededRandom random) {
 
   /** Long enough for probes, host failure detection and autoscalers to react. */
   private static final Possible<Duration> DURATION =
@@ -58,13 +58,13 @@ record OrchestratedScenarioGenerator(
     Scenario base = pinned.base();
     if (!pinned.duration()) {
       draft.duration =
-          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), luck.at("duration"));
+          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration"));
       draft.measure = Optional.empty();
     }
     if (!pinned.includes(Kept.SYSTEM)) {
       draft.system =
           new SystemConfigGenerator(protocols, fuzz)
-              .drawStated(base.system(), pinned.nodes(), luck.at("system"));
+              .drawStated(base.system(), pinned.nodes(), random.at("system"));
     }
     Service service =
         protocols.service(
@@ -81,7 +81,8 @@ record OrchestratedScenarioGenerator(
     Deployment<?> deployment = protocols.deploy(draft.system);
     if (!pinned.includes(Kept.CHECKS)) {
       draft.checks =
-          Judged.of(draft.system.protocol(), deployment, draft.workload.map(used -> service))
+          AvailableChecks.of(
+                  draft.system.protocol(), deployment, draft.workload.map(used -> service))
               .usual();
     }
     draft.recovery = beyondBudget || base.recovery() == Healing.NONE ? Healing.NONE : Healing.ALL;
@@ -92,16 +93,16 @@ record OrchestratedScenarioGenerator(
                 ScenarioGenerator.scene(draft, deployment), world, USUAL, false),
             Orchestration.of(deployment).orElseThrow());
     draft.faults.addAll(
-        faults.draw(ScenarioGenerator.possibleKinds(fuzz, deployment, false), luck.at("faults")));
+        faults.draw(ScenarioGenerator.possibleKinds(fuzz, deployment, false), random.at("faults")));
     if (beyondBudget) {
-      draft.faults.add(faults.permanentCrash(luck.at("stops")));
+      draft.faults.add(faults.permanentCrash(random.at("stops")));
     }
   }
 
   private WorkloadSettings workload(Service service, FuzzSection fuzz, Duration duration) {
     WorkloadSettings drawn =
         new WorkloadGenerator(fuzz, USUAL)
-            .draw(service, pinned.base(), duration, luck.at("workload"))
+            .draw(service, pinned.base(), duration, random.at("workload"))
             .withOpen(Capacity.UNLIMITED);
     WorkloadSettings written =
         pinned
@@ -123,15 +124,17 @@ record OrchestratedScenarioGenerator(
   private void fillEnvironment(ScenarioDraft draft, EnvironmentGenerator world, FuzzSection fuzz) {
     if (!pinned.includes(Kept.NETWORK)) {
       NetworkSection drawn =
-          world.network(draft.system.servers(), luck.at("network")).withTopologyOf(draft.network);
+          world.network(draft.system.servers(), random.at("network")).withTopologyOf(draft.network);
       draft.network = StatedFuzzKeys.of(fuzz, Kept.NETWORK).copy(drawn, draft.network);
     }
     if (!pinned.includes(Kept.DISK)) {
-      draft.disk = StatedFuzzKeys.of(fuzz, Kept.DISK).copy(world.disk(luck.at("disk")), draft.disk);
+      draft.disk =
+          StatedFuzzKeys.of(fuzz, Kept.DISK).copy(world.disk(random.at("disk")), draft.disk);
     }
     if (!pinned.includes(Kept.CLOCKS)) {
       draft.clocks =
-          StatedFuzzKeys.of(fuzz, Kept.CLOCKS).copy(world.clocks(luck.at("clocks")), draft.clocks);
+          StatedFuzzKeys.of(fuzz, Kept.CLOCKS)
+              .copy(world.clocks(random.at("clocks")), draft.clocks);
     }
   }
 }

@@ -7,12 +7,12 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargets;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.scenario.fault.FaultKind;
-import dev.faultline.scenario.fault.Pool;
+import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
-import dev.faultline.scenario.fault.Traits;
 import dev.faultline.simulation.ProgramSettings;
 import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.values.DurationRange;
@@ -28,7 +28,8 @@ import java.util.Optional;
  * Draws the faults for the user's programs. Seeds are few, so each has several faults. Restarts are
  * expensive, so they are limited and aimed at syncs, recovery and changes of role.
  */
-record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLeaders) {
+record ProgramFaultGenerator(
+    FaultParameterSource parameters, ProgramSettings settings, boolean hasLeaders) {
 
   /**
    * The kinds that are drawn unless {@code fuzz.faults} lists others, repeated by weight. TCP hides
@@ -76,19 +77,19 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
     }
   }
 
-  List<Fault> draw(List<FaultKind> kinds, Luck luck) {
+  List<Fault> draw(List<FaultKind> kinds, SeededRandom random) {
     List<FaultKind> weighted =
         kinds.stream()
             .flatMap(kind ->
                 Collections.nCopies(Math.max(1, Collections.frequency(DEFAULT_KINDS, kind)), kind)
                     .stream())
             .toList();
-    int count = kinds.isEmpty() ? 0 : luck.at("count").whole(2, isLimited() ? 3 : 5);
+    int count = kinds.isEmpty() ? 0 : random.at("count").whole(2, isLimited() ? 3 : 5);
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       Optional<Fault> fault = Optional.empty();
       for (int attempt = 0; fault.isEmpty() && attempt < ATTEMPTS; attempt++) {
-        Luck own = luck.at("fault", i).at("attempt", attempt);
+        SeededRandom own = random.at("fault", i).at("attempt", attempt);
         FaultKind kind = own.at("kind").pick(weighted);
         fault =
             Optional.of(fault(kind, kind.word() + "-" + (i + 1), window(i, count), own))
@@ -98,22 +99,22 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
     }
     if (!isLimited()
         && kinds.containsAll(List.of(FaultKind.DISK, FaultKind.CRASH))
-        && luck.at("hasDiskError").chance(0.25)) {
-      faults.addAll(diskErrorThenCrash(count + 1, window(0, 1), luck.at("diskError")));
+        && random.at("hasDiskError").chance(0.25)) {
+      faults.addAll(diskErrorThenCrash(count + 1, window(0, 1), random.at("diskError")));
     }
     return faults;
   }
 
   /** An ignored disk error shows only if a crash follows before the data is written again. */
-  private List<Fault> diskErrorThenCrash(int number, Window window, Luck luck) {
+  private List<Fault> diskErrorThenCrash(int number, Window window, SeededRandom random) {
     Target target =
-        luck.at("all").chance(0.5)
+        random.at("all").chance(0.5)
             ? new Target.All()
-            : new Target.Named(List.of(luck.at("server").pick(pool.scene().servers())));
+            : new Target.Named(List.of(random.at("server").pick(parameters.scene().servers())));
     Effect error =
-        luck.at("full").chance(0.5) ? new Effect.FullDisk(target) : new Effect.FailSyncs(target);
+        random.at("full").chance(0.5) ? new Effect.FullDisk(target) : new Effect.FailSyncs(target);
     double length = 0.05;
-    double from = luck.at("at").unit() * (1 - 2 * length);
+    double from = random.at("at").unit() * (1 - 2 * length);
     return List.of(
         window.once("disk-" + number, from, length, error),
         window.once(
@@ -121,12 +122,15 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
   }
 
   private boolean isLimited() {
-    return settings.maxDown().filter(most -> most < pool.scene().servers().size()).isPresent();
+    return settings
+        .maxDown()
+        .filter(most -> most < parameters.scene().servers().size())
+        .isPresent();
   }
 
   /** Faults may overlap, unless the number of servers that are down is limited. */
   private Window window(int index, int count) {
-    Duration end = pool.scene().duration();
+    Duration end = parameters.scene().duration();
     Duration from =
         settings.startsWithin().compareTo(end) < 0 ? settings.startsWithin() : end.dividedBy(2);
     Window all = new Window(from, end.minus(from));
@@ -136,44 +140,46 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
         : new Window(from, all.share(0.85));
   }
 
-  private Fault fault(FaultKind kind, String id, Window window, Luck luck) {
-    if (kind == FaultKind.CRASH && luck.at("triggered").chance(0.65)) {
-      return restarts(id, new Effect.Crash(new Target.Reporter(), false), window, luck);
+  private Fault fault(FaultKind kind, String id, Window window, SeededRandom random) {
+    if (kind == FaultKind.CRASH && random.at("triggered").chance(0.65)) {
+      return restarts(id, new Effect.Crash(new Target.Reporter(), false), window, random);
     }
-    if (kind == FaultKind.KILL && luck.at("triggered").chance(0.5)) {
-      return restarts(id, new Effect.Kill(new Target.Reporter()), window, luck);
+    if (kind == FaultKind.KILL && random.at("triggered").chance(0.5)) {
+      return restarts(id, new Effect.Kill(new Target.Reporter()), window, random);
     }
-    if (kind == FaultKind.STOP && !isLimited() && luck.at("triggered").chance(0.5)) {
+    if (kind == FaultKind.STOP && !isLimited() && random.at("triggered").chance(0.5)) {
       return restarts(
-          id, new Effect.Stop(new Target.Reporter(), Effect.Stop.USUAL_GRACE), window, luck);
+          id, new Effect.Stop(new Target.Reporter(), Effect.Stop.USUAL_GRACE), window, random);
     }
     double longest = Math.min(0.7, MAX_FAULT_NANOS / window.length().toNanos());
     double length =
-        luck.at("for")
+        random
+            .at("for")
             .magnitude(
-                longest / (luck.at("brief").chance(kind.traits().brief()) ? 100 : 4), longest);
+                longest / (random.at("brief").chance(kind.descriptor().brief()) ? 100 : 4),
+                longest);
     return window.once(
         id,
-        luck.at("at").unit() * (1 - length),
+        random.at("at").unit() * (1 - length),
         length,
-        kind.traits().draw(pool, luck.at("effect")));
+        kind.descriptor().draw(parameters, random.at("effect")));
   }
 
   /** Draws a series of restarts, in which a server is likely to be hit again while it recovers. */
-  private Fault restarts(String id, Effect effect, Window window, Luck luck) {
-    double down = luck.at("for").magnitude(0.02, 1.0 / (MAX_RESTARTS + 2));
-    double from = luck.at("from").unit() * (1 - (MAX_RESTARTS + 2) * down);
-    Scene scene = pool.scene();
+  private Fault restarts(String id, Effect effect, Window window, SeededRandom random) {
+    double down = random.at("for").magnitude(0.02, 1.0 / (MAX_RESTARTS + 2));
+    double from = random.at("from").unit() * (1 - (MAX_RESTARTS + 2) * down);
+    Scene scene = parameters.scene();
     FaultRule.Schedule schedule;
     Optional<Duration> until =
         Optional.of(window.at(from).plus(window.share(down).multipliedBy(MAX_RESTARTS)));
-    if (luck.at("atSync").chance(0.75)) {
+    if (random.at("atSync").chance(0.75)) {
       DiskPoint point =
-          luck.at("before").chance(0.7) ? DiskPoint.BEFORE_SYNC : DiskPoint.AFTER_SYNC;
+          random.at("before").chance(0.7) ? DiskPoint.BEFORE_SYNC : DiskPoint.AFTER_SYNC;
       Optional<NodeId> server =
-          Optional.of(luck.at("server").pick(scene.servers()))
-              .filter(one -> isLimited() || luck.at("oneServer").chance(0.7));
-      Share chance = new Share(luck.at("chance").pick(List.of(0.1, 0.2, 0.3, 0.5)));
+          Optional.of(random.at("server").pick(scene.servers()))
+              .filter(one -> isLimited() || random.at("oneServer").chance(0.7));
+      Share chance = new Share(random.at("chance").pick(List.of(0.1, 0.2, 0.3, 0.5)));
       schedule =
           new FaultRule.Each(
               new FaultRule.DiskReached(point, server),
@@ -184,12 +190,12 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
     } else {
       // Facts are rare and follow other faults, so this rule waits for them throughout.
       String fact =
-          luck.at("started").chance(0.3)
+          random.at("started").chance(0.3)
               ? ProgramSystem.STARTED
-              : luck.at("fact").pick(scene.facts());
+              : random.at("fact").pick(scene.facts());
       DurationRange after =
           new DurationRange(
-              Duration.ZERO, window.share(luck.at("after").magnitude(down / 200, down)));
+              Duration.ZERO, window.share(random.at("after").magnitude(down / 200, down)));
       schedule =
           new FaultRule.Each(
               new FaultRule.FactReported(fact, Optional.empty(), after),
@@ -212,7 +218,7 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
       return false;
     }
     return !isLimited()
-        || !Traits.of(effect).stops(effect)
+        || !FaultDescriptor.of(effect).stops(effect)
         || serversDown(effect) <= settings.maxDown().orElseThrow();
   }
 
@@ -228,7 +234,7 @@ record ProgramFaultGenerator(Pool pool, ProgramSettings settings, boolean hasLea
       case Target.Leader leader -> 1;
       case Target.Follower follower -> 1;
       case Target.Reporter reporter -> 1;
-      default -> pool.scene().servers().size();
+      default -> parameters.scene().servers().size();
     };
   }
 }

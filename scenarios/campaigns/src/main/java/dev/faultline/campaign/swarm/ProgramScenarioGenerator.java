@@ -2,7 +2,7 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
@@ -39,7 +39,7 @@ record ProgramScenarioGenerator(
     boolean beyondBudget,
     PinnedScenarioSections pinned,
     ProgramSettings settings,
-    Luck luck) {
+    SeededRandom random) {
 
   /** The length of a run after the programs have started. */
   private static final Possible<Duration> DURATION =
@@ -86,7 +86,7 @@ record ProgramScenarioGenerator(
     Scenario base = pinned.base();
     if (!pinned.duration()) {
       draft.duration =
-          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), luck.at("duration"))
+          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration"))
               .plus(fuzz.duration().isPresent() ? Duration.ZERO : settings.startsWithin());
       draft.measure = Optional.empty();
     }
@@ -94,7 +94,7 @@ record ProgramScenarioGenerator(
       Record varied = vary(fuzz);
       draft.system =
           new SystemConfigGenerator(protocols, fuzz)
-              .drawStated(base.system().withConfig(varied), pinned.nodes(), luck.at("system"));
+              .drawStated(base.system().withConfig(varied), pinned.nodes(), random.at("system"));
     }
     if (!pinned.includes(Kept.WORKLOAD)) {
       draft.workload = base.workload().map(written -> workload(written, fuzz, draft));
@@ -110,7 +110,7 @@ record ProgramScenarioGenerator(
   /** Frequent delays cost many events, which pays only if the network can be made fast enough. */
   private Record vary(FuzzSection fuzz) {
     List<String> kept = new ArrayList<>(pinned.base().system().stated().orElse(List.of()));
-    Record varied = settings.vary(kept, luck.at("races"));
+    Record varied = settings.vary(kept, random.at("races"));
     boolean isLatencyFree =
         !pinned.includes(Kept.NETWORK)
             && fuzz.latency().isEmpty()
@@ -119,7 +119,7 @@ record ProgramScenarioGenerator(
       return varied;
     }
     kept.add("preemptionDelay");
-    return settings.vary(kept, luck.at("races"));
+    return settings.vary(kept, random.at("races"));
   }
 
   /**
@@ -140,10 +140,10 @@ record ProgramScenarioGenerator(
         new Rate(
             seeksRaces(draft.system.config())
                 ? maxRate
-                : ValueRangeSampler.rounded(luck.at("rate").magnitude(maxRate / 4, maxRate)));
+                : ValueRangeSampler.rounded(random.at("rate").magnitude(maxRate / 4, maxRate)));
     // With few keys, a lost or stale value is likely to be read.
     int keys =
-        Math.min(written.keys().count(), luck.at("keys").pick(List.of(1, 4, Integer.MAX_VALUE)));
+        Math.min(written.keys().count(), random.at("keys").pick(List.of(1, 4, Integer.MAX_VALUE)));
     WorkloadSettings light =
         new WorkloadSettings(
             written.service(),
@@ -162,7 +162,7 @@ record ProgramScenarioGenerator(
                 protocols.service(written.service()),
                 pinned.base(),
                 draft.duration,
-                luck.at("workload"));
+                random.at("workload"));
     WorkloadSettings mixed = StatedFuzzKeys.of(fuzz, Kept.WORKLOAD).copy(drawn, light);
     return pinned.clients() || !pinned.base().network().links().isEmpty()
         ? mixed.withClients(written.clients())
@@ -176,7 +176,7 @@ record ProgramScenarioGenerator(
       boolean isDefault = draft.network.latency().equals(NetworkSection.CALM.latency());
       draft.network =
           (isDefault ? keys.and("latency") : keys)
-              .copy(world.network(draft.system.servers(), luck.at("network")), draft.network);
+              .copy(world.network(draft.system.servers(), random.at("network")), draft.network);
       if (isDefault && fuzz.latency().isEmpty() && seeksRaces(draft.system.config())) {
         draft.network = StatedFuzzKeys.with(draft.network, "latency", FAST);
       }
@@ -184,10 +184,10 @@ record ProgramScenarioGenerator(
     if (!pinned.includes(Kept.DISK)) {
       StatedFuzzKeys keys = StatedFuzzKeys.of(fuzz, Kept.DISK);
       boolean isDefault = draft.disk.sync().equals(DiskSettings.DEFAULT.sync());
-      DiskSettings drawn = world.disk(luck.at("disk"));
+      DiskSettings drawn = world.disk(random.at("disk"));
       Distribution sync = seeksRaces(draft.system.config()) ? FAST : drawn.sync();
       // Only a write that crosses a sector boundary can tear, and few small records do.
-      boolean tears = draft.disk.equals(DiskSettings.DEFAULT) && luck.at("tears").chance(0.75);
+      boolean tears = draft.disk.equals(DiskSettings.DEFAULT) && random.at("tears").chance(0.75);
       draft.disk =
           keys.copy(
               drawn,
@@ -199,7 +199,8 @@ record ProgramScenarioGenerator(
     }
     if (!pinned.includes(Kept.CLOCKS)) {
       draft.clocks =
-          StatedFuzzKeys.of(fuzz, Kept.CLOCKS).copy(world.clocks(luck.at("clocks")), draft.clocks);
+          StatedFuzzKeys.of(fuzz, Kept.CLOCKS)
+              .copy(world.clocks(random.at("clocks")), draft.clocks);
     }
   }
 
@@ -219,11 +220,11 @@ record ProgramScenarioGenerator(
                     new FaultParameterGenerator(scene, world, FAULTS, false),
                     (ProgramSettings) draft.system.config(),
                     ProgramSystem.of(deployment).orElseThrow().reportsLeaders())
-                .draw(kinds, luck.at("faults")));
+                .draw(kinds, random.at("faults")));
     if (beyondBudget) {
       faults.addAll(
           new FaultGenerator(scene, Optional.empty(), world, FAULTS)
-              .permanentCrashes(luck.at("stops")));
+              .permanentCrashes(random.at("stops")));
     }
     return faults;
   }

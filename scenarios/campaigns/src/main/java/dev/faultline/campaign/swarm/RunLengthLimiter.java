@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.simulation.RandomizableConfig;
@@ -34,8 +34,8 @@ final class RunLengthLimiter {
   private RunLengthLimiter() {}
 
   /** Returns the length of a run with this system and workload, which is at most the drawn one. */
-  static Duration limit(ScenarioDraft draft, FuzzSection fuzz, Luck luck) {
-    Duration usual = usualLength(draft, fuzz, luck);
+  static Duration limit(ScenarioDraft draft, FuzzSection fuzz, SeededRandom random) {
+    Duration usual = usualLength(draft, fuzz, random);
     if (draft.system.config() instanceof RandomizableConfig config && config.runLengthShare() < 1) {
       double length =
           Math.max(
@@ -46,8 +46,8 @@ final class RunLengthLimiter {
     return usual;
   }
 
-  private static Duration usualLength(ScenarioDraft draft, FuzzSection fuzz, Luck luck) {
-    if (luck.at("full").chance(FULL_LENGTH_PROBABILITY)) {
+  private static Duration usualLength(ScenarioDraft draft, FuzzSection fuzz, SeededRandom random) {
+    if (random.at("full").chance(FULL_LENGTH_PROBABILITY)) {
       return draft.duration;
     }
     Record config = draft.system.config();
@@ -58,7 +58,7 @@ final class RunLengthLimiter {
             .flatMap(WorkloadSettings::rate)
             .map(rate -> timeout / rate.meanNanos())
             .orElse(0.0);
-    double work = luck.at("work").magnitude(MIN_WORK, MAX_WORK);
+    double work = random.at("work").magnitude(MIN_WORK, MAX_WORK);
     double affordable = timeout * work / (operationsPerTimeout + WORK_PER_TIMEOUT);
     // The time scale is capped, and ignores nested settings and the clients' timeout.
     double clients =

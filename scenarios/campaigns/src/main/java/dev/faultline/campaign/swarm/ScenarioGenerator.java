@@ -5,13 +5,13 @@ import dev.faultline.clock.ClockSettings;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Placement;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.CoreRecovery;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.Judged;
 import dev.faultline.scenario.LastVoter;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Protocols;
@@ -55,17 +55,20 @@ final class ScenarioGenerator {
   private final Scenario base;
   private final PinnedScenarioSections pinned;
   private final FuzzSection fuzz;
-  private final Luck luck;
+  private final SeededRandom random;
 
   /** With {@code beyondBudget}, more servers may stop permanently than the protocol tolerates. */
   ScenarioGenerator(
-      Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, Luck luck) {
+      Protocols protocols,
+      boolean beyondBudget,
+      PinnedScenarioSections pinned,
+      SeededRandom random) {
     this.protocols = protocols;
     this.beyondBudget = beyondBudget;
     this.base = pinned.base();
     this.pinned = pinned;
     this.fuzz = pinned.fuzz();
-    this.luck = luck;
+    this.random = random;
   }
 
   Scenario scenario(long seed) {
@@ -84,7 +87,7 @@ final class ScenarioGenerator {
     if (!pinned.duration()) {
       draft.duration =
           ValueRangeSampler.draw(
-              fuzz.duration().orElseGet(loadRanges(draft)::duration), luck.at("duration"));
+              fuzz.duration().orElseGet(loadRanges(draft)::duration), random.at("duration"));
       draft.measure = Optional.empty();
     }
     // The environment is scaled to the timeouts of the drawn configuration.
@@ -94,7 +97,7 @@ final class ScenarioGenerator {
       draft.workload = service.map(each -> workload(each, draft));
       // Kept gates may need windows of some length, and weigh the start more in a short run.
       if (!pinned.duration() && !pinned.includes(Kept.CHECKS) && fuzz.duration().isEmpty()) {
-        draft.duration = RunLengthLimiter.limit(draft, fuzz, luck.at("length"));
+        draft.duration = RunLengthLimiter.limit(draft, fuzz, random.at("length"));
         // The number of keys can depend on the duration.
         draft.workload = service.map(each -> workload(each, draft));
       }
@@ -109,7 +112,8 @@ final class ScenarioGenerator {
     draft.recovery = recovery(draft.system);
     if (!pinned.includes(Kept.CHECKS)) {
       Optional<Service> used = draft.workload.flatMap(clients -> service);
-      draft.checks = Judged.of(draft.system.protocol(), deployment, used).usual(draft.recovery);
+      draft.checks =
+          AvailableChecks.of(draft.system.protocol(), deployment, used).usual(draft.recovery);
     }
     draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
     draft.faults.addAll(limiter.faults(faults(draft, world, deployment)));
@@ -123,7 +127,7 @@ final class ScenarioGenerator {
     if (beyondBudget || base.recovery() == Healing.NONE) {
       return Healing.NONE;
     }
-    boolean alone = base.recovery() == Healing.CORE || luck.at("core").chance(0.5);
+    boolean alone = base.recovery() == Healing.CORE || random.at("core").chance(0.5);
     boolean uncertain = pinned.includes(Kept.FAULTS) && CoreRecovery.isUncertain(base.faults());
     return alone && !uncertain && CoreRecovery.suffices(system, protocols)
         ? Healing.CORE
@@ -159,7 +163,7 @@ final class ScenarioGenerator {
             .anyMatch(checker -> checker.models().contains(ConsistencyModel.SERIALIZABLE));
     return isTransactional
         && !statesServiceTime
-        && luck.at("contention").chance(HIGH_CONTENTION_PROBABILITY);
+        && random.at("contention").chance(HIGH_CONTENTION_PROBABILITY);
   }
 
   private Optional<Service> service() {
@@ -182,7 +186,7 @@ final class ScenarioGenerator {
                     fitsNetwork(system)
                         && guaranteesKeptChecks(system)
                         && toleratesKeptTraitors(system))
-            .draw(base.system(), pinned.nodes(), luck.at("system"));
+            .draw(base.system(), pinned.nodes(), random.at("system"));
     return hasHighContention() ? drawn.withServiceTime(Optional.empty()) : drawn;
   }
 
@@ -225,7 +229,7 @@ final class ScenarioGenerator {
   }
 
   private WorkloadSettings workload(Service service, ScenarioDraft draft) {
-    Luck own = luck.at("workload");
+    SeededRandom own = random.at("workload");
     WorkloadGenerator draw = new WorkloadGenerator(fuzz, loadRanges(draft));
     WorkloadSettings drawn = draw.draw(service, base, draft.duration, own);
     boolean multiplexes = protocols.guarded(draft.system.protocol()).multiplexes();
@@ -252,7 +256,7 @@ final class ScenarioGenerator {
       FaultBudget budget,
       TimingAssumptionLimiter limiter) {
     if (!pinned.includes(Kept.NETWORK)) {
-      Luck own = luck.at("network");
+      SeededRandom own = random.at("network");
       boolean slowest = fuzz.latency().isEmpty() && own.at("slowest").chance(0.5);
       NetworkSection drawn =
           world.network(draft.system.servers(), own).withTopologyOf(base.network());
@@ -264,10 +268,10 @@ final class ScenarioGenerator {
       draft.network = limiter.network(drawn, slowest);
     }
     if (!pinned.includes(Kept.DISK)) {
-      draft.disk = limiter.disk(world.disk(luck.at("disk")));
+      draft.disk = limiter.disk(world.disk(random.at("disk")));
     }
     if (!pinned.includes(Kept.CLOCKS)) {
-      ClockSettings drawn = world.clocks(luck.at("clocks"));
+      ClockSettings drawn = world.clocks(random.at("clocks"));
       draft.clocks = new ClockSettings(budget.clocks().nearest(drawn.drift()), drawn.offset());
     }
   }
@@ -315,8 +319,8 @@ final class ScenarioGenerator {
     List<Fault> faults = new ArrayList<>();
     List<FaultKind> kinds = kinds(deployment, upgradable);
     if (draft.recovery == Healing.CORE) {
-      kinds = kinds.stream().filter(kind -> !kind.traits().changesMembers()).toList();
-      faults.addAll(draw.lastingPartition(kinds, luck.at("remains")));
+      kinds = kinds.stream().filter(kind -> !kind.descriptor().changesMembers()).toList();
+      faults.addAll(draw.lastingPartition(kinds, random.at("remains")));
     }
     if (scene.losable().isEmpty()) {
       kinds = kinds.stream().filter(kind -> kind != FaultKind.WIPE).toList();
@@ -328,16 +332,16 @@ final class ScenarioGenerator {
       TraitorSupport support = TraitorSupport.of(deployment).orElseThrow();
       faults.addAll(
           new TraitorGenerator(scene, support, DefaultFuzzRanges.of(draft.system.config()))
-              .draw(luck.at("traitors")));
+              .draw(random.at("traitors")));
     }
     kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();
     faults.addAll(drawn(draw, kinds, scene));
     if (draft.system.config() instanceof RandomizableConfig config) {
-      Luck own = luck.at("longFaults");
+      SeededRandom own = random.at("longFaults");
       faults.addAll(draw.longFaults(config.drawLongFaults(scene.servers(), own), kinds, own));
     }
     if (beyondBudget) {
-      faults.addAll(draw.permanentCrashes(luck.at("stops")));
+      faults.addAll(draw.permanentCrashes(random.at("stops")));
     }
     return faults;
   }
@@ -347,7 +351,7 @@ final class ScenarioGenerator {
    * it assumes bounded drift. Returns none if the scenario's clocks or faults are kept as written.
    */
   private List<Fault> worstCaseDrift(FaultGenerator draw, ClockAssumption assumed) {
-    Luck own = luck.at("wrongClocks");
+    SeededRandom own = random.at("wrongClocks");
     boolean kept = pinned.includes(Kept.CLOCKS) || pinned.includes(Kept.FAULTS);
     return !kept && assumed instanceof ClockAssumption.Rates(Drift most) && own.chance(0.5)
         ? draw.worstCaseDrift(most, own)
@@ -356,12 +360,12 @@ final class ScenarioGenerator {
 
   /** Draws the faults, and redraws them without {@code remove} if no voter might remain. */
   private List<Fault> drawn(FaultGenerator draw, List<FaultKind> kinds, Scene scene) {
-    List<Fault> drawn = draw.draw(kinds, luck.at("faults"));
+    List<Fault> drawn = draw.draw(kinds, random.at("faults"));
     if (LastVoter.removal(scene.members(), drawn).isEmpty()) {
       return drawn;
     }
     return draw.draw(
-        kinds.stream().filter(kind -> kind != FaultKind.REMOVE).toList(), luck.at("faults"));
+        kinds.stream().filter(kind -> kind != FaultKind.REMOVE).toList(), random.at("faults"));
   }
 
   private List<FaultKind> kinds(Deployment<?> deployment, boolean upgradable) {
@@ -375,7 +379,7 @@ final class ScenarioGenerator {
       FuzzSection fuzz, Deployment<?> deployment, boolean upgradable) {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> fuzz.faults().map(listed -> listed.contains(kind.word())).orElse(true))
-        .filter(kind -> kind.traits().isPossible(deployment, upgradable))
+        .filter(kind -> kind.descriptor().isPossible(deployment, upgradable))
         .toList();
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -33,10 +33,10 @@ final class SettingValueGenerator {
   private final List<NodeId> servers;
 
   /** Creates the generator for the protocol settings of one seed; there is at least one server. */
-  SettingValueGenerator(List<NodeId> servers, Luck luck) {
+  SettingValueGenerator(List<NodeId> servers, SeededRandom random) {
     this.servers = servers;
-    this.mode = ConfigGenerationMode.draw(luck.at("mood"));
-    this.timeScale = luck.at("tempo").pick(TIME_SCALES);
+    this.mode = ConfigGenerationMode.draw(random.at("mood"));
+    this.timeScale = random.at("tempo").pick(TIME_SCALES);
   }
 
   /**
@@ -44,49 +44,50 @@ final class SettingValueGenerator {
    *
    * @param value the configured value; an integer is passed as a {@code Long}
    */
-  Object draw(Object value, Luck luck) {
-    boolean unchanged = isUnchanged(luck);
+  Object draw(Object value, SeededRandom random) {
+    boolean unchanged = isUnchanged(random);
     return switch (value) {
       case Duration wait -> scaled(wait, timeScale);
-      case DurationRange range -> range(range, luck.pick(NARROWINGS));
-      case Long count when !unchanged -> count(count, luck);
+      case DurationRange range -> range(range, random.pick(NARROWINGS));
+      case Long count when !unchanged -> count(count, random);
       case Boolean truth when mode == ConfigGenerationMode.GUARDED -> true;
-      case Boolean truth when !unchanged -> luck.chance(0.5);
-      case Enum<?> constant when !unchanged -> anyConstant(constant, luck);
-      case Drift error when !unchanged -> luck.pick(CLOCK_ERRORS);
-      case Varied varied when !unchanged -> luck.pick(varied.variants(servers));
+      case Boolean truth when !unchanged -> random.chance(0.5);
+      case Enum<?> constant when !unchanged -> anyConstant(constant, random);
+      case Drift error when !unchanged -> random.pick(CLOCK_ERRORS);
+      case Varied varied when !unchanged -> random.pick(varied.variants(servers));
       default -> value;
     };
   }
 
   /** Draws uniformly from the constants of the same enum. */
-  static Object anyConstant(Enum<?> constant, Luck luck) {
-    return luck.pick(Arrays.asList(constant.getDeclaringClass().getEnumConstants()));
+  static Object anyConstant(Enum<?> constant, SeededRandom random) {
+    return random.pick(Arrays.asList(constant.getDeclaringClass().getEnumConstants()));
   }
 
   /** Draws one of the variants of a section that the scenario omits, about half of the time. */
-  Optional<?> drawSection(Varied defaults, Luck luck) {
+  Optional<?> drawSection(Varied defaults, SeededRandom random) {
     List<? extends Varied> variants = defaults.variants(servers);
     boolean absent =
-        variants.isEmpty() || (mode != ConfigGenerationMode.GUARDED && isUnchanged(luck));
-    return absent ? Optional.empty() : Optional.of(luck.pick(variants));
+        variants.isEmpty() || (mode != ConfigGenerationMode.GUARDED && isUnchanged(random));
+    return absent ? Optional.empty() : Optional.of(random.pick(variants));
   }
 
   /** Replaces a setting's list of servers with a random subset of all, about half of the time. */
-  Object drawServers(Object listed, Luck luck) {
-    if (isUnchanged(luck)) {
+  Object drawServers(Object listed, SeededRandom random) {
+    if (isUnchanged(random)) {
       return listed;
     }
-    int first = luck.at("first").whole(0, servers.size() - 1);
-    return IntStream.range(0, luck.at("count").whole(1, servers.size()))
+    int first = random.at("first").whole(0, servers.size() - 1);
+    return IntStream.range(0, random.at("count").whole(1, servers.size()))
         .map(place -> (first + place) % servers.size())
         .sorted()
         .mapToObj(servers::get)
         .toList();
   }
 
-  private boolean isUnchanged(Luck luck) {
-    return mode == ConfigGenerationMode.PLAIN || luck.at("unchanged").chance(UNCHANGED_PROBABILITY);
+  private boolean isUnchanged(SeededRandom random) {
+    return mode == ConfigGenerationMode.PLAIN
+        || random.at("unchanged").chance(UNCHANGED_PROBABILITY);
   }
 
   private DurationRange range(DurationRange range, int narrowing) {
@@ -99,8 +100,8 @@ final class SettingValueGenerator {
     return Duration.ofNanos((long) (wait.toNanos() * factor));
   }
 
-  private static long count(long usual, Luck luck) {
+  private static long count(long usual, SeededRandom random) {
     long most = usual > 1 ? Math.min(usual, MAX_COUNT) : MAX_COUNT;
-    return luck.at("least").chance(0.5) ? 1 : luck.whole(1, (int) most);
+    return random.at("least").chance(0.5) ? 1 : random.whole(1, (int) most);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.CoreRecovery;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -39,7 +39,7 @@ final class StatedFaultScenarioGenerator {
   private final Scenario base;
   private final Protocols protocols;
   private final Function<PinnedScenarioSections, Scenario> generator;
-  private final Luck luck;
+  private final SeededRandom random;
 
   /** The {@code generator} draws this seed's scenario, keeping the given sections. */
   StatedFaultScenarioGenerator(
@@ -53,23 +53,23 @@ final class StatedFaultScenarioGenerator {
     this.base = pinned.base();
     this.protocols = protocols;
     this.generator = generator;
-    this.luck = Luck.of("stated faults", seed);
+    this.random = SeededRandom.of("stated faults", seed);
   }
 
   /** Returns the seed's scenario; empty if the seed gets no stated fault, or none fits it. */
   Optional<Scenario> scenario() {
-    if (luck.at("present").unit() >= statedFaults.share()) {
+    if (random.at("present").unit() >= statedFaults.share()) {
       return Optional.empty();
     }
     boolean isBeyondBudget = statedFaults.isBeyondBudget();
     StatedFaultScheduler scheduler =
         new StatedFaultScheduler(
-            statedFaults.faults(), base.duration(), !isBeyondBudget, luck.at("faults"));
+            statedFaults.faults(), base.duration(), !isBeyondBudget, random.at("faults"));
     Supplier<Scenario> drawn = () -> inDrawnEnvironment(scheduler);
     Supplier<Scenario> written = () -> inWrittenEnvironment(scheduler);
     // Later attempts take more from the base scenario, which the faults are known to fit.
     List<Supplier<Scenario>> attempts = new ArrayList<>();
-    boolean isWritten = luck.at("environment").chance(0.5);
+    boolean isWritten = random.at("environment").chance(0.5);
     // Beyond the budget, a scenario may rely on repairs that further faults would prevent.
     boolean reliesOnRepairs = isBeyondBudget && CoreRecovery.isUncertain(statedFaults.faults());
     if (!isWritten && !reliesOnRepairs) {

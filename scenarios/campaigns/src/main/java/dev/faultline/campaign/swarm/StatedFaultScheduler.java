@@ -8,7 +8,7 @@ import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.CoreRecovery;
 import dev.faultline.scenario.Fault;
 import dev.faultline.values.DurationRange;
@@ -39,7 +39,7 @@ final class StatedFaultScheduler {
   private static final double LATEST_START = 0.8;
 
   private final Duration writtenDuration;
-  private final Luck luck;
+  private final SeededRandom seeded;
 
   /** The chosen faults. Those in one list move together, and so keep their order and overlaps. */
   private final List<List<Fault>> sequences;
@@ -50,16 +50,17 @@ final class StatedFaultScheduler {
    * @param mayOverlap whether faults that the scenario keeps apart may now coincide
    */
   StatedFaultScheduler(
-      List<Fault> stated, Duration writtenDuration, boolean mayOverlap, Luck luck) {
+      List<Fault> stated, Duration writtenDuration, boolean mayOverlap, SeededRandom seeded) {
     this.writtenDuration = writtenDuration;
-    this.luck = luck;
+    this.seeded = seeded;
     // A membership change depends on the faults before it, as a replacement does on a lost disk.
     this.sequences =
-        CoreRecovery.isUncertain(stated) || luck.at("together").chance(TOGETHER_PROBABILITY)
+        CoreRecovery.isUncertain(stated) || seeded.at("together").chance(TOGETHER_PROBABILITY)
             ? List.of(stated)
             : stated.stream()
-                .sorted(Comparator.comparingDouble(fault -> luck.at("rank").at(fault.id()).unit()))
-                .limit(mayOverlap ? luck.at("count").whole(1, MAX_INDEPENDENT) : 1)
+                .sorted(
+                    Comparator.comparingDouble(fault -> seeded.at("rank").at(fault.id()).unit()))
+                .limit(mayOverlap ? seeded.at("count").whole(1, MAX_INDEPENDENT) : 1)
                 .map(fault -> List.of(perhapsRepeated(fault)))
                 .toList();
   }
@@ -69,7 +70,7 @@ final class StatedFaultScheduler {
    * injection rarely meets the moment in which it does harm.
    */
   private Fault perhapsRepeated(Fault fault) {
-    Luck own = luck.at("repeat").at(fault.id());
+    SeededRandom own = seeded.at("repeat").at(fault.id());
     Optional<DurationRange> lasts = lasts(fault).filter(range -> range.max().isPositive());
     if (lasts.isEmpty() || !isRepeatable(fault) || own.chance(0.5)) {
       return fault;
@@ -118,7 +119,7 @@ final class StatedFaultScheduler {
 
   private List<Fault> placed(List<Fault> sequence, Duration duration) {
     long free = Math.max(0, duration.toNanos() - spanNanos(sequence));
-    double unit = luck.at("start").at(sequence.getFirst().id()).unit();
+    double unit = seeded.at("start").at(sequence.getFirst().id()).unit();
     double share = EARLIEST_START + (LATEST_START - EARLIEST_START) * unit;
     Duration start = free == 0 ? Duration.ZERO : ValueRangeSampler.duration(share * (double) free);
     Duration shift = start.minus(start(sequence));

@@ -1,7 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection;
@@ -60,12 +60,12 @@ public final class Swarm {
     Stream<String> faults =
         Arrays.stream(FaultKind.values())
             .filter(kind ->
-                named.contains(kind.word()) && !kind.traits().isPossible(system, upgradable))
+                named.contains(kind.word()) && !kind.descriptor().isPossible(system, upgradable))
             .map(kind ->
                 "no "
                     + kind.word()
                     + " is drawn: "
-                    + kind.traits().whyNever(base.system().protocol()));
+                    + kind.descriptor().whyNever(base.system().protocol()));
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     StatedFaults stated = StatedFaults.of(pinned, protocols);
     Optional<String> unused = stated.describeUnused(seed -> withStatedFaults(stated, pinned, seed));
@@ -176,13 +176,13 @@ public final class Swarm {
   }
 
   private Scenario generate(PinnedScenarioSections pinned, long seed) {
-    Luck luck = Luck.of("swarm", seed);
+    SeededRandom random = SeededRandom.of("swarm", seed);
     if (pinned.base().system().config() instanceof ProgramSettings settings) {
-      return new ProgramScenarioGenerator(protocols, beyondBudget, pinned, settings, luck)
+      return new ProgramScenarioGenerator(protocols, beyondBudget, pinned, settings, random)
           .scenario(seed);
     }
     return pinned.isOrchestrated()
-        ? new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed)
-        : new ScenarioGenerator(protocols, beyondBudget, pinned, luck).scenario(seed);
+        ? new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed)
+        : new ScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed);
   }
 }

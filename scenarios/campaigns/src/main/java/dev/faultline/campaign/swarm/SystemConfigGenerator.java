@@ -1,7 +1,7 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
@@ -51,15 +51,16 @@ record SystemConfigGenerator(
     this(protocols, fuzz, system -> true);
   }
 
-  SystemSection draw(SystemSection base, boolean keepsNodes, Luck luck) {
+  SystemSection draw(SystemSection base, boolean keepsNodes, SeededRandom random) {
     if (base.config() instanceof RandomizableConfig generator) {
-      return withServiceTime(drawWhole(base, generator, keepsNodes, luck), luck.at("serviceTime"));
+      return withServiceTime(
+          drawWhole(base, generator, keepsNodes, random), random.at("serviceTime"));
     }
-    SystemSection sized = keepsNodes ? base : withNodes(base, luck.at("nodes"));
-    SystemSection configured = withConfig(sized, luck.at("config"));
+    SystemSection sized = keepsNodes ? base : withNodes(base, random.at("nodes"));
+    SystemSection configured = withConfig(sized, random.at("config"));
     SystemSection filled =
-        withOmitted(configured, DefaultFuzzRanges.of(base.config()), luck.at("omitted"));
-    return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
+        withOmitted(configured, DefaultFuzzRanges.of(base.config()), random.at("omitted"));
+    return withServiceTime(withUpgrade(filled, random.at("upgrade")), random.at("serviceTime"));
   }
 
   /**
@@ -67,14 +68,14 @@ record SystemConfigGenerator(
    * values are tried on the scenario's own configuration.
    */
   private SystemSection drawWhole(
-      SystemSection base, RandomizableConfig generator, boolean keepsNodes, Luck luck) {
+      SystemSection base, RandomizableConfig generator, boolean keepsNodes, SeededRandom random) {
     SortedMap<String, Object> stated = new TreeMap<>();
     fuzz.config()
         .orElseGet(TreeMap::new)
         .forEach((key, values) ->
-            stated.put(key, ValueRangeSampler.draw(values, luck.at("stated").at(key))));
+            stated.put(key, ValueRangeSampler.draw(values, random.at("stated").at(key))));
     for (int attempt = 0; attempt < WHOLE_ATTEMPTS; attempt++) {
-      Luck own = luck.at("attempt", attempt);
+      SeededRandom own = random.at("attempt", attempt);
       int count =
           ValueRangeSampler.draw(fuzz.nodes().orElse(DefaultFuzzRanges.NODES), own.at("nodes"));
       SystemSection resized = base.resized(count, base.spares().size());
@@ -99,20 +100,22 @@ record SystemConfigGenerator(
   }
 
   /** Draws only what the {@code fuzz} section states, and keeps the rest as written. */
-  SystemSection drawStated(SystemSection base, boolean keepsNodes, Luck luck) {
+  SystemSection drawStated(SystemSection base, boolean keepsNodes, SeededRandom random) {
     SystemSection drawn =
-        keepsNodes || fuzz.nodes().isEmpty() ? base : withNodes(base, luck.at("nodes"));
-    for (Map.Entry<Integer, Object> setting : proposedValues(base, luck.at("config")).entrySet()) {
+        keepsNodes || fuzz.nodes().isEmpty() ? base : withNodes(base, random.at("nodes"));
+    for (Map.Entry<Integer, Object> setting :
+        proposedValues(base, random.at("config")).entrySet()) {
       if (isStated(base, setting.getKey())) {
         drawn = with(drawn, setting.getKey(), setting.getValue()).orElse(drawn);
       }
     }
-    return fuzz.serviceTime().isEmpty() ? drawn : withServiceTime(drawn, luck.at("serviceTime"));
+    return fuzz.serviceTime().isEmpty() ? drawn : withServiceTime(drawn, random.at("serviceTime"));
   }
 
   /** For most seeds, draws values for some optional protocol settings that are unset. */
-  private SystemSection withOmitted(SystemSection base, DefaultFuzzRanges pace, Luck luck) {
-    if (!luck.chance(FILL_PROBABILITY)) {
+  private SystemSection withOmitted(
+      SystemSection base, DefaultFuzzRanges pace, SeededRandom random) {
+    if (!random.chance(FILL_PROBABILITY)) {
       return base;
     }
     OptionalSettingGenerator omitted = new OptionalSettingGenerator(base.firstTier(), pace);
@@ -129,7 +132,7 @@ record SystemConfigGenerator(
                 value,
                 components.get(i).getGenericType(),
                 tried -> with(before, setting, tried).isPresent(),
-                luck.at(shape.name(i)));
+                random.at(shape.name(i)));
         drawn = other.equals(value) ? before : with(before, i, other).orElse(before);
       }
     }
@@ -141,15 +144,15 @@ record SystemConfigGenerator(
    * run with different settings. Timeouts do not change, because the liveness check assumes that
    * all servers share them. Nested sections do not change either, because they contain timeouts.
    */
-  private SystemSection withUpgrade(SystemSection base, Luck luck) {
+  private SystemSection withUpgrade(SystemSection base, SeededRandom random) {
     if (base.upgrade().isPresent()
         || fuzz.faults().isPresent()
-        || !luck.chance(UPGRADE_PROBABILITY)) {
+        || !random.chance(UPGRADE_PROBABILITY)) {
       return base;
     }
     SystemSection drawn = base.withUpgrade(Optional.of(base.config()));
     RecordShape shape = RecordShape.of(base.config().getClass());
-    for (Map.Entry<Integer, Object> setting : proposedValues(base, luck).entrySet()) {
+    for (Map.Entry<Integer, Object> setting : proposedValues(base, random).entrySet()) {
       Object value = setting.getValue();
       if (!(value instanceof Duration || value instanceof DurationRange)
           && shape.sectionDefaults(setting.getKey()).isEmpty()) {
@@ -168,11 +171,11 @@ record SystemConfigGenerator(
         .filter(this::isValid);
   }
 
-  private SystemSection withNodes(SystemSection base, Luck luck) {
+  private SystemSection withNodes(SystemSection base, SeededRandom random) {
     Possible<Integer> nodes = fuzz.nodes().orElse(DefaultFuzzRanges.NODES);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int count = ValueRangeSampler.draw(nodes, luck.at("attempt", attempt));
-      int spares = spares(base, luck.at("spares"));
+      int count = ValueRangeSampler.draw(nodes, random.at("attempt", attempt));
+      int spares = spares(base, random.at("spares"));
       SystemSection drawn = base.resized(count, spares);
       if (isValid(drawn)) {
         return drawn;
@@ -181,16 +184,16 @@ record SystemConfigGenerator(
     return base;
   }
 
-  private int spares(SystemSection base, Luck luck) {
+  private int spares(SystemSection base, SeededRandom random) {
     boolean orders = protocols.deploy(base).administrator().isPresent();
-    return orders ? ValueRangeSampler.draw(DefaultFuzzRanges.SPARES, luck) : base.spares().size();
+    return orders ? ValueRangeSampler.draw(DefaultFuzzRanges.SPARES, random) : base.spares().size();
   }
 
   private boolean isValid(SystemSection system) {
     return new ScenarioValidator(protocols).accepts(system);
   }
 
-  private SystemSection withServiceTime(SystemSection base, Luck luck) {
+  private SystemSection withServiceTime(SystemSection base, SeededRandom random) {
     DefaultFuzzRanges usual = DefaultFuzzRanges.of(base.config());
     Possible<Duration> possible =
         fuzz.serviceTime()
@@ -198,11 +201,11 @@ record SystemConfigGenerator(
                 base.config() instanceof RandomizableConfig generated
                     ? new Possible.Between<>(Duration.ZERO, generated.maxServiceTime())
                     : usual.serviceTime(clientTimeout(base)));
-    Duration time = ValueRangeSampler.draw(possible, luck);
+    Duration time = ValueRangeSampler.draw(possible, random);
     Optional<Distribution> service =
         time.isZero()
             ? Optional.empty()
-            : Optional.of(DistributionGenerator.around(time, luck.at("shape")));
+            : Optional.of(DistributionGenerator.around(time, random.at("shape")));
     return base.withServiceTime(service);
   }
 
@@ -214,9 +217,9 @@ record SystemConfigGenerator(
         .min(Comparator.naturalOrder());
   }
 
-  private SystemSection withConfig(SystemSection base, Luck luck) {
+  private SystemSection withConfig(SystemSection base, SeededRandom random) {
     SystemSection drawn = base;
-    SortedMap<Integer, Object> proposedValues = proposedValues(base, luck);
+    SortedMap<Integer, Object> proposedValues = proposedValues(base, random);
     // A setting may become valid only after another has changed, so rejected ones are retried.
     for (int round = 0; round < 2; round++) {
       SortedMap<Integer, Object> refused = new TreeMap<>();
@@ -257,15 +260,15 @@ record SystemConfigGenerator(
     return fuzz.config().filter(stated -> stated.containsKey(key)).isPresent();
   }
 
-  private SortedMap<Integer, Object> proposedValues(SystemSection base, Luck luck) {
+  private SortedMap<Integer, Object> proposedValues(SystemSection base, SeededRandom random) {
     Record config = base.config();
     RecordShape shape = RecordShape.of(config.getClass());
-    SettingValueGenerator usually = new SettingValueGenerator(base.nodes(), luck);
+    SettingValueGenerator usually = new SettingValueGenerator(base.nodes(), random);
     SortedMap<String, Possible<?>> stated = fuzz.config().orElseGet(TreeMap::new);
     SortedMap<Integer, Object> proposedValues = new TreeMap<>();
     for (int i = 0; i < shape.size(); i++) {
       Object value = shape.read(config, i);
-      Luck own = luck.at(shape.name(i));
+      SeededRandom own = random.at(shape.name(i));
       Possible<?> possible = stated.get(shape.key(i));
       if (possible != null) {
         Object drawn = ValueRangeSampler.draw(possible, own);

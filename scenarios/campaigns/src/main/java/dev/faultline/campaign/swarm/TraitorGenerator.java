@@ -5,7 +5,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.TraitorSupport;
@@ -26,55 +26,55 @@ record TraitorGenerator(Scene scene, TraitorSupport support, DefaultFuzzRanges u
   private static final List<Share> SHARES =
       List.of(Share.ALL, Share.ALL, new Share(0.5), new Share(0.3));
 
-  List<Fault> draw(Luck luck) {
-    if (!luck.at("present").chance(PROBABILITY)) {
+  List<Fault> draw(SeededRandom random) {
+    if (!random.at("present").chance(PROBABILITY)) {
       return List.of();
     }
     // Bugs mostly show at the bound.
     int count =
-        luck.at("all").chance(0.75)
+        random.at("all").chance(0.75)
             ? support.tolerated()
-            : luck.at("count").whole(1, support.tolerated());
-    return someOf(scene.members(), count, luck.at("who")).stream()
-        .map(server -> fault(server, luck.at("traitor").at(server.name())))
+            : random.at("count").whole(1, support.tolerated());
+    return someOf(scene.members(), count, random.at("who")).stream()
+        .map(server -> fault(server, random.at("traitor").at(server.name())))
         .toList();
   }
 
-  private static List<NodeId> someOf(List<NodeId> servers, int count, Luck luck) {
+  private static List<NodeId> someOf(List<NodeId> servers, int count, SeededRandom random) {
     return servers.stream()
-        .sorted(Comparator.comparingDouble(server -> luck.at(server.name()).unit()))
+        .sorted(Comparator.comparingDouble(server -> random.at(server.name()).unit()))
         .limit(count)
         .sorted()
         .toList();
   }
 
-  private Fault fault(NodeId server, Luck luck) {
+  private Fault fault(NodeId server, SeededRandom random) {
     Duration start =
-        luck.at("later").chance(0.3)
-            ? ValueRangeSampler.duration(luck.at("at").unit() * scene.duration().toNanos() / 2)
+        random.at("later").chance(0.3)
+            ? ValueRangeSampler.duration(random.at("at").unit() * scene.duration().toNanos() / 2)
             : Duration.ZERO;
     List<NodeId> others = scene.members().stream().filter(each -> !each.equals(server)).toList();
     List<Lie> lies =
-        IntStream.range(0, luck.at("lies").whole(1, MAX_LIES))
-            .mapToObj(i -> lie(others, luck.at("lie", i)))
+        IntStream.range(0, random.at("lies").whole(1, MAX_LIES))
+            .mapToObj(i -> lie(others, random.at("lie", i)))
             .toList();
     Effect effect = new Effect.Traitor(new Target.Named(List.of(server)), lies);
     return new Fault.Once(
         new FaultAction("traitor-" + server, new Anchor.At(start), Optional.empty(), effect));
   }
 
-  private Lie lie(List<NodeId> others, Luck luck) {
-    String send = luck.at("send").pick(support.lieNames());
+  private Lie lie(List<NodeId> others, SeededRandom random) {
+    String send = random.at("send").pick(support.lieNames());
     boolean isLate =
-        send.equals(Lie.ORIGINAL) || (!send.equals(Lie.NOTHING) && luck.at("late").chance(0.3));
-    boolean anyMessage = scene.messages().isEmpty() || luck.at("anyMessage").chance(0.8);
+        send.equals(Lie.ORIGINAL) || (!send.equals(Lie.NOTHING) && random.at("late").chance(0.3));
+    boolean anyMessage = scene.messages().isEmpty() || random.at("anyMessage").chance(0.8);
     // No receiver stands for all, clients included.
-    int receivers = luck.at("receivers").whole(0, others.size());
+    int receivers = random.at("receivers").whole(0, others.size());
     return new Lie(
         send,
-        someOf(others, receivers, luck.at("to")),
-        anyMessage ? Optional.empty() : Optional.of(luck.at("message").pick(scene.messages())),
-        luck.at("share").pick(SHARES),
-        isLate ? usual.drawn(0.1, 1.5, luck.at("after")) : Duration.ZERO);
+        someOf(others, receivers, random.at("to")),
+        anyMessage ? Optional.empty() : Optional.of(random.at("message").pick(scene.messages())),
+        random.at("share").pick(SHARES),
+        isLate ? usual.drawn(0.1, 1.5, random.at("after")) : Duration.ZERO);
   }
 }

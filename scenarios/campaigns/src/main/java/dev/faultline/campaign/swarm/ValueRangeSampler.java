@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Possible.OneOf;
@@ -22,43 +22,43 @@ final class ValueRangeSampler {
 
   private ValueRangeSampler() {}
 
-  static <T> T draw(Possible<T> possible, Luck luck) {
+  static <T> T draw(Possible<T> possible, SeededRandom random) {
     return switch (possible) {
-      case OneOf<T> oneOf -> luck.pick(oneOf.values());
-      case Between<T>(T least, T most) -> between(least, most, luck);
+      case OneOf<T> oneOf -> random.pick(oneOf.values());
+      case Between<T>(T least, T most) -> between(least, most, random);
     };
   }
 
-  private static <T> T between(T least, T most, Luck luck) {
+  private static <T> T between(T least, T most, SeededRandom random) {
     Scale<T> scale = Scale.of(least);
     double low = scale.size(least);
     double high = scale.size(most);
     if (least instanceof Integer || least instanceof Long) {
-      return scale.value(drawInteger(low, high, luck));
+      return scale.value(drawInteger(low, high, random));
     }
-    double size = rounded(size(low, high, luck));
+    double size = rounded(size(low, high, random));
     return scale.value(Math.max(low, Math.min(high, size)));
   }
 
-  private static double size(double low, double high, Luck luck) {
+  private static double size(double low, double high, SeededRandom random) {
     if (low < 0) {
-      return low + luck.unit() * (high - low);
+      return low + random.unit() * (high - low);
     }
     if (low > 0) {
-      return luck.magnitude(low, high);
+      return random.magnitude(low, high);
     }
-    return high == 0 || luck.at("nothing").chance(ZERO_PROBABILITY)
+    return high == 0 || random.at("nothing").chance(ZERO_PROBABILITY)
         ? 0
-        : luck.magnitude(high / RANGE_RATIO, high);
+        : random.magnitude(high / RANGE_RATIO, high);
   }
 
   /**
    * Draws an integer in [low, high], favouring small values: {@code n} has a weight of about {@code
    * 1 / n}. A range that starts below 1 is shifted to start at 1 for the weighting.
    */
-  private static double drawInteger(double low, double high, Luck luck) {
+  private static double drawInteger(double low, double high, SeededRandom random) {
     double shift = Math.min(0, low - 1);
-    double size = luck.magnitude(low - shift, high - shift + 1);
+    double size = random.magnitude(low - shift, high - shift + 1);
     return Math.min(high, Math.floor(size) + shift);
   }
 

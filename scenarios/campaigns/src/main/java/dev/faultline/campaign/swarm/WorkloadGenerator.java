@@ -1,6 +1,6 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.service.Service;
@@ -41,20 +41,20 @@ record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
    * @param duration how long clients issue operations
    * @param base the scenario whose operation mix limits which kinds of operation may be drawn
    */
-  WorkloadSettings draw(Service service, Scenario base, Duration duration, Luck luck) {
-    Rate rate = ValueRangeSampler.draw(fuzz.rate().orElseGet(usual::rate), luck.at("rate"));
+  WorkloadSettings draw(Service service, Scenario base, Duration duration, SeededRandom random) {
+    Rate rate = ValueRangeSampler.draw(fuzz.rate().orElseGet(usual::rate), random.at("rate"));
     double operations = duration.toNanos() / rate.meanNanos();
     return new WorkloadSettings(
         service.name(),
-        ValueRangeSampler.draw(fuzz.clients().orElseGet(usual::clients), luck.at("clients")),
+        ValueRangeSampler.draw(fuzz.clients().orElseGet(usual::clients), random.at("clients")),
         Optional.of(rate),
         new WorkloadSettings.Keys(
-            keys(service, base.system().config(), operations, luck.at("keys")),
-            luck.at("popularity").pick(distributions(base))),
+            keys(service, base.system().config(), operations, random.at("keys")),
+            random.at("popularity").pick(distributions(base))),
         fuzz.mix()
-            .<SortedMap<String, Share>>map(mixes -> ValueRangeSampler.draw(mixes, luck.at("mix")))
-            .orElseGet(() -> mix(service, base, luck.at("mix"))),
-        ValueRangeSampler.draw(fuzz.timeout().orElseGet(usual::timeout), luck.at("timeout")));
+            .<SortedMap<String, Share>>map(mixes -> ValueRangeSampler.draw(mixes, random.at("mix")))
+            .orElseGet(() -> mix(service, base, random.at("mix"))),
+        ValueRangeSampler.draw(fuzz.timeout().orElseGet(usual::timeout), random.at("timeout")));
   }
 
   /**
@@ -67,41 +67,43 @@ record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   }
 
   /** Draws a concurrency limit and an arrival pattern for clients with many open operations. */
-  WorkloadSettings multiplexed(WorkloadSettings drawn, Luck luck) {
+  WorkloadSettings multiplexed(WorkloadSettings drawn, SeededRandom random) {
     Arrivals bursts =
         new Arrivals.Bursts(
-            usual.drawn(0.1, 2, luck.at("on")), usual.drawn(0.1, 2, luck.at("off")));
+            usual.drawn(0.1, 2, random.at("on")), usual.drawn(0.1, 2, random.at("off")));
     Arrivals arrivals =
-        luck.at("arrivals").pick(List.of(new Arrivals.Poisson(), new Arrivals.Constant(), bursts));
-    return drawn.withOpen(luck.at("open").pick(OPEN)).withArrivals(drawn.rate(), arrivals);
+        random
+            .at("arrivals")
+            .pick(List.of(new Arrivals.Poisson(), new Arrivals.Constant(), bursts));
+    return drawn.withOpen(random.at("open").pick(OPEN)).withArrivals(drawn.rate(), arrivals);
   }
 
   /**
    * Returns the workload with a random processing time per operation. It is short enough that this
    * many servers with one worker each can normally keep up.
    */
-  static WorkloadSettings withWork(WorkloadSettings drawn, int servers, Luck luck) {
-    double carried = luck.magnitude(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
+  static WorkloadSettings withWork(WorkloadSettings drawn, int servers, SeededRandom random) {
+    double carried = random.magnitude(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
     double awaited = (double) drawn.timeout().toNanos() / WORKS_PER_TIMEOUT;
     return drawn.withWork(
         DistributionGenerator.around(
-            ValueRangeSampler.duration(Math.min(carried, awaited)), luck.at("shape")));
+            ValueRangeSampler.duration(Math.min(carried, awaited)), random.at("shape")));
   }
 
   /**
    * Draws the number of keys. It is small, so that operations conflict. If each operation uses up a
    * key, the number is instead scaled to the number of operations in the run.
    */
-  private int keys(Service service, Record config, double operations, Luck luck) {
+  private int keys(Service service, Record config, double operations, SeededRandom random) {
     if (fuzz.keys().isEmpty()
         && config instanceof RandomizableConfig generated
         && !generated.keyCounts().isEmpty()) {
-      return luck.pick(generated.keyCounts());
+      return random.pick(generated.keyCounts());
     }
     if (fuzz.keys().isPresent() || !service.usesUpKeys()) {
-      return ValueRangeSampler.draw(fuzz.keys().orElseGet(usual::keys), luck);
+      return ValueRangeSampler.draw(fuzz.keys().orElseGet(usual::keys), random);
     }
-    return (int) Math.clamp(operations * luck.pick(KEYS_PER_OPERATION), 1, MAX_KEYS);
+    return (int) Math.clamp(operations * random.pick(KEYS_PER_OPERATION), 1, MAX_KEYS);
   }
 
   /**
@@ -127,9 +129,10 @@ record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
    * Returns the workload with long operations, whose work takes up to the system's longest timeout,
    * such as a lease. The rate is low enough for most operations to get their turn.
    */
-  static WorkloadSettings withLongWork(WorkloadSettings drawn, DefaultFuzzRanges pace, Luck luck) {
-    Duration work = pace.times(0.2 + 0.8 * luck.at("length").unit());
-    double load = luck.at("load").magnitude(0.5, 4);
+  static WorkloadSettings withLongWork(
+      WorkloadSettings drawn, DefaultFuzzRanges pace, SeededRandom random) {
+    Duration work = pace.times(0.2 + 0.8 * random.at("length").unit());
+    double load = random.at("load").magnitude(0.5, 4);
     Rate rate = new Rate(ValueRangeSampler.rounded(load * 1e9 / (double) work.toNanos()));
     return new WorkloadSettings(
             drawn.service(),
@@ -138,16 +141,16 @@ record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
             drawn.keys(),
             drawn.mix(),
             drawn.timeout())
-        .withWork(DistributionGenerator.around(work, luck.at("shape")));
+        .withWork(DistributionGenerator.around(work, random.at("shape")));
   }
 
   /** Draws an operation mix that omits some kinds and favours others, but always has a write. */
-  private static SortedMap<String, Share> mix(Service service, Scenario base, Luck luck) {
+  private static SortedMap<String, Share> mix(Service service, Scenario base, SeededRandom random) {
     List<String> allowed = kinds(service, base);
     SortedMap<String, Integer> weights = new TreeMap<>();
     boolean writes = false;
     for (Service.Kind kind : service.kinds()) {
-      int weight = allowed.contains(kind.name()) ? luck.at(kind.name()).pick(WEIGHTS) : 0;
+      int weight = allowed.contains(kind.name()) ? random.at(kind.name()).pick(WEIGHTS) : 0;
       weights.put(kind.name(), weight);
       writes |= weight > 0 && !kind.readsOnly();
     }

@@ -2,6 +2,7 @@ package dev.faultline.campaign.tolerance;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.scenario.Check;
@@ -84,14 +85,22 @@ public final class Trials {
   }
 
   /** Runs the protocol under one fault condition, once per seed, and summarizes the results. */
-  public Cell attempt(Condition condition, Vigil vigil) {
-    SeedRunner runner = new SeedRunner(protocols).watchedBy(vigil);
+  public Cell run(Condition condition, SimulationListener listener) {
+    SeedRunner runner = new SeedRunner(protocols).withListener(listener);
     Scenario scenario = scenario(condition);
     List<SeedRun> runs =
         IntStream.rangeClosed(1, seeds)
             .mapToObj(seed -> runner.run(scenario.withSeed(seed)))
             .toList();
     return Cell.of(condition, runs);
+  }
+
+  /**
+   * @deprecated Use {@link #run}.
+   */
+  @Deprecated
+  public Cell attempt(Condition condition, Vigil vigil) {
+    return run(condition, vigil::sees);
   }
 
   Scenario scenario(Condition condition) {

@@ -40,7 +40,7 @@ class DefaultCampaignsTest {
     Set<Long> runWithFlaw = new ConcurrentSkipListSet<>();
     SeedRunner runner =
         new SeedRunner(PROTOCOLS)
-            .watchedBy((scenario, simulation) ->
+            .withListener((scenario, simulation) ->
                 scenario.system().flaw().ifPresent(flaw -> runWithFlaw.add(scenario.seed())));
 
     DefaultScore score =

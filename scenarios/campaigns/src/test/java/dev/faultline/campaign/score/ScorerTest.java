@@ -153,7 +153,7 @@ class ScorerTest {
   }
 
   private static SortedMap<String, Scenario> narrow() {
-    String circumstances = "duration: 2s\nfuzz: { faults: [], duration: 2s }\n";
-    return new TreeMap<>(Map.of("R13", load("narrow", circumstances)));
+    String conditions = "duration: 2s\nfuzz: { faults: [], duration: 2s }\n";
+    return new TreeMap<>(Map.of("R13", load("narrow", conditions)));
   }
 }

@@ -129,8 +129,8 @@ class StrategiesTest {
 
   @Property(tries = 60, seed = "20261121", edgeCases = EdgeCasesMode.NONE)
   @Label("what a change makes is a valid scenario: it reads back equal")
-  void changesAreScenarios(@ForAll long one, @ForAll long other, @ForAll long luck) {
-    Scenario changed = ScenarioMutator.of(draw(one), draw(other), new KeyedRandom(luck));
+  void changesAreScenarios(@ForAll long one, @ForAll long other, @ForAll long random) {
+    Scenario changed = ScenarioMutator.of(draw(one), draw(other), new KeyedRandom(random));
     String text = new ScenarioWriter(PROTOCOLS).print(changed, Optional.empty());
     assertThat(LOADER.parse(text, "changed", List.of())).as(text).isEqualTo(changed);
   }

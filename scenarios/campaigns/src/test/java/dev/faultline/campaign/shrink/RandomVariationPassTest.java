@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class RandomVariationPassTest {
             candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
-            Vigil.NONE,
+            SimulationListener.NONE,
             () -> false,
             ProcessorTime::ofThread));
     return proposed.get();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import java.util.Collections;
@@ -106,7 +106,7 @@ class ValidResultsTest {
             new CandidateValidator(FAST_ELECTIONS, Failing.PROTOCOLS)::accepts,
             Failing.EFFORT,
             Progress.NONE,
-            Vigil.NONE,
+            SimulationListener.NONE,
             () -> false,
             ProcessorTime::ofThread);
     ShrinkPass renaming =

@@ -3,7 +3,7 @@ package dev.faultline.campaign.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
 import java.time.Duration;
@@ -92,7 +92,7 @@ class ViolationStepListerTest {
             candidate -> true,
             Failing.EFFORT,
             Progress.NONE,
-            Vigil.NONE,
+            SimulationListener.NONE,
             () -> false,
             ProcessorTime::ofThread);
     return ViolationStepLister.of(

@@ -3,10 +3,10 @@ package dev.faultline.campaign.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.fault.FaultKind;
-import dev.faultline.scenario.fault.Pool;
+import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.ClockAssumption;
@@ -24,11 +24,11 @@ class FaultParameterGeneratorTest {
 
   @Test
   void everyEffectIsDrawnByTheKindThatItIsOf() {
-    Pool pool = pool();
+    FaultParameterSource pool = pool();
     Set<Class<?>> drawn = new HashSet<>();
     for (FaultKind kind : FaultKind.values()) {
       for (int seed = 1; seed <= SEEDS; seed++) {
-        Effect effect = kind.traits().draw(pool, Luck.of("test", seed));
+        Effect effect = kind.descriptor().draw(pool, SeededRandom.of("test", seed));
         assertThat(FaultKind.of(effect)).isEqualTo(kind);
         drawn.add(effect.getClass());
       }
@@ -37,7 +37,7 @@ class FaultParameterGeneratorTest {
   }
 
   /** Of five servers that tolerate everything. */
-  private static Pool pool() {
+  private static FaultParameterSource pool() {
     List<NodeId> servers = Roster.numbered("n", 5);
     Scene scene =
         new Scene(

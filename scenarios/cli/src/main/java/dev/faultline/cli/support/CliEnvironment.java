@@ -110,7 +110,8 @@ public record CliEnvironment(
   /** Executes a run with a progress bar, under a watchdog that throws if the run hangs. */
   public CompletedRun runWatched(String task, Execution execution, Duration hangTimeout) {
     try (DelayedProgressBar bar = startTask(task)) {
-      return WatchdogTaskRunner.call(hangTimeout, vigil -> execution.watchedBy(vigil).run(bar));
+      return WatchdogTaskRunner.call(
+          hangTimeout, listener -> execution.withListener(listener).run(bar));
     }
   }
 

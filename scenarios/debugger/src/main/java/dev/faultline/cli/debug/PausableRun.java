@@ -2,10 +2,10 @@ package dev.faultline.cli.debug;
 
 import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
-import dev.faultline.campaign.Shift;
 import dev.faultline.campaign.WatchdogTaskRunner;
+import dev.faultline.campaign.WatchedFuture;
 import dev.faultline.execution.RunSetup;
-import dev.faultline.execution.Vigil;
+import dev.faultline.execution.SimulationListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -39,7 +39,7 @@ final class PausableRun implements AutoCloseable {
   private final Protocols protocols;
   private final Duration hangTimeout;
   private final CampaignThreadPool pool = new CampaignThreadPool(1);
-  private final Shift<RunResult> task;
+  private final WatchedFuture<RunResult> task;
   private final BlockingQueue<Runnable> requests = new LinkedBlockingQueue<>();
   private final StepLog log = new StepLog();
   private volatile CompletableFuture<Boolean> paused = new CompletableFuture<>();
@@ -65,9 +65,9 @@ final class PausableRun implements AutoCloseable {
 
   // These methods execute on the run's thread.
 
-  private RunResult runLoop(Vigil vigil) {
+  private RunResult runLoop(SimulationListener listener) {
     Simulation run =
-        new RunSetup(scenario, protocols, vigil)
+        new RunSetup(scenario, protocols, listener)
             .start(
                 Options.DEFAULT.taping(log),
                 List.of((fact, node, at, event) -> stop.on(fact, node)));
@@ -174,16 +174,16 @@ final class PausableRun implements AutoCloseable {
 
   private <T> T watch(CompletableFuture<T> response) {
     return switch (task.await(hangTimeout, response::isDone)) {
-      case Shift.End.Stuck<RunResult>(Hang hang) -> {
+      case WatchedFuture.End.Stuck<RunResult>(Hang hang) -> {
         close();
         throw new Stuck(hang);
       }
-      case Shift.End.Threw<RunResult>(Throwable thrown) -> {
+      case WatchedFuture.End.Threw<RunResult>(Throwable thrown) -> {
         close();
         throw WatchdogTaskRunner.unchecked(thrown);
       }
-      case Shift.End.Done<RunResult> done -> response.join();
-      case Shift.End.Skipped<RunResult> skipped -> response.join();
+      case WatchedFuture.End.Done<RunResult> done -> response.join();
+      case WatchedFuture.End.Skipped<RunResult> skipped -> response.join();
     };
   }
 

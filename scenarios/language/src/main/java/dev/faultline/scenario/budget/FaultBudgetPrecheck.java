@@ -3,7 +3,7 @@ package dev.faultline.scenario.budget;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.fault.Traits;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.ReplicaSet;
@@ -232,7 +232,7 @@ public final class FaultBudgetPrecheck {
   private static void stopNamed(Effect effect, ServerConnectivityTracker connectivity) {
     if (effect instanceof Effect.Partition(Cut cut) && !hasRandomTarget(effect)) {
       connectivity.cut(cut);
-    } else if (Traits.of(effect).stops(effect)
+    } else if (FaultDescriptor.of(effect).stops(effect)
         && effect.aim().orElseThrow() instanceof Target.Named(var nodes)) {
       connectivity.stop(nodes);
     }
@@ -258,7 +258,7 @@ public final class FaultBudgetPrecheck {
         default -> scope.drawn(target);
       };
     }
-    return Traits.of(effect).stops(effect) ? scope.drawn(target) : 0;
+    return FaultDescriptor.of(effect).stops(effect) ? scope.drawn(target) : 0;
   }
 
   private static boolean hasRandomTarget(Effect effect) {

@@ -5,7 +5,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.fault.Traits;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
@@ -82,7 +82,7 @@ public final class RestartTimingPrecheck {
         Stream.concat(
                 run.actions().stream().map(FaultAction::effect),
                 run.rules().stream().map(FaultRule::effect))
-            .anyMatch(effect -> Traits.of(effect).changesMembers());
+            .anyMatch(effect -> FaultDescriptor.of(effect).changesMembers());
     return switch (rolling.aim().orElseThrow()) {
       case Target.Named named -> named.nodes();
       case Target.All all when !membersChange -> run.nodes();

@@ -4,8 +4,8 @@ import dev.faultline.fault.Effect;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.scenario.fault.Norm;
-import dev.faultline.scenario.fault.Traits;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.TimingAssumption;
 import dev.faultline.values.Durations;
@@ -110,7 +110,7 @@ final class TimingAssumptionCheck {
                 reliedOn.connected() && window.effect() instanceof Effect.Partition
                     ? Optional.empty() // Already reported by partition().
                     : late(
-                        Traits.of(window.effect())
+                        FaultDescriptor.of(window.effect())
                             .travel(window.effect(), Duration.ofNanos(window.lasts()), baseline),
                         reliedOn,
                         "lose messages",
@@ -162,7 +162,7 @@ final class TimingAssumptionCheck {
         .or(() ->
             first((window, reliedOn) ->
                 pauseViolation(
-                    Traits.of(window.effect())
+                    FaultDescriptor.of(window.effect())
                         .standstill(window.effect(), Duration.ofNanos(window.lasts()), baseline),
                     reliedOn,
                     window.effect() instanceof Effect.Pause

@@ -3,8 +3,8 @@ package dev.faultline.scenario.fault;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect.Order;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
@@ -17,19 +17,19 @@ import java.util.function.Function;
 record AdminCommandDescriptor(
     String about,
     boolean changesMembers,
-    Function<FaultForms, Form<Order>> codecFactory,
-    BiFunction<Pool, Luck, Order> generator)
-    implements Traits<Order> {
+    Function<FaultCodecs, Codec<Order>> codecFactory,
+    BiFunction<FaultParameterSource, SeededRandom, Order> generator)
+    implements FaultDescriptor<Order> {
   static final AdminCommandDescriptor ADD =
       new AdminCommandDescriptor(
           "Admin command: adds servers as members.",
           true,
-          forms ->
-              forms
+          codecs ->
+              codecs
                   .targeted(AdminCommandKeys.Added.class)
                   .orElse("learner", false)
                   .as(AdminCommandKeys.Added::effect, AdminCommandKeys.Added::of),
-          (pool, random) ->
+          (parameters, random) ->
               new Order(new Ask.Add(random.at("learner").chance(0.1)), new Target.Spare()));
 
   static final AdminCommandDescriptor REMOVE =
@@ -37,41 +37,44 @@ record AdminCommandDescriptor(
           "Admin command: removes members.",
           true,
           only(new Ask.Remove()),
-          (pool, random) -> new Order(new Ask.Remove(), pool.one(random)));
+          (parameters, random) -> new Order(new Ask.Remove(), parameters.one(random)));
 
   static final AdminCommandDescriptor REPLACE =
       new AdminCommandDescriptor(
           "Admin command: replaces a member with another server.",
           true,
-          forms ->
-              forms
+          codecs ->
+              codecs
                   .targeted(AdminCommandKeys.Replaced.class)
-                  .with("by", forms.all().server())
+                  .with("by", codecs.all().server())
                   .as(AdminCommandKeys.Replaced::effect, AdminCommandKeys.Replaced::of),
-          (pool, random) -> new Order(new Ask.Replace(Optional.empty()), pool.one(random)));
+          (parameters, random) ->
+              new Order(new Ask.Replace(Optional.empty()), parameters.one(random)));
 
   static final AdminCommandDescriptor MEMBERS =
       new AdminCommandDescriptor(
           "Admin command: makes exactly these servers the voters.",
           true,
           only(new Ask.Members()),
-          (pool, random) -> new Order(new Ask.Members(), randomMembers(pool.scene(), random)));
+          (parameters, random) ->
+              new Order(new Ask.Members(), randomMembers(parameters.scene(), random)));
 
   static final AdminCommandDescriptor TRANSFER =
       new AdminCommandDescriptor(
           "Admin command: transfers leadership to a member.",
           false,
           only(new Ask.Transfer()),
-          (pool, random) -> new Order(new Ask.Transfer(), any(pool.scene().servers(), random)));
+          (parameters, random) ->
+              new Order(new Ask.Transfer(), any(parameters.scene().servers(), random)));
 
   /** Returns the codec factory for a command whose only key is {@code target}. */
-  private static Function<FaultForms, Form<Order>> only(Ask ask) {
-    return forms ->
-        forms.targetOnly(forms.servers(), target -> new Order(ask, target), Order::target);
+  private static Function<FaultCodecs, Codec<Order>> only(Ask ask) {
+    return codecs ->
+        codecs.targetOnly(codecs.servers(), target -> new Order(ask, target), Order::target);
   }
 
   /** Draws a new membership of the initial size from the members and spares. */
-  private static Target randomMembers(Scene scene, Luck random) {
+  private static Target randomMembers(Scene scene, SeededRandom random) {
     return new Target.Named(
         scene.servers().stream()
             .sorted(Comparator.comparingDouble(server -> random.at(server.name()).unit()))
@@ -80,7 +83,7 @@ record AdminCommandDescriptor(
             .toList());
   }
 
-  private static Target any(List<NodeId> servers, Luck random) {
+  private static Target any(List<NodeId> servers, SeededRandom random) {
     boolean named = random.at("named").chance(0.5);
     return named
         ? new Target.Named(List.of(random.at("server").pick(servers)))
@@ -88,13 +91,13 @@ record AdminCommandDescriptor(
   }
 
   @Override
-  public Form<Order> form(FaultForms forms) {
-    return codecFactory.apply(forms);
+  public Codec<Order> codec(FaultCodecs codecs) {
+    return codecFactory.apply(codecs);
   }
 
   @Override
-  public Order draw(Pool pool, Luck random) {
-    return generator.apply(pool, random);
+  public Order draw(FaultParameterSource parameters, SeededRandom random) {
+    return generator.apply(parameters, random);
   }
 
   @Override

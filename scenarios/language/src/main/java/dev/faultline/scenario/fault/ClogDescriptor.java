@@ -1,8 +1,8 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import java.time.Duration;
 
 /** Describes the {@code clog} fault, which holds messages back. */
@@ -13,15 +13,15 @@ record ClogDescriptor() implements DelayingFaultDescriptor<Effect.Clog> {
   }
 
   @Override
-  public Form<Effect.Clog> form(FaultForms forms) {
-    return forms
+  public Codec<Effect.Clog> codec(FaultCodecs codecs) {
+    return codecs
         .between(EffectKeys.ClogKeys.class)
         .as(EffectKeys.ClogKeys::effect, EffectKeys.ClogKeys::of);
   }
 
   @Override
-  public Effect.Clog draw(Pool pool, Luck random) {
-    return new Effect.Clog(pool.some(random.at("from")), pool.some(random.at("to")));
+  public Effect.Clog draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Effect.Clog(parameters.some(random.at("from")), parameters.some(random.at("to")));
   }
 
   @Override

@@ -5,7 +5,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Orchestration;
 
 /** Describes a kind of fault that is possible only in a system that runs containers. */
-interface ContainerFaultDescriptor<E extends Effect> extends Traits<E> {
+interface ContainerFaultDescriptor<E extends Effect> extends FaultDescriptor<E> {
 
   @Override
   default boolean isPossible(Deployment<?> system, boolean upgradable) {

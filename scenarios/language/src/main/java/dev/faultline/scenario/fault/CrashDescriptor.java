@@ -1,12 +1,12 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Crash;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.simulation.Deployment;
 
 /** Describes the {@code crash} fault, and {@code wipe}, a crash that also loses the disks. */
-record CrashDescriptor(boolean wipe) implements Traits<Crash> {
+record CrashDescriptor(boolean wipe) implements FaultDescriptor<Crash> {
   @Override
   public String about() {
     return wipe
@@ -15,14 +15,14 @@ record CrashDescriptor(boolean wipe) implements Traits<Crash> {
   }
 
   @Override
-  public Form<Crash> form(FaultForms forms) {
-    return forms.targetOnly(
-        wipe ? forms.servers() : forms.nodes(), target -> new Crash(target, wipe), Crash::target);
+  public Codec<Crash> codec(FaultCodecs codecs) {
+    return codecs.targetOnly(
+        wipe ? codecs.servers() : codecs.nodes(), target -> new Crash(target, wipe), Crash::target);
   }
 
   @Override
-  public Crash draw(Pool pool, Luck random) {
-    return new Crash(wipe ? pool.target(random) : pool.anybody(random), wipe);
+  public Crash draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Crash(wipe ? parameters.target(random) : parameters.anybody(random), wipe);
   }
 
   @Override

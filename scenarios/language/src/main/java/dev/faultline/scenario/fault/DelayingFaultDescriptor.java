@@ -5,7 +5,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.TimingAssumption;
 
 /** Describes a fault that delays or loses messages, which breaks any bound on message delay. */
-interface DelayingFaultDescriptor<E extends Effect> extends Traits<E> {
+interface DelayingFaultDescriptor<E extends Effect> extends FaultDescriptor<E> {
   @Override
   default boolean isPossible(Deployment<?> system, boolean upgradable) {
     return system.budget().timing().delay().isEmpty();

@@ -6,46 +6,46 @@ import dev.faultline.fault.Effect.FailSyncs;
 import dev.faultline.fault.Effect.FullDisk;
 import dev.faultline.fault.Effect.SlowDisk;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.simulation.TimingAssumption;
 import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Describes the {@code disk} fault: slow syncs, failing syncs, a full disk or corruption. */
-record DiskFaultDescriptor() implements Traits<Effect> {
+record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
   @Override
   public String about() {
     return "Makes disks slow, failing, full or corrupt.";
   }
 
   @Override
-  public Form<Effect> form(FaultForms forms) {
-    return forms
+  public Codec<Effect> codec(FaultCodecs codecs) {
+    return codecs
         .targeted(EffectKeys.Disk.class)
-        .with("sync", Forms.FACTOR)
-        .with("fail", Forms.TRUE)
-        .with("full", Forms.TRUE)
+        .with("sync", Codecs.FACTOR)
+        .with("fail", Codecs.TRUE)
+        .with("full", Codecs.TRUE)
         .as(EffectKeys.Disk::effect, EffectKeys.Disk::of);
   }
 
   @Override
-  public Effect draw(Pool pool, Luck random) {
-    Target target = pool.target(random);
-    if (pool.scene().budget().diskDamage() && random.at("corrupt").chance(0.5)) {
+  public Effect draw(FaultParameterSource parameters, SeededRandom random) {
+    Target target = parameters.target(random);
+    if (parameters.scene().budget().diskDamage() && random.at("corrupt").chance(0.5)) {
       return new CorruptDisk(
-          damageable(pool.scene(), target, random), pool.share(random.at("share")));
+          damageable(parameters.scene(), target, random), parameters.share(random.at("share")));
     }
     return switch (random.at("disk").whole(1, 3)) {
-      case 1 -> new SlowDisk(target, pool.factor(random.at("factor")));
+      case 1 -> new SlowDisk(target, parameters.factor(random.at("factor")));
       case 2 -> new FailSyncs(target);
       default -> new FullDisk(target);
     };
   }
 
   /** If only some groups may lose their disks, the others are not corrupted either. */
-  private static Target damageable(Scene scene, Target drawn, Luck random) {
+  private static Target damageable(Scene scene, Target drawn, SeededRandom random) {
     return scene.losable().isEmpty() || scene.losable().containsAll(scene.servers())
         ? drawn
         : new Target.Named(

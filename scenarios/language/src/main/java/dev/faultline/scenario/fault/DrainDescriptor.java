@@ -1,8 +1,8 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 
 /** Describes the {@code drain} fault, which evicts the pods of hosts. */
 record DrainDescriptor() implements ContainerFaultDescriptor<Effect.Drain> {
@@ -13,14 +13,14 @@ record DrainDescriptor() implements ContainerFaultDescriptor<Effect.Drain> {
   }
 
   @Override
-  public Form<Effect.Drain> form(FaultForms forms) {
-    return forms.targetOnly(
-        TargetCodec.hosts(forms.all()), Effect.Drain::new, Effect.Drain::target);
+  public Codec<Effect.Drain> codec(FaultCodecs codecs) {
+    return codecs.targetOnly(
+        TargetCodec.hosts(codecs.all()), Effect.Drain::new, Effect.Drain::target);
   }
 
   @Override
-  public Effect.Drain draw(Pool pool, Luck random) {
-    return new Effect.Drain(pool.target(random));
+  public Effect.Drain draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Effect.Drain(parameters.target(random));
   }
 
   @Override

@@ -2,8 +2,8 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.OrchestratedNames;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
@@ -29,12 +29,12 @@ record ErrorsDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
   }
 
   @Override
-  public Form<Effect.Errors> form(FaultForms forms) {
-    OrchestratedNames names = forms.all().roster().orchestrated();
-    return forms
+  public Codec<Effect.Errors> codec(FaultCodecs codecs) {
+    OrchestratedNames names = codecs.all().roster().orchestrated();
+    return codecs
         .all()
         .record(Errors.class)
-        .with("target", forms.servers().as(target -> requirePods(target, names), target -> target))
+        .with("target", codecs.servers().as(target -> requirePods(target, names), target -> target))
         .orElse("share", Share.ALL)
         .as(
             keys -> new Effect.Errors(keys.target(), keys.share()),
@@ -61,13 +61,13 @@ record ErrorsDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
   }
 
   @Override
-  public Effect.Errors draw(Pool pool, Luck random) {
-    NodeId service = random.at("service").pick(pool.scene().services());
+  public Effect.Errors draw(FaultParameterSource parameters, SeededRandom random) {
+    NodeId service = random.at("service").pick(parameters.scene().services());
     Target target =
         random.at("whole").chance(0.5)
             ? new Target.Named(List.of(service))
             : new Target.RandomOf(1, service.name());
-    return new Effect.Errors(target, pool.share(random.at("share")));
+    return new Effect.Errors(target, parameters.share(random.at("share")));
   }
 
   @Override

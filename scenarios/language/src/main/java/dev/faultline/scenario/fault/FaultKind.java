@@ -1,8 +1,10 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.LazyCodec;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.OneOfForm;
 import java.util.List;
 import java.util.Locale;
@@ -46,11 +48,11 @@ public enum FaultKind {
   private final String word;
 
   @SuppressWarnings("ImmutableEnumChecker") // Descriptors are stateless records.
-  private final Traits<Effect> traits;
+  private final FaultDescriptor<Effect> descriptor;
 
   @SuppressWarnings("unchecked") // A descriptor is only called with effects of its own kind.
-  FaultKind(Traits<?> traits) {
-    this.traits = (Traits<Effect>) traits;
+  FaultKind(FaultDescriptor<?> descriptor) {
+    this.descriptor = (FaultDescriptor<Effect>) descriptor;
     this.word =
         Pattern.compile("_(.)")
             .matcher(name().toLowerCase(Locale.ROOT))
@@ -70,8 +72,16 @@ public enum FaultKind {
     return word;
   }
 
+  public FaultDescriptor<Effect> descriptor() {
+    return descriptor;
+  }
+
+  /**
+   * @deprecated Use {@link #descriptor}.
+   */
+  @Deprecated
   public Traits<Effect> traits() {
-    return traits;
+    return new ForwardingTraits(descriptor);
   }
 
   /**
@@ -79,23 +89,32 @@ public enum FaultKind {
    *
    * @param messages the names of the protocol's messages; empty to accept any
    */
-  public static OneOfForm<Effect> forms(List<String> messages, Forms forms) {
-    return forms(messages, List.of(), forms);
+  public static OneOfCodec<Effect> codecs(List<String> messages, Codecs codecs) {
+    return codecs(messages, List.of(), codecs);
   }
 
   /**
-   * Like {@link #forms(List, Forms)}, with the names of the protocol's lies; empty to accept any.
+   * @deprecated Use {@link #codecs(List, Codecs)}.
    */
-  public static OneOfForm<Effect> forms(List<String> messages, List<String> lieNames, Forms forms) {
-    FaultForms common = FaultForms.of(messages, lieNames, forms);
-    OneOfForm<Effect> effects = OneOfForm.of("an effect");
+  @Deprecated
+  public static OneOfForm<Effect> forms(List<String> messages, Forms forms) {
+    return new OneOfForm<>(codecs(messages, forms.codecs()));
+  }
+
+  /**
+   * Like {@link #codecs(List, Codecs)}, with the names of the protocol's lies; empty to accept any.
+   */
+  public static OneOfCodec<Effect> codecs(
+      List<String> messages, List<String> lieNames, Codecs codecs) {
+    FaultCodecs common = FaultCodecs.of(messages, lieNames, codecs);
+    OneOfCodec<Effect> effects = OneOfCodec.of("an effect");
     for (FaultKind each : values()) {
       effects =
           effects.or(
               each.word(),
-              each.traits.about(),
+              each.descriptor.about(),
               effect -> effect.kind().equals(each.word),
-              new LazyCodec<>(() -> each.traits.form(common)));
+              new LazyCodec<>(() -> each.descriptor.codec(common)));
     }
     return effects;
   }

@@ -1,24 +1,24 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Kill;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 
 /** Describes the {@code kill} fault, which ends a process. */
-record KillDescriptor() implements Traits<Kill> {
+record KillDescriptor() implements FaultDescriptor<Kill> {
   @Override
   public String about() {
     return "Kills processes, whose machines then refuse connections; they restart when the fault ends.";
   }
 
   @Override
-  public Form<Kill> form(FaultForms forms) {
-    return forms.targetOnly(forms.nodes(), Kill::new, Kill::target);
+  public Codec<Kill> codec(FaultCodecs codecs) {
+    return codecs.targetOnly(codecs.nodes(), Kill::new, Kill::target);
   }
 
   @Override
-  public Kill draw(Pool pool, Luck random) {
-    return new Kill(pool.anybody(random));
+  public Kill draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Kill(parameters.anybody(random));
   }
 
   @Override

@@ -2,8 +2,8 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.Effect.MessageFault;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,59 +14,60 @@ import java.util.stream.Stream;
 /** Describes the faults that drop, delay, duplicate or corrupt individual messages. */
 record MessageFaultDescriptor(
     String about,
-    Function<FaultForms, Form<MessageFault>> codecFactory,
-    BiFunction<Pool, Luck, Fate> fate)
+    Function<FaultCodecs, Codec<MessageFault>> codecFactory,
+    BiFunction<FaultParameterSource, SeededRandom, Fate> fate)
     implements DelayingFaultDescriptor<MessageFault> {
   static final MessageFaultDescriptor DROP =
       new MessageFaultDescriptor(
           "Drops individual messages.",
-          forms ->
-              forms
+          codecs ->
+              codecs
                   .messages(MessageKeys.Selected.class)
                   .as(MessageKeys.Selected::dropped, MessageKeys.Selected::of),
-          (pool, random) -> new Fate.Drop());
+          (parameters, random) -> new Fate.Drop());
 
   static final MessageFaultDescriptor DELAY =
       new MessageFaultDescriptor(
           "Delays individual messages.",
-          forms ->
-              forms
+          codecs ->
+              codecs
                   .messages(MessageKeys.Delayed.class)
                   .as(MessageKeys.Delayed::fault, MessageKeys.Delayed::of),
-          (pool, random) -> new Fate.Delay(pool.time(1e-3, 10, random.at("by"))));
+          (parameters, random) -> new Fate.Delay(parameters.time(1e-3, 10, random.at("by"))));
 
   static final MessageFaultDescriptor DUPLICATE =
       new MessageFaultDescriptor(
           "Delivers individual messages twice.",
-          forms ->
-              forms
+          codecs ->
+              codecs
                   .messages(MessageKeys.Duplicated.class)
                   .orElse("after", Duration.ZERO)
                   .as(MessageKeys.Duplicated::fault, MessageKeys.Duplicated::of),
-          (pool, random) -> new Fate.Duplicate(pool.time(1e-3, 10, random.at("after"))));
+          (parameters, random) ->
+              new Fate.Duplicate(parameters.time(1e-3, 10, random.at("after"))));
 
   static final MessageFaultDescriptor CORRUPT =
       new MessageFaultDescriptor(
           "Corrupts individual messages.",
-          forms ->
-              forms
+          codecs ->
+              codecs
                   .messages(MessageKeys.Selected.class)
                   .as(MessageKeys.Selected::corrupted, MessageKeys.Selected::of),
-          (pool, random) -> new Fate.Corrupt());
+          (parameters, random) -> new Fate.Corrupt());
 
   @Override
-  public Form<MessageFault> form(FaultForms forms) {
-    return codecFactory.apply(forms);
+  public Codec<MessageFault> codec(FaultCodecs codecs) {
+    return codecFactory.apply(codecs);
   }
 
   @Override
-  public MessageFault draw(Pool pool, Luck random) {
-    List<String> messages = pool.scene().messages();
+  public MessageFault draw(FaultParameterSource parameters, SeededRandom random) {
+    List<String> messages = parameters.scene().messages();
     boolean anyMessage = messages.isEmpty() || random.at("anyMessage").chance(0.2);
     return new MessageFault(
-        fate.apply(pool, random),
-        pool.someOrAny(random.at("from")),
-        pool.someOrAny(random.at("to")),
+        fate.apply(parameters, random),
+        parameters.someOrAny(random.at("from")),
+        parameters.someOrAny(random.at("to")),
         anyMessage ? Optional.empty() : Optional.of(random.at("message").pick(messages)),
         (int) random.at("count").magnitude(1, 300));
   }

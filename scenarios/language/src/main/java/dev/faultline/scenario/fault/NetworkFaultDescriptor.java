@@ -2,8 +2,8 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Noise;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.values.RecordShape;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,27 +19,28 @@ record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
   }
 
   @Override
-  public Form<Noise> form(FaultForms forms) {
-    return forms
+  public Codec<Noise> codec(FaultCodecs codecs) {
+    return codecs
         .anyBetween(EffectKeys.Links.class)
         .as(EffectKeys.Links::effect, EffectKeys.Links::of);
   }
 
   @Override
-  public Noise draw(Pool pool, Luck random) {
-    Luck tail = random.at("tail");
+  public Noise draw(FaultParameterSource parameters, SeededRandom random) {
+    SeededRandom tail = random.at("tail");
     boolean slower = random.at("slower").chance(0.5);
     boolean bursts = random.at("bursts").chance(0.3);
     boolean doubling = random.at("doubling").chance(0.3);
     boolean losing = random.at("losing").chance(0.5) || !(slower || bursts || doubling);
     return new Noise(
-        pool.someOrAny(random.at("from")),
-        pool.someOrAny(random.at("to")),
-        given(slower, () -> pool.around(pool.time(0.01, 2, random.at("latency")), tail)),
-        given(losing, () -> pool.share(random.at("loss"))),
-        given(doubling, () -> pool.share(random.at("duplicate"))),
+        parameters.someOrAny(random.at("from")),
+        parameters.someOrAny(random.at("to")),
+        given(
+            slower, () -> parameters.around(parameters.time(0.01, 2, random.at("latency")), tail)),
+        given(losing, () -> parameters.share(random.at("loss"))),
+        given(doubling, () -> parameters.share(random.at("duplicate"))),
         Optional.empty(),
-        given(bursts, () -> pool.bursts(random.at("burst"))));
+        given(bursts, () -> parameters.bursts(random.at("burst"))));
   }
 
   private static <T> Optional<T> given(boolean present, Supplier<T> value) {

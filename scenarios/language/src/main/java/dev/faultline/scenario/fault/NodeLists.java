@@ -1,6 +1,6 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -12,13 +12,13 @@ import java.util.Set;
 final class NodeLists {
   private NodeLists() {}
 
-  static List<NodeId> distinct(Value value, Form<?> list, Form<List<NodeId>> entry) {
+  static List<NodeId> distinct(Value value, Codec<?> list, Codec<List<NodeId>> entry) {
     return distinct(value, list, entry, List.of());
   }
 
   /** Reads a non-empty list of distinct nodes, none of which may be in {@code others}. */
   static List<NodeId> distinct(
-      Value value, Form<?> list, Form<List<NodeId>> entry, Collection<NodeId> others) {
+      Value value, Codec<?> list, Codec<List<NodeId>> entry, Collection<NodeId> others) {
     Set<NodeId> nodes = new LinkedHashSet<>();
     for (Value item : value.items(list)) {
       for (NodeId read : entry.read(item)) {

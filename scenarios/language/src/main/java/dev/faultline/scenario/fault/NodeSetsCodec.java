@@ -1,7 +1,7 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for disjoint sets of nodes: {@code [[n1, n2], [n3]]}. A group or a site is a set by itself:
  * {@code [eu, [us, asia]]}.
  */
-record NodeSetsCodec(Forms forms) implements Form<List<List<NodeId>>> {
+record NodeSetsCodec(Codecs codecs) implements Codec<List<List<NodeId>>> {
   @Override
   public String what() {
     return "groups of nodes";
@@ -27,7 +27,7 @@ record NodeSetsCodec(Forms forms) implements Form<List<List<NodeId>>> {
     List<List<NodeId>> sets = new ArrayList<>();
     Set<NodeId> named = new HashSet<>();
     for (Value item : value.items(this)) {
-      List<NodeId> nodes = NodeLists.distinct(bracketed(item), set(), forms.nodeRange(), named);
+      List<NodeId> nodes = NodeLists.distinct(bracketed(item), set(), codecs.nodeRange(), named);
       sets.add(nodes);
       named.addAll(nodes);
     }
@@ -40,21 +40,21 @@ record NodeSetsCodec(Forms forms) implements Form<List<List<NodeId>>> {
    */
   private Value bracketed(Value item) {
     if (item.tree() instanceof Tree.Scalar word
-        && (forms.roster().groupsAndClients().containsKey(word.text())
+        && (codecs.roster().groupsAndClients().containsKey(word.text())
             || word.text().matches("[a-z][a-z-].*"))) {
-      forms.group().read(item);
+      codecs.group().read(item);
       return new Value(new Tree.Sequence(List.of(word), word.place()), item.path());
     }
     return item;
   }
 
-  private Form<List<NodeId>> set() {
-    return Forms.list(forms.node(), "a group of nodes such as [n1, n2]");
+  private Codec<List<NodeId>> set() {
+    return Codecs.list(codecs.node(), "a group of nodes such as [n1, n2]");
   }
 
   @Override
   public Tree write(List<List<NodeId>> sets) {
-    return Forms.list(set(), what()).write(sets);
+    return Codecs.list(set(), what()).write(sets);
   }
 
   @Override
@@ -66,7 +66,7 @@ record NodeSetsCodec(Forms forms) implements Form<List<List<NodeId>>> {
             "items",
             schemas.anyOf(
                 List.of(
-                    Forms.list(forms.nodeRange(), what()).schema(schemas),
-                    forms.group().schema(schemas))));
+                    Codecs.list(codecs.nodeRange(), what()).schema(schemas),
+                    codecs.group().schema(schemas))));
   }
 }

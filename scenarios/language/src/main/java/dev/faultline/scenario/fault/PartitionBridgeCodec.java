@@ -2,8 +2,8 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Target;
 import dev.faultline.fault.Target.RandomNodes;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -12,8 +12,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for the bridge server of a partition: a name, a role, or {@code random}. */
-record PartitionBridgeCodec(TargetCodec target) implements Form<Target> {
-  private static final EnumForm<String> RANDOM = EnumForm.of(List.of("random"));
+record PartitionBridgeCodec(TargetCodec target) implements Codec<Target> {
+  private static final EnumCodec<String> RANDOM = EnumCodec.of(List.of("random"));
   private static final Target ANY = new RandomNodes(1);
 
   @Override

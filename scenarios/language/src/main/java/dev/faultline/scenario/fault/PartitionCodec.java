@@ -10,10 +10,10 @@ import dev.faultline.fault.Cut.OneWay;
 import dev.faultline.fault.Cut.Ring;
 import dev.faultline.fault.Cut.Split;
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
-import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
+import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -26,39 +26,39 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a partition: node groups, {@code ring}, or a shape like {@code { isolate: n1 }}. */
-final class PartitionCodec implements Form<Cut> {
-  private static final EnumForm<String> RING = EnumForm.of(List.of("ring"));
+final class PartitionCodec implements Codec<Cut> {
+  private static final EnumCodec<String> RING = EnumCodec.of(List.of("ring"));
 
   private final NodeSetsCodec sides;
   private final TargetCodec target;
-  private final OneOfForm<Cut> shapes;
+  private final OneOfCodec<Cut> shapes;
 
-  PartitionCodec(Forms forms) {
-    this.sides = new NodeSetsCodec(forms);
-    this.target = TargetCodec.nodes(forms);
+  PartitionCodec(Codecs codecs) {
+    this.sides = new NodeSetsCodec(codecs);
+    this.target = TargetCodec.nodes(codecs);
     this.shapes =
-        OneOfForm.<Cut>of(
+        OneOfCodec.<Cut>of(
                 "groups such as [[n1, n2], [n3]], ring, { oneWay: … }, { links: … }, { bridge: … },"
                     + " { isolate: … } or { split: … }")
             .or(
                 "oneWay",
                 "An asymmetric partition: drops messages from the senders to the receivers, but not the reverse.",
                 OneWay.class,
-                forms
+                codecs
                     .record(OneWayKeys.class)
-                    .with("from", forms.nodes())
-                    .with("to", forms.nodes())
+                    .with("from", codecs.nodes())
+                    .with("to", codecs.nodes())
                     .as(OneWayKeys::cut, OneWayKeys::of))
             .or(
                 "links",
                 "Cuts individual links in both directions.",
                 Links.class,
-                new LinksCodec(forms))
+                new LinksCodec(codecs))
             .or(
                 "bridge",
                 "One server stays connected to all; the others are split into two disconnected halves.",
                 Bridge.class,
-                new PartitionBridgeCodec(TargetCodec.servers(forms)).as(Bridge::new, Bridge::over))
+                new PartitionBridgeCodec(TargetCodec.servers(codecs)).as(Bridge::new, Bridge::over))
             .or(
                 "isolate",
                 "Cuts each target off from all other servers, and a standalone server, such as a cache, from clients too.",
@@ -138,7 +138,7 @@ final class PartitionCodec implements Form<Cut> {
   }
 
   /** Codec for links as pairs of nodes: {@code [[n1, n2], [n1, n3]]}. */
-  private record LinksCodec(Forms forms) implements Form<Links> {
+  private record LinksCodec(Codecs codecs) implements Codec<Links> {
     @Override
     public String what() {
       return "links such as [[n1, n2], [n1, n3]]";
@@ -149,7 +149,7 @@ final class PartitionCodec implements Form<Cut> {
       List<Link> links = new ArrayList<>();
       for (Value link : value.items(this)) {
         List<NodeId> ends =
-            NodeLists.distinct(link, this, forms.node().as(List::of, List::getFirst));
+            NodeLists.distinct(link, this, codecs.node().as(List::of, List::getFirst));
         if (ends.size() != 2) {
           throw link.error("expected the two ends of a link, got " + ends.size());
         }
@@ -172,8 +172,8 @@ final class PartitionCodec implements Form<Cut> {
       return pairs().schema(schemas);
     }
 
-    private Form<List<List<NodeId>>> pairs() {
-      return Forms.list(Forms.list(forms.node(), "the two ends of a link"), what());
+    private Codec<List<List<NodeId>>> pairs() {
+      return Codecs.list(Codecs.list(codecs.node(), "the two ends of a link"), what());
     }
   }
 }

@@ -2,27 +2,27 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.TimingAssumption;
 import java.time.Duration;
 
 /** Describes the {@code partition} fault. */
-record PartitionDescriptor() implements Traits<Effect.Partition> {
+record PartitionDescriptor() implements FaultDescriptor<Effect.Partition> {
   @Override
   public String about() {
     return "Partitions the network: messages on the cut links are dropped.";
   }
 
   @Override
-  public Form<Effect.Partition> form(FaultForms forms) {
-    return new PartitionCodec(forms.all()).as(Effect.Partition::new, Effect.Partition::cut);
+  public Codec<Effect.Partition> codec(FaultCodecs codecs) {
+    return new PartitionCodec(codecs.all()).as(Effect.Partition::new, Effect.Partition::cut);
   }
 
   @Override
-  public Effect.Partition draw(Pool pool, Luck random) {
-    return new Effect.Partition(Cuts.any(pool, random));
+  public Effect.Partition draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Effect.Partition(RandomPartitions.any(parameters, random));
   }
 
   @Override

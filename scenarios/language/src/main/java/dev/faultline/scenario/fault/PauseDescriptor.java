@@ -1,26 +1,26 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Pause;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.simulation.TimingAssumption;
 import java.time.Duration;
 
 /** Describes the {@code pause} fault. */
-record PauseDescriptor() implements Traits<Pause> {
+record PauseDescriptor() implements FaultDescriptor<Pause> {
   @Override
   public String about() {
     return "Pauses servers or clients; pending events run when they resume.";
   }
 
   @Override
-  public Form<Pause> form(FaultForms forms) {
-    return forms.targetOnly(forms.nodes(), Pause::new, Pause::target);
+  public Codec<Pause> codec(FaultCodecs codecs) {
+    return codecs.targetOnly(codecs.nodes(), Pause::new, Pause::target);
   }
 
   @Override
-  public Pause draw(Pool pool, Luck random) {
-    return new Pause(pool.anybody(random));
+  public Pause draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Pause(parameters.anybody(random));
   }
 
   @Override

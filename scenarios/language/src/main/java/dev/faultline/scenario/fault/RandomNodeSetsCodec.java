@@ -2,10 +2,10 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Target;
 import dev.faultline.network.Placement.Site;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for random targets by location: a whole zone, {@code { random: 1, of: zones }}; one of the
  * listed sites, {@code of: [eu-a, eu-b]}; or servers of one site, {@code of: eu-a}.
  */
-record RandomNodeSetsCodec(Forms forms, List<Site> sites) implements Form<Target.RandomSets> {
+record RandomNodeSetsCodec(Codecs codecs, List<Site> sites) implements Codec<Target.RandomSets> {
   private record Drawn(
       @About("The number of sets to pick at random, among those with a running node.") int random,
       @About("Sets of nodes that fail together.") List<List<NodeId>> of) {}
@@ -56,11 +56,11 @@ record RandomNodeSetsCodec(Forms forms, List<Site> sites) implements Form<Target
     Keys keys = listed().keys(value);
     Value of = keys.get("of").orElseThrow();
     List<List<NodeId>> sets =
-        of.tree() instanceof Tree.Sequence ? new NodeSetsCodec(forms).read(of) : named(of);
+        of.tree() instanceof Tree.Sequence ? new NodeSetsCodec(codecs).read(of) : named(of);
     if (sets.isEmpty()) {
       throw of.expected("at least one group of nodes");
     }
-    return new Target.RandomSets(keys.require("random", Forms.count(1, sets.size())), sets);
+    return new Target.RandomSets(keys.require("random", Codecs.count(1, sets.size())), sets);
   }
 
   @Override
@@ -73,10 +73,10 @@ record RandomNodeSetsCodec(Forms forms, List<Site> sites) implements Form<Target
     return listed().schema(schemas);
   }
 
-  private RecordForm<Drawn> listed() {
-    return forms
+  private RecordCodec<Drawn> listed() {
+    return codecs
         .record(Drawn.class)
-        .with("random", Forms.count(1, Integer.MAX_VALUE))
-        .with("of", new NodeSetsCodec(forms));
+        .with("random", Codecs.count(1, Integer.MAX_VALUE))
+        .with("of", new NodeSetsCodec(codecs));
   }
 }

@@ -3,17 +3,17 @@ package dev.faultline.scenario.fault;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.RollingRestart;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.values.About;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Describes the {@code rollingRestart} fault. */
-record RollingRestartDescriptor() implements Traits<RollingRestart> {
+record RollingRestartDescriptor() implements FaultDescriptor<RollingRestart> {
   private static final List<String> STOP_MODES = List.of("stop", "kill", "crash");
 
   record RestartKeys(
@@ -61,22 +61,22 @@ record RollingRestartDescriptor() implements Traits<RollingRestart> {
   }
 
   @Override
-  public Form<RollingRestart> form(FaultForms forms) {
-    return forms
+  public Codec<RollingRestart> codec(FaultCodecs codecs) {
+    return codecs
         .targeted(RestartKeys.class)
-        .with("down", Forms.LENGTH)
-        .with("every", Forms.LENGTH)
-        .with("batch", Forms.count(1, Integer.MAX_VALUE))
+        .with("down", Codecs.LENGTH)
+        .with("every", Codecs.LENGTH)
+        .with("batch", Codecs.count(1, Integer.MAX_VALUE))
         .orElse("batch", 1)
-        .with("by", EnumForm.of(STOP_MODES))
+        .with("by", EnumCodec.of(STOP_MODES))
         .orElse("by", "stop")
-        .with("grace", Forms.LENGTH)
+        .with("grace", Codecs.LENGTH)
         .as(RestartKeys::effect, RestartKeys::of);
   }
 
   @Override
-  public RollingRestart draw(Pool pool, Luck random) {
-    Duration down = pool.time(0.01, 1, random.at("down"));
+  public RollingRestart draw(FaultParameterSource parameters, SeededRandom random) {
+    Duration down = parameters.time(0.01, 1, random.at("down"));
     Duration every = down.multipliedBy(random.at("every").whole(1, 3));
     return new RestartKeys(
             new Target.All(), down, every, 1, random.at("by").pick(STOP_MODES), Optional.empty())

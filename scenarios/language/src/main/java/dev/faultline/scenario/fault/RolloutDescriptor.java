@@ -2,9 +2,9 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.order.Release;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -48,32 +48,33 @@ record RolloutDescriptor() implements ContainerFaultDescriptor<Effect.Rollout> {
   }
 
   @Override
-  public Form<Effect.Rollout> form(FaultForms forms) {
-    return forms
+  public Codec<Effect.Rollout> codec(FaultCodecs codecs) {
+    return codecs
         .all()
         .record(Rollout.class)
-        .with("target", forms.all().service().as(NodeId::of, NodeId::name))
+        .with("target", codecs.all().service().as(NodeId::of, NodeId::name))
         .orElse("restart", false)
         .orElse("errors", Share.NONE)
-        .with("slowdown", Forms.FACTOR)
+        .with("slowdown", Codecs.FACTOR)
         .orElse("slowdown", 1.0)
         .orElse("neverReady", false)
         .as(Rollout::effect, Rollout::of);
   }
 
   @Override
-  public Effect.Rollout draw(Pool pool, Luck random) {
+  public Effect.Rollout draw(FaultParameterSource parameters, SeededRandom random) {
     return new Effect.Rollout(
-        random.at("service").pick(pool.scene().services()), release(pool, random));
+        random.at("service").pick(parameters.scene().services()), release(parameters, random));
   }
 
   /** Half of the versions are healthy, and the others have one defect. */
-  private static Release release(Pool pool, Luck random) {
-    Luck size = random.at("size");
+  private static Release release(FaultParameterSource parameters, SeededRandom random) {
+    SeededRandom size = random.at("size");
     return switch (random.at("defect").whole(0, 7)) {
-      case 0 -> new Release(false, pool.share(size), 1, Optional.empty(), false);
-      case 1 -> new Release(false, Share.NONE, pool.size(2, 100, size), Optional.empty(), false);
-      case 2 -> new Release(false, Share.NONE, 1, Optional.of(pool.time(1, 60, size)), false);
+      case 0 -> new Release(false, parameters.share(size), 1, Optional.empty(), false);
+      case 1 ->
+          new Release(false, Share.NONE, parameters.size(2, 100, size), Optional.empty(), false);
+      case 2 -> new Release(false, Share.NONE, 1, Optional.of(parameters.time(1, 60, size)), false);
       case 3 -> new Release(false, Share.NONE, 1, Optional.empty(), true);
       case 4 -> new Release(true, Share.NONE, 1, Optional.empty(), false);
       default -> Release.HEALTHY;

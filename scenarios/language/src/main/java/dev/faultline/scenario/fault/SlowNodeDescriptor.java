@@ -1,35 +1,37 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Slow;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.TimingAssumption;
 import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Describes the {@code slow} fault. */
-record SlowNodeDescriptor() implements Traits<Slow> {
+record SlowNodeDescriptor() implements FaultDescriptor<Slow> {
   @Override
   public String about() {
     return "Slows down the processing and disk syncs of servers.";
   }
 
   @Override
-  public Form<Slow> form(FaultForms forms) {
-    return forms
+  public Codec<Slow> codec(FaultCodecs codecs) {
+    return codecs
         .targeted(EffectKeys.Slow.class)
-        .with("factor", Forms.FACTOR)
+        .with("factor", Codecs.FACTOR)
         .orElse("factor", 1.0)
         .orElse("by", Duration.ZERO)
         .as(EffectKeys.Slow::effect, EffectKeys.Slow::of);
   }
 
   @Override
-  public Slow draw(Pool pool, Luck random) {
+  public Slow draw(FaultParameterSource parameters, SeededRandom random) {
     return new Slow(
-        pool.target(random), pool.factor(random.at("factor")), pool.time(1e-4, 0.3, random));
+        parameters.target(random),
+        parameters.factor(random.at("factor")),
+        parameters.time(1e-4, 0.3, random));
   }
 
   @Override

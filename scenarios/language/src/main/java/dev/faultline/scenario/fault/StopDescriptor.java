@@ -1,25 +1,25 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Stop;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import java.util.stream.Stream;
 
 /** Describes the {@code stop} fault, a graceful shutdown. */
-record StopDescriptor() implements Traits<Stop> {
+record StopDescriptor() implements FaultDescriptor<Stop> {
   @Override
   public String about() {
     return "Asks processes to exit, and kills them after a grace period; they restart when the fault ends.";
   }
 
   @Override
-  public Form<Stop> form(FaultForms forms) {
-    return forms
+  public Codec<Stop> codec(FaultCodecs codecs) {
+    return codecs
         .all()
         .record(EffectKeys.Stop.class)
-        .with("target", forms.nodes())
-        .with("grace", Forms.LENGTH)
+        .with("target", codecs.nodes())
+        .with("grace", Codecs.LENGTH)
         .orElse("grace", Stop.USUAL_GRACE)
         .as(
             keys -> new Stop(keys.target(), keys.grace()),
@@ -27,8 +27,8 @@ record StopDescriptor() implements Traits<Stop> {
   }
 
   @Override
-  public Stop draw(Pool pool, Luck random) {
-    return new Stop(pool.anybody(random), pool.time(0.01, 3, random.at("grace")));
+  public Stop draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Stop(parameters.anybody(random), parameters.time(0.01, 3, random.at("grace")));
   }
 
   @Override

@@ -13,11 +13,11 @@ import dev.faultline.fault.Target.RandomOf;
 import dev.faultline.fault.Target.Reporter;
 import dev.faultline.fault.Target.Spare;
 import dev.faultline.network.Placement;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.OrchestratedNames;
-import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -42,31 +42,33 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param schema the name of the definition in the JSON Schema
  */
-record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) implements Form<Target> {
+record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
+    implements Codec<Target> {
   /** The limit of {@code random} for a service, whose number of pods changes during a run. */
   private static final int MAX_PODS = 10_000;
 
-  static TargetCodec servers(Forms forms) {
-    return servers(forms, forms.roster().orchestrated());
+  static TargetCodec servers(Codecs codecs) {
+    return servers(codecs, codecs.roster().orchestrated());
   }
 
   /** Like {@link #servers}, but without services, pods and infrastructure nodes. */
-  static TargetCodec hosts(Forms forms) {
-    return servers(forms, OrchestratedNames.NONE);
+  static TargetCodec hosts(Codecs codecs) {
+    return servers(codecs, OrchestratedNames.NONE);
   }
 
-  private static TargetCodec servers(Forms forms, OrchestratedNames orchestrated) {
-    Roster all = forms.roster();
+  private static TargetCodec servers(Codecs codecs, OrchestratedNames orchestrated) {
+    Roster all = codecs.roster();
     return new TargetCodec(
-        forms.with(new Roster(all.servers(), List.of(), all.groups()).with(orchestrated)),
+        codecs.with(new Roster(all.servers(), List.of(), all.groups()).with(orchestrated)),
         all.sites(),
         "ServerTarget");
   }
 
-  static TargetCodec nodes(Forms forms) {
-    Roster all = forms.roster();
+  static TargetCodec nodes(Codecs codecs) {
+    Roster all = codecs.roster();
     return new TargetCodec(
-        forms.with(new Roster(all.servers(), all.clients(), all.groups()).with(all.orchestrated())),
+        codecs.with(
+            new Roster(all.servers(), all.clients(), all.groups()).with(all.orchestrated())),
         all.sites(),
         "Target");
   }
@@ -91,21 +93,21 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
 
   @Override
   public String what() {
-    return forms.nodeRange().what() + ", a list of some, " + roles().what() + ", or { random: 2 }";
+    return codecs.nodeRange().what() + ", a list of some, " + roles().what() + ", or { random: 2 }";
   }
 
   @Override
   public Target read(Value value) {
     return switch (value.tree()) {
       case Scalar scalar -> word(value, scalar.text());
-      case Sequence sequence -> new Named(NodeLists.distinct(value, this, forms.nodeRange()));
+      case Sequence sequence -> new Named(NodeLists.distinct(value, this, codecs.nodeRange()));
       case Mapping mapping when sets().fits(value) -> sets().read(value);
       case Mapping mapping -> drawn(candidateCount(value)).read(value).target();
     };
   }
 
   private Target word(Value value, String word) {
-    Roster roster = forms.roster();
+    Roster roster = codecs.roster();
     if (roles().words().containsKey(word)) {
       return roles().read(value);
     }
@@ -124,7 +126,7 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
         Stream.concat(roster.servers().stream(), roster.clients().stream())
             .anyMatch(node -> node.name().equals(word));
     if (known || word.contains("..") || roster.orchestrated().find(word).isPresent()) {
-      return new Named(forms.nodes().read(value));
+      return new Named(codecs.nodes().read(value));
     }
     List<String> words =
         Stream.of(
@@ -151,22 +153,22 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
         : namesSites(of);
   }
 
-  private Form<String> groupOrLevel() {
+  private Codec<String> groupOrLevel() {
     Stream<String> levels = sites.stream().map(site -> site.extent().plural()).distinct();
-    return EnumForm.of(
+    return EnumCodec.of(
         Stream.of(
                 levels,
-                forms.roster().groupsAndClients().keySet().stream(),
-                forms.roster().orchestrated().serviceNames().stream())
+                codecs.roster().groupsAndClients().keySet().stream(),
+                codecs.roster().orchestrated().serviceNames().stream())
             .flatMap(names -> names)
             .toList());
   }
 
   /** Returns the number of nodes that the target can be drawn from. */
   private int candidateCount(Value value) {
-    Roster roster = forms.roster();
+    Roster roster = codecs.roster();
     Optional<String> of =
-        drawn(1).keys(value).read("of", sites.isEmpty() ? forms.group() : groupOrLevel());
+        drawn(1).keys(value).read("of", sites.isEmpty() ? codecs.group() : groupOrLevel());
     if (of.filter(roster.orchestrated()::isService).isPresent()) {
       return MAX_PODS;
     }
@@ -178,7 +180,7 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
   @Override
   public Tree write(Target value) {
     return switch (value) {
-      case Named(List<NodeId> nodes) -> forms.nodes().write(nodes);
+      case Named(List<NodeId> nodes) -> codecs.nodes().write(nodes);
       case RandomNodes drawn -> drawn(1).write(Drawn.of(drawn));
       case RandomOf drawn -> drawn(1).write(Drawn.of(drawn));
       case Target.RandomSets drawn -> sets().write(drawn);
@@ -200,17 +202,17 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
         () ->
             schemas.anyOf(
                 List.of(
-                    forms.nodes().schema(schemas),
+                    codecs.nodes().schema(schemas),
                     roles().schema(schemas),
                     drawn(Integer.MAX_VALUE).schema(schemas),
                     sets().schema(schemas))));
   }
 
   private RandomNodeSetsCodec sets() {
-    return new RandomNodeSetsCodec(forms, sites);
+    return new RandomNodeSetsCodec(codecs, sites);
   }
 
-  private static EnumForm<Target> roles() {
+  private static EnumCodec<Target> roles() {
     SequencedMap<String, Target> words = new LinkedHashMap<>();
     words.put("leader", new Leader());
     words.put("follower", new Follower());
@@ -219,10 +221,13 @@ record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) imple
     words.put("all", new All());
     words.put("reporter", new Reporter());
     words.put("spare", new Spare());
-    return new EnumForm<>(words);
+    return new EnumCodec<>(words);
   }
 
-  private RecordForm<Drawn> drawn(int max) {
-    return forms.record(Drawn.class).with("random", Forms.count(1, max)).with("of", forms.group());
+  private RecordCodec<Drawn> drawn(int max) {
+    return codecs
+        .record(Drawn.class)
+        .with("random", Codecs.count(1, max))
+        .with("of", codecs.group());
   }
 }

@@ -3,10 +3,10 @@ package dev.faultline.scenario.fault;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.EnumForm;
-import dev.faultline.scenario.form.Form;
-import dev.faultline.scenario.form.Forms;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.TraitorSupport;
 import dev.faultline.values.About;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Describes the {@code traitor} fault, a Byzantine failure of servers. */
-record TraitorDescriptor() implements Traits<Effect.Traitor> {
+record TraitorDescriptor() implements FaultDescriptor<Effect.Traitor> {
   private record TraitorKeys(
       @About("The servers that become traitors.") Target target,
       @About(
@@ -41,15 +41,15 @@ record TraitorDescriptor() implements Traits<Effect.Traitor> {
   }
 
   @Override
-  public Form<Effect.Traitor> form(FaultForms forms) {
-    List<String> names = forms.lieNames();
-    Form<Lie> lie =
-        forms
+  public Codec<Effect.Traitor> codec(FaultCodecs codecs) {
+    List<String> names = codecs.lieNames();
+    Codec<Lie> lie =
+        codecs
             .all()
             .record(LieKeys.class)
-            .with("send", names.isEmpty() ? Forms.TEXT : EnumForm.of(names))
-            .with("to", forms.all().nodes())
-            .with("message", forms.message())
+            .with("send", names.isEmpty() ? Codecs.TEXT : EnumCodec.of(names))
+            .with("to", codecs.all().nodes())
+            .with("message", codecs.message())
             .orElse("to", List.of())
             .orElse("share", Share.ALL)
             .orElse("after", Duration.ZERO)
@@ -63,9 +63,9 @@ record TraitorDescriptor() implements Traits<Effect.Traitor> {
             .limit(1)
             .map(name -> new Lie(name, List.of(), Optional.empty(), new Share(0.5), Duration.ZERO))
             .toList();
-    return forms
+    return codecs
         .targeted(TraitorKeys.class)
-        .with("lies", Forms.listOrNone(lie, "a list of lies such as [{ send: nothing, to: n2 }]"))
+        .with("lies", Codecs.listOrNone(lie, "a list of lies such as [{ send: nothing, to: n2 }]"))
         .as(
             keys -> new Effect.Traitor(keys.target(), keys.lies().orElse(usual)),
             effect -> new TraitorKeys(effect.target(), Optional.of(effect.lies())));
@@ -75,8 +75,8 @@ record TraitorDescriptor() implements Traits<Effect.Traitor> {
    * Draws one silent traitor. Campaigns draw all traitors of a run together, to keep the budget.
    */
   @Override
-  public Effect.Traitor draw(Pool pool, Luck random) {
-    return new Effect.Traitor(pool.one(random), List.of(Lie.of(Lie.NOTHING)));
+  public Effect.Traitor draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Effect.Traitor(parameters.one(random), List.of(Lie.of(Lie.NOTHING)));
   }
 
   @Override

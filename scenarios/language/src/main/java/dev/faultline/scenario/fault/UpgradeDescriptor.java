@@ -1,25 +1,25 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Upgrade;
-import dev.faultline.random.Luck;
-import dev.faultline.scenario.form.Form;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.form.Codec;
 import dev.faultline.simulation.Deployment;
 
 /** Describes the {@code upgrade} fault. */
-record UpgradeDescriptor() implements Traits<Upgrade> {
+record UpgradeDescriptor() implements FaultDescriptor<Upgrade> {
   @Override
   public String about() {
     return "Stops servers, and restarts them with the settings of system.upgrade when the fault ends.";
   }
 
   @Override
-  public Form<Upgrade> form(FaultForms forms) {
-    return forms.targetOnly(forms.servers(), Upgrade::new, Upgrade::target);
+  public Codec<Upgrade> codec(FaultCodecs codecs) {
+    return codecs.targetOnly(codecs.servers(), Upgrade::new, Upgrade::target);
   }
 
   @Override
-  public Upgrade draw(Pool pool, Luck random) {
-    return new Upgrade(pool.one(random));
+  public Upgrade draw(FaultParameterSource parameters, SeededRandom random) {
+    return new Upgrade(parameters.one(random));
   }
 
   @Override

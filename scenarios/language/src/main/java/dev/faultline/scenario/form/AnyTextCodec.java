@@ -6,7 +6,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for any text; numbers and booleans are taken as they are spelled. */
-record AnyTextCodec() implements Form<String> {
+record AnyTextCodec() implements Codec<String> {
   @Override
   public String what() {
     return "text";

@@ -10,40 +10,40 @@ import java.util.SequencedMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for arrivals. Times from a file are written as a list, so output is self-contained. */
-record ArrivalsCodec(Path folder, Form<Arrivals> variants) implements Form<Arrivals> {
-  private static final Form<Double> RATE_OR_NONE =
-      Forms.text(
+record ArrivalsCodec(Path folder, Codec<Arrivals> variants) implements Codec<Arrivals> {
+  private static final Codec<Double> RATE_OR_NONE =
+      Codecs.text(
           "a rate such as 200/s or 0/s",
-          Forms.A_RATE,
+          Codecs.A_RATE,
           text -> text.matches("0(\\.0*)? */ *(s|m|min|h)") ? 0 : Rate.parse(text).perSecond(),
           rate -> rate == 0 ? "0/s" : new Rate(rate).toString());
 
-  static Form<Arrivals> of(Path folder, Forms forms) {
+  static Codec<Arrivals> of(Path folder, Codecs codecs) {
     SequencedMap<String, Arrivals> words = new LinkedHashMap<>();
     words.put("poisson", new Arrivals.Poisson());
     words.put("constant", new Arrivals.Constant());
-    Form<Arrivals.Point> point = forms.record(Arrivals.Point.class).with("rate", RATE_OR_NONE);
-    Form<Arrivals> variants =
+    Codec<Arrivals.Point> point = codecs.record(Arrivals.Point.class).with("rate", RATE_OR_NONE);
+    Codec<Arrivals> variants =
         new VariantCodec<>(
             "Arrivals",
-            new EnumForm<>(words),
-            OneOfForm.<Arrivals>of("a mapping of one key")
+            new EnumCodec<>(words),
+            OneOfCodec.<Arrivals>of("a mapping of one key")
                 .or(
                     "bursts",
                     "Bursts of Poisson arrivals separated by pauses; rate is the mean over bursts and pauses.",
                     Arrivals.Bursts.class,
-                    forms.record(Arrivals.Bursts.class))
+                    codecs.record(Arrivals.Bursts.class))
                 .or(
                     "curve",
                     "Poisson arrivals at a rate that is interpolated linearly between points.",
                     Arrivals.Curve.class,
-                    Forms.list(point, "a list of points such as { at: 10s, rate: 200/s }")
+                    Codecs.list(point, "a list of points such as { at: 10s, rate: 200/s }")
                         .as(Arrivals.Curve::new, Arrivals.Curve::points))
                 .or(
                     "times",
                     "Explicit arrival times from the start of the run, in ascending order.",
                     Arrivals.Times.class,
-                    Forms.list(Forms.DURATION, "a list of times")
+                    Codecs.list(Codecs.DURATION, "a list of times")
                         .as(Arrivals.Times::new, Arrivals.Times::times))
                 .or(
                     "file",
@@ -78,7 +78,7 @@ record ArrivalsCodec(Path folder, Form<Arrivals> variants) implements Form<Arriv
         List.of(variants.schema(schemas), FileOptions.schema(FileOptions.OF_COLUMN, schemas)));
   }
 
-  private record FileCodec(Path folder) implements Form<Arrivals> {
+  private record FileCodec(Path folder) implements Codec<Arrivals> {
     @Override
     public String what() {
       return "the name of a file";
@@ -97,7 +97,7 @@ record ArrivalsCodec(Path folder, Form<Arrivals> variants) implements Form<Arriv
 
     @Override
     public ObjectNode schema(Schemas schemas) {
-      return Forms.TEXT.schema(schemas);
+      return Codecs.TEXT.schema(schemas);
     }
   }
 }

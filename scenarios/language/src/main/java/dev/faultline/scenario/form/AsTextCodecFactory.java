@@ -9,12 +9,12 @@ import java.lang.reflect.Modifier;
 final class AsTextCodecFactory {
   private AsTextCodecFactory() {}
 
-  static <T> Form<T> of(Class<T> type, AsText text) {
+  static <T> Codec<T> of(Class<T> type, AsText text) {
     Method parse = parse(type);
-    Form<T> form =
-        Forms.text(
+    Codec<T> codec =
+        Codecs.text(
             text.what(), text.pattern(), written -> read(parse, written, type), Object::toString);
-    return text.allowsNumbers() ? new QuantityCodec<>(form) : form;
+    return text.allowsNumbers() ? new QuantityCodec<>(codec) : codec;
   }
 
   private static Method parse(Class<?> type) {

@@ -6,7 +6,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a boolean, which may be restricted to one value. */
-record BooleanCodec(List<Boolean> allowed) implements Form<Boolean> {
+record BooleanCodec(List<Boolean> allowed) implements Codec<Boolean> {
   BooleanCodec {
     allowed = List.copyOf(allowed);
   }

@@ -6,11 +6,11 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a capacity: an integer, or {@code unlimited}. */
-record CapacityCodec(int least, int most) implements Form<Capacity> {
+record CapacityCodec(int least, int most) implements Codec<Capacity> {
   private static final String UNLIMITED = Capacity.UNLIMITED.toString();
 
-  private Form<Integer> number() {
-    return Forms.count(least, most);
+  private Codec<Integer> number() {
+    return Codecs.count(least, most);
   }
 
   @Override

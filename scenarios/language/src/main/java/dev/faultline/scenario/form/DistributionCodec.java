@@ -19,37 +19,37 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for a distribution of durations: {@code 5ms}, {@code 1ms..10ms}, or a mapping that names
  * its kind, {@code { lognormal: { median: 1ms, p99: 8ms } }}.
  */
-record DistributionCodec(OneOfForm<Distribution> kinds) implements Form<Distribution> {
-  static DistributionCodec of(Path folder, Forms forms) {
+record DistributionCodec(OneOfCodec<Distribution> kinds) implements Codec<Distribution> {
+  static DistributionCodec of(Path folder, Codecs codecs) {
     return new DistributionCodec(
-        OneOfForm.<Distribution>of(
+        OneOfCodec.<Distribution>of(
                 "a distribution such as 5ms, 1ms..10ms or { exponential: { mean: 5ms } }")
             .or(
                 "constant",
                 "A constant duration.",
                 Constant.class,
-                Forms.DURATION.as(Constant::new, Constant::value))
+                Codecs.DURATION.as(Constant::new, Constant::value))
             .or(
                 "uniform",
                 "Uniform over a range.",
                 Uniform.class,
-                Forms.RANGE.as(Uniform::new, Uniform::range))
+                Codecs.RANGE.as(Uniform::new, Uniform::range))
             .or(
                 "exponential",
                 "Exponential (memoryless).",
                 Exponential.class,
-                forms.record(Exponential.class))
-            .or("normal", "Normal, cut off at zero.", Normal.class, forms.record(Normal.class))
+                codecs.record(Exponential.class))
+            .or("normal", "Normal, cut off at zero.", Normal.class, codecs.record(Normal.class))
             .or(
                 "lognormal",
                 "Lognormal, the usual shape of network latency.",
                 Lognormal.class,
-                forms.record(Lognormal.class))
+                codecs.record(Lognormal.class))
             .or(
                 "pareto",
                 "Pareto: a minimum duration and a heavy tail; a smaller shape gives a heavier tail.",
                 Pareto.class,
-                forms.record(Pareto.class))
+                codecs.record(Pareto.class))
             .or(
                 "empirical",
                 "Measured durations: a list, or a table or log file given as { file: x.csv }.",
@@ -59,7 +59,7 @@ record DistributionCodec(OneOfForm<Distribution> kinds) implements Form<Distribu
                 "mixture",
                 "A weighted choice among distributions; the shares add up to 100%.",
                 Mixture.class,
-                Forms.list(forms.record(Mixture.Component.class), "a list of { share, of }")
+                Codecs.list(codecs.record(Mixture.Component.class), "a list of { share, of }")
                     .as(Mixture::new, Mixture::components)));
   }
 
@@ -73,22 +73,22 @@ record DistributionCodec(OneOfForm<Distribution> kinds) implements Form<Distribu
     if (!(value.tree() instanceof Scalar scalar)) {
       return kinds.read(value);
     }
-    DurationRange range = Forms.RANGE.read(value);
+    DurationRange range = Codecs.RANGE.read(value);
     return scalar.text().contains("..") ? new Uniform(range) : new Constant(range.min());
   }
 
   @Override
   public Tree write(Distribution value) {
     return switch (value) {
-      case Constant constant -> Forms.DURATION.write(constant.value());
+      case Constant constant -> Codecs.DURATION.write(constant.value());
       case Uniform(DurationRange range) when !range.min().equals(range.max()) ->
-          Forms.RANGE.write(range);
+          Codecs.RANGE.write(range);
       default -> kinds.write(value);
     };
   }
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.named("Distribution", () -> schemas.anyOf(Forms.RANGE, kinds));
+    return schemas.named("Distribution", () -> schemas.anyOf(Codecs.RANGE, kinds));
   }
 }

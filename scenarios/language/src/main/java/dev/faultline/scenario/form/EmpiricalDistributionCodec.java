@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param folder the base directory of the file
  */
-record EmpiricalDistributionCodec(Path folder) implements Form<Empirical> {
-  private static final Form<List<Duration>> LIST =
-      new ListCodec<>(Forms.DURATION, "a list of durations, or { file: x.csv }", 1);
+record EmpiricalDistributionCodec(Path folder) implements Codec<Empirical> {
+  private static final Codec<List<Duration>> LIST =
+      new ListCodec<>(Codecs.DURATION, "a list of durations, or { file: x.csv }", 1);
 
   @Override
   public String what() {

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param parts the names of the domains of the next lower level
  */
 record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
-    implements Form<List<Domain>> {
+    implements Codec<List<Domain>> {
   private static final int MAX_REGIONS = 100;
   private static final int MAX_DOMAINS = 1000;
 
@@ -71,7 +71,7 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
     Set<String> inside = new LinkedHashSet<>();
     for (Value entry : entries) {
       nodes.addAll(member.read(entry));
-      Optional.of(Forms.TEXT.read(entry)).filter(parts::contains).ifPresent(inside::add);
+      Optional.of(Codecs.TEXT.read(entry)).filter(parts::contains).ifPresent(inside::add);
     }
     return new Domain(name, List.copyOf(nodes), List.copyOf(inside));
   }
@@ -101,15 +101,16 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    Form<String> name = new ServerGroupCodec(roster);
+    Codec<String> name = new ServerGroupCodec(roster);
     ObjectNode mapping = schemas.object().put("type", "object");
     mapping.set("propertyNames", name.schema(schemas));
     mapping.set(
         "additionalProperties",
         schemas.anyOf(
-            List.of(member().schema(schemas), Forms.listOrNone(member(), what()).schema(schemas))));
+            List.of(
+                member().schema(schemas), Codecs.listOrNone(member(), what()).schema(schemas))));
     return schemas.named(
         "Domains",
-        () -> schemas.anyOf(List.of(mapping, Forms.listOrNone(name, what()).schema(schemas))));
+        () -> schemas.anyOf(List.of(mapping, Codecs.listOrNone(name, what()).schema(schemas))));
   }
 }

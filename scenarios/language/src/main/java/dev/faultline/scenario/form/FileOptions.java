@@ -24,9 +24,10 @@ record FileOptions(Path folder, Value value) {
   /** The keys for a file of which all columns are read. */
   static final List<String> OF_MATRIX = List.of("file", "unit", "decimal");
 
-  private static final Form<List<String>> VALUES = Forms.oneOrMany(Forms.TEXT, "a list of values");
-  private static final Form<DataFileTimeUnit> UNIT = EnumForm.of(DataFileTimeUnit.class);
-  private static final Form<NumberParser.Mark> DECIMAL = EnumForm.of(NumberParser.Mark.class);
+  private static final Codec<List<String>> VALUES =
+      Codecs.oneOrMany(Codecs.TEXT, "a list of values");
+  private static final Codec<DataFileTimeUnit> UNIT = EnumCodec.of(DataFileTimeUnit.class);
+  private static final Codec<NumberParser.Mark> DECIMAL = EnumCodec.of(NumberParser.Mark.class);
 
   /** Parses a file, and throws an {@link IllegalArgumentException} for invalid content. */
   interface Reading<T> {
@@ -38,7 +39,7 @@ record FileOptions(Path folder, Value value) {
   }
 
   String name() {
-    return Forms.TEXT.read(file());
+    return Codecs.TEXT.read(file());
   }
 
   Optional<Value> column() {
@@ -63,8 +64,8 @@ record FileOptions(Path folder, Value value) {
     if (!(where.tree() instanceof Mapping)) {
       throw where.expected("columns with values, such as { status: 200 }");
     }
-    for (Value key : where.keys(Forms.TEXT)) {
-      Value wanted = where.get(Forms.TEXT.read(key)).orElseThrow();
+    for (Value key : where.keys(Codecs.TEXT)) {
+      Value wanted = where.get(Codecs.TEXT.read(key)).orElseThrow();
       conditions.put(key, VALUES.read(wanted));
     }
     return conditions;
@@ -73,8 +74,8 @@ record FileOptions(Path folder, Value value) {
   /** Returns all options without their source positions. */
   List<?> cacheKey() {
     Map<String, List<String>> where = new LinkedHashMap<>();
-    where().forEach((key, wanted) -> where.put(Forms.TEXT.read(key), wanted));
-    return List.of(column().map(Forms.TEXT::read), unit(), decimal(), where);
+    where().forEach((key, wanted) -> where.put(Codecs.TEXT.read(key), wanted));
+    return List.of(column().map(Codecs.TEXT::read), unit(), decimal(), where);
   }
 
   /** Reads a file of at most this size; any failure becomes an error at the file's name. */
@@ -113,9 +114,9 @@ record FileOptions(Path folder, Value value) {
         properties,
         "file",
         "The path of a table or log file, relative to the scenario.",
-        Forms.TEXT);
+        Codecs.TEXT);
     schemas.addProperty(
-        properties, "column", "The column's header, or its position counted from 1.", Forms.TEXT);
+        properties, "column", "The column's header, or its position counted from 1.", Codecs.TEXT);
     schemas.addProperty(properties, "unit", "The time unit of values that have none.", UNIT);
     schemas.addProperty(
         properties,

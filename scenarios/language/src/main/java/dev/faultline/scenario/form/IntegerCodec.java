@@ -5,7 +5,7 @@ import dev.faultline.scenario.tree.Tree.Kind;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for an integer within inclusive bounds. */
-record IntegerCodec(long least, long most) implements Form<Long> {
+record IntegerCodec(long least, long most) implements Codec<Long> {
   @Override
   public String what() {
     if (least <= Integer.MIN_VALUE && most >= Integer.MAX_VALUE) {

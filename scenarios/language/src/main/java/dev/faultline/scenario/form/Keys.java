@@ -22,21 +22,29 @@ public final class Keys {
   /**
    * Checks the keys of a mapping.
    *
-   * @param form the mapping's codec, for the error if the value is not a mapping
+   * @param codec the mapping's codec, for the error if the value is not a mapping
    * @throws InputException when the value is not a mapping, or a key is unknown
    */
-  public static Keys of(Value mapping, Collection<String> known, Form<?> form) {
-    return of(mapping, known, form, key -> Optional.empty());
+  public static Keys of(Value mapping, Collection<String> known, Codec<?> codec) {
+    return of(mapping, known, codec, key -> Optional.empty());
   }
 
-  /** Like {@link #of(Value, Collection, Form)}, with special advice for some unknown keys. */
+  /**
+   * @deprecated Use {@link #of(Value, Collection, Codec)}.
+   */
+  @Deprecated
+  public static Keys of(Value mapping, Collection<String> known, Form<?> form) {
+    return of(mapping, known, (Codec<?>) form);
+  }
+
+  /** Like {@link #of(Value, Collection, Codec)}, with special advice for some unknown keys. */
   static Keys of(
       Value mapping,
       Collection<String> known,
-      Form<?> form,
+      Codec<?> codec,
       Function<String, Optional<String>> hints) {
     if (!(mapping.tree() instanceof Mapping tree)) {
-      throw mapping.expected(form.what());
+      throw mapping.expected(codec.what());
     }
     for (Entry entry : tree.entries()) {
       if (!known.contains(entry.key())) {
@@ -68,12 +76,28 @@ public final class Keys {
     return mapping.get(key);
   }
 
-  public <T> Optional<T> read(String key, Form<T> form) {
-    return get(key).map(form::read);
+  public <T> Optional<T> read(String key, Codec<T> codec) {
+    return get(key).map(codec::read);
   }
 
+  /**
+   * @deprecated Use {@link #read(String, Codec)}.
+   */
+  @Deprecated
+  public <T> Optional<T> read(String key, Form<T> form) {
+    return read(key, (Codec<T>) form);
+  }
+
+  public <T> T require(String key, Codec<T> codec) {
+    return codec.read(get(key).orElseThrow(() -> missing(key, codec.what())));
+  }
+
+  /**
+   * @deprecated Use {@link #require(String, Codec)}.
+   */
+  @Deprecated
   public <T> T require(String key, Form<T> form) {
-    return form.read(get(key).orElseThrow(() -> missing(key, form.what())));
+    return require(key, (Codec<T>) form);
   }
 
   /** Returns the error for a missing required key, positioned at the mapping. */

@@ -9,15 +9,15 @@ import tools.jackson.databind.node.ObjectNode;
  * A codec that is built on first use. A grammar is built for each scenario, including each seed of
  * a campaign, and a scenario uses only a small part of it. It is not thread-safe.
  */
-public final class LazyCodec<T> implements Form<T> {
-  private final Supplier<Form<T>> factory;
-  private @Nullable Form<T> built;
+public final class LazyCodec<T> implements Codec<T> {
+  private final Supplier<Codec<T>> factory;
+  private @Nullable Codec<T> built;
 
-  public LazyCodec(Supplier<Form<T>> factory) {
+  public LazyCodec(Supplier<Codec<T>> factory) {
     this.factory = factory;
   }
 
-  private Form<T> form() {
+  private Codec<T> codec() {
     if (built == null) {
       built = factory.get();
     }
@@ -26,21 +26,21 @@ public final class LazyCodec<T> implements Form<T> {
 
   @Override
   public String what() {
-    return form().what();
+    return codec().what();
   }
 
   @Override
   public T read(Value value) {
-    return form().read(value);
+    return codec().read(value);
   }
 
   @Override
   public Tree write(T value) {
-    return form().write(value);
+    return codec().write(value);
   }
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return form().schema(schemas);
+    return codec().schema(schemas);
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a list with at least {@code least} entries. */
-record ListCodec<T>(Form<T> item, String what, int least) implements Form<List<T>> {
+record ListCodec<T>(Codec<T> item, String what, int least) implements Codec<List<T>> {
   @Override
   public List<T> read(Value value) {
     List<T> items = value.items(this).stream().map(item::read).toList();

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param folder the base directory of the file
  */
-record MatrixCodec(Path folder, List<String> regions) implements Form<List<RoundTrip>> {
+record MatrixCodec(Path folder, List<String> regions) implements Codec<List<RoundTrip>> {
   @Override
   public String what() {
     return "a CSV file, " + MatrixFile.BUILT_IN + ", or round trips such as { eu: { us: 80ms } }";
@@ -56,7 +56,7 @@ record MatrixCodec(Path folder, List<String> regions) implements Form<List<Round
       }
       for (String to : regionsOf(row)) {
         Value cell = row.get(to).orElseThrow();
-        Duration time = Forms.DURATION.read(cell);
+        Duration time = Codecs.DURATION.read(cell);
         cells.add(cell.checked(() -> new RoundTrip(from, to, time)));
       }
     }
@@ -68,7 +68,7 @@ record MatrixCodec(Path folder, List<String> regions) implements Form<List<Round
   }
 
   private String region(Value key) {
-    String name = Forms.TEXT.read(key);
+    String name = Codecs.TEXT.read(key);
     if (!regions.contains(name)) {
       throw key.unknownWord("a region (" + Words.either(regions) + ")", regions);
     }
@@ -94,7 +94,7 @@ record MatrixCodec(Path folder, List<String> regions) implements Form<List<Round
     Map<String, List<Tree.Entry>> rows = new LinkedHashMap<>();
     for (RoundTrip cell : cells) {
       rows.computeIfAbsent(cell.from(), first -> new ArrayList<>())
-          .add(Tree.entry(cell.to(), Forms.DURATION.write(cell.time())));
+          .add(Tree.entry(cell.to(), Codecs.DURATION.write(cell.time())));
     }
     return Tree.mapping(
         rows.entrySet().stream()
@@ -108,6 +108,6 @@ record MatrixCodec(Path folder, List<String> regions) implements Form<List<Round
         List.of(
             schemas.types(List.of("string")),
             FileOptions.schema(FileOptions.OF_MATRIX, schemas),
-            schemas.mapOf(schemas.mapOf(Forms.DURATION.schema(schemas)))));
+            schemas.mapOf(schemas.mapOf(Codecs.DURATION.schema(schemas)))));
   }
 }

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a mapping whose keys are names that the user chooses: {@code { api: …, db: … }}. */
-record NamedValuesCodec<T>(Form<T> item) implements Form<SortedMap<String, T>> {
+record NamedValuesCodec<T>(Codec<T> item) implements Codec<SortedMap<String, T>> {
 
   @Override
   public String what() {
@@ -17,7 +17,7 @@ record NamedValuesCodec<T>(Form<T> item) implements Form<SortedMap<String, T>> {
   public SortedMap<String, T> read(Value value) {
     SortedMap<String, T> values = new TreeMap<>();
     for (Value key : value.keys(this)) {
-      String name = Forms.TEXT.read(key);
+      String name = Codecs.TEXT.read(key);
       values.put(name, item.read(value.get(name).orElseThrow()));
     }
     return values;

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for the name of one of the given servers and clients. */
 record NodeCodec(List<NodeId> servers, List<NodeId> clients, OrchestratedNames orchestrated)
-    implements Form<NodeId> {
+    implements Codec<NodeId> {
 
   NodeCodec(List<NodeId> servers, List<NodeId> clients) {
     this(servers, clients, OrchestratedNames.NONE);

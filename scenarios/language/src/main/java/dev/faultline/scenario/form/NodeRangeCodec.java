@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for an entry of a node list: a name, a range such as {@code c1..c30}, or a group. */
 record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups)
-    implements Form<List<NodeId>> {
+    implements Codec<List<NodeId>> {
   static final String TO = "..";
 
   @Override

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a number without a unit. */
-record NumberCodec() implements Form<Double> {
+record NumberCodec() implements Codec<Double> {
   /** Leaves out what only YAML or only Java takes for a number, such as .nan and 1f. */
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?([0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(?:[eE][+-]?[0-9]+)?");

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * folders above the scenario. It is written relative to the working directory, so a stored run
  * works in another checkout and from another folder.
  */
-record PathCodec(Path folder) implements Form<Path> {
+record PathCodec(Path folder) implements Codec<Path> {
 
   @Override
   public String what() {

@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param servers the servers that can be named
  */
-record PerNodeValueCodec<T>(List<NodeId> servers, Form<T> item)
-    implements Form<SortedMap<NodeId, T>> {
+record PerNodeValueCodec<T>(List<NodeId> servers, Codec<T> item)
+    implements Codec<SortedMap<NodeId, T>> {
   @Override
   public String what() {
     String letter = servers.isEmpty() ? "n" : Roster.letter(servers.getFirst());
@@ -29,7 +29,7 @@ record PerNodeValueCodec<T>(List<NodeId> servers, Form<T> item)
     SortedMap<NodeId, T> values = new TreeMap<>();
     NodeCodec server = new NodeCodec(servers, List.of());
     for (Value key : value.keys(this)) {
-      String name = Forms.TEXT.read(key);
+      String name = Codecs.TEXT.read(key);
       Value given = value.get(name).orElseThrow();
       if (name.contains(NodeRangeCodec.TO)) {
         T shared = item.read(given);

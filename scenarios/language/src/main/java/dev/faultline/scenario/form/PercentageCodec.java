@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a share: a percentage, or a number from 0 to 1. */
-record PercentageCodec() implements Form<Share> {
+record PercentageCodec() implements Codec<Share> {
 
   private static final Pattern PERCENT_WITHOUT_SIGN =
       Pattern.compile("100|[1-9][0-9]?([.][0-9]+)?");

@@ -9,13 +9,13 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a time whose key ends in its unit: a plain number, or a duration such as 30s. */
-record PropertyTimeCodec(Duration unit, String unitName) implements Form<Duration> {
+record PropertyTimeCodec(Duration unit, String unitName) implements Codec<Duration> {
   private static final String WHOLE = "^[+-]?[0-9]{1,19}$";
 
   /** The longest duration of a scenario. Larger numbers mean "never", and so does this one. */
   private static final Duration LONGEST = Duration.ofHours(10_000);
 
-  static Optional<Form<?>> of(String key) {
+  static Optional<Codec<?>> of(String key) {
     String suffix = key.substring(key.lastIndexOf('.') + 1);
     return switch (suffix) {
       case "ms" -> Optional.of(new PropertyTimeCodec(Duration.ofMillis(1), "milliseconds"));
@@ -47,7 +47,7 @@ record PropertyTimeCodec(Duration unit, String unitName) implements Form<Duratio
     if (!text.matches("[0-9.]+ *\\p{L}+")) {
       throw value.expected(what());
     }
-    return Forms.DURATION.read(value);
+    return Codecs.DURATION.read(value);
   }
 
   @Override
@@ -55,7 +55,7 @@ record PropertyTimeCodec(Duration unit, String unitName) implements Form<Duratio
     long count = value.dividedBy(unit);
     return unit.multipliedBy(count).equals(value)
         ? Tree.number(count)
-        : Forms.DURATION.write(value);
+        : Codecs.DURATION.write(value);
   }
 
   @Override
@@ -67,6 +67,6 @@ record PropertyTimeCodec(Duration unit, String unitName) implements Form<Duratio
                 List.of(
                     schemas.whole(-1, Long.MAX_VALUE),
                     schemas.text(WHOLE),
-                    Forms.DURATION.schema(schemas))));
+                    Codecs.DURATION.schema(schemas))));
   }
 }

@@ -17,14 +17,14 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for a value in a {@link dev.faultline.values.PropertySection}. Properties have no types, so
  * text may stand for a number, a boolean or a comma-separated list.
  */
-record PropertyValueCodec<T>(Form<T> typed, Class<?> type) implements Form<T> {
+record PropertyValueCodec<T>(Codec<T> typed, Class<?> type) implements Codec<T> {
   private static final String WHOLE = "^[+-]?[0-9]+$";
   private static final String BOOLEAN = "^([Tt][Rr][Uu][Ee]|[Ff][Aa][Ll][Ss][Ee])$";
 
-  static Form<?> of(RecordComponent component, Class<?> type, Form<?> typed) {
+  static Codec<?> of(RecordComponent component, Class<?> type, Codec<?> typed) {
     PlainUnit unit = component.getAnnotation(PlainUnit.class);
     String key = unit == null ? RecordShape.key(component) : unit.value();
-    Optional<Form<?>> time = type == Duration.class ? PropertyTimeCodec.of(key) : Optional.empty();
+    Optional<Codec<?>> time = type == Duration.class ? PropertyTimeCodec.of(key) : Optional.empty();
     return time.orElseGet(() -> new PropertyValueCodec<>(typed, type));
   }
 
@@ -80,7 +80,7 @@ record PropertyValueCodec<T>(Form<T> typed, Class<?> type) implements Form<T> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    if (typed instanceof QuantityCodec<T>(Form<T> text)) {
+    if (typed instanceof QuantityCodec<T>(Codec<T> text)) {
       return schemas.anyOf(List.of(text.schema(schemas), schemas.types(List.of("number"))));
     }
     ObjectNode schema = typed.schema(schemas);

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a text format that plain numbers are part of, such as {@code 500m} and {@code 2}. */
-record QuantityCodec<T>(Form<T> text) implements Form<T> {
+record QuantityCodec<T>(Codec<T> text) implements Codec<T> {
 
   private static final Pattern WHOLE_NUMBER = Pattern.compile("0|[1-9][0-9]{0,17}");
 

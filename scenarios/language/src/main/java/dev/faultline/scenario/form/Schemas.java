@@ -25,16 +25,16 @@ public final class Schemas {
   private final Map<String, Class<?>> bySimpleName = new HashMap<>();
 
   /** Defines the schema of a record, and returns a reference to it. */
-  ObjectNode record(RecordForm<?> form) {
+  ObjectNode record(RecordCodec<?> codec) {
     return named(
-        name(form.type()),
+        name(codec.type()),
         () -> {
           ObjectNode properties = object();
-          form.names().forEach(key -> properties.set(key, property(form, key)));
+          codec.names().forEach(key -> properties.set(key, property(codec, key)));
           ObjectNode schema =
-              closedObject(properties, form.names().stream().filter(form::isRequired).toList());
-          form.renamed().addTo(schema);
-          return form.propertyKeys().map(keys -> keys.addTo(schema, this)).orElse(schema);
+              closedObject(properties, codec.names().stream().filter(codec::isRequired).toList());
+          codec.renamed().addTo(schema);
+          return codec.propertyKeys().map(keys -> keys.addTo(schema, this)).orElse(schema);
         });
   }
 
@@ -89,7 +89,7 @@ public final class Schemas {
   }
 
   /** Returns the schema for the values that either codec accepts. */
-  public ObjectNode anyOf(Form<?> first, Form<?> second) {
+  public ObjectNode anyOf(Codec<?> first, Codec<?> second) {
     return anyOf(List.of(first.schema(this), second.schema(this)));
   }
 
@@ -127,8 +127,8 @@ public final class Schemas {
   }
 
   /** Adds a key to the properties of an object, with a description and the schema of a codec. */
-  public void addProperty(ObjectNode properties, String key, String about, Form<?> form) {
-    properties.set(key, described(about, form.schema(this)));
+  public void addProperty(ObjectNode properties, String key, String about, Codec<?> codec) {
+    properties.set(key, described(about, codec.schema(this)));
   }
 
   /** Returns the schema for a mapping with any keys, whose values have the given schema. */
@@ -142,8 +142,8 @@ public final class Schemas {
     return array;
   }
 
-  private ObjectNode property(RecordForm<?> record, String key) {
-    ObjectNode schema = record.form(key).schema(this);
+  private ObjectNode property(RecordCodec<?> record, String key) {
+    ObjectNode schema = record.codec(key).schema(this);
     About about = record.component(key).getAnnotation(About.class);
     ObjectNode described = about == null ? schema : described(about.value(), schema);
     record

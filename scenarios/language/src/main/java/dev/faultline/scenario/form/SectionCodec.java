@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param keys the codec of the section's record, with a default for every key
  */
-record SectionCodec<R extends Record>(RecordForm<R> keys) implements Form<Optional<R>> {
+record SectionCodec<R extends Record>(RecordCodec<R> keys) implements Codec<Optional<R>> {
   @Override
   public String what() {
     return "true, false or " + keys.what();
@@ -34,6 +34,6 @@ record SectionCodec<R extends Record>(RecordForm<R> keys) implements Form<Option
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.anyOf(Forms.BOOLEAN, keys);
+    return schemas.anyOf(Codecs.BOOLEAN, keys);
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a 64-bit seed. It may be quoted, for tools that keep only 53 bits of a number. */
-record SeedCodec() implements Form<Long> {
+record SeedCodec() implements Codec<Long> {
   @Override
   public String what() {
     return "a whole number of 64 bits";

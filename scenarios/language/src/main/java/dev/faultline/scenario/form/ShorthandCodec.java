@@ -5,11 +5,11 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a {@link dev.faultline.values.Shorthand} record: its keys, or the value of one. */
-record ShorthandCodec<R extends Record>(RecordForm<R> keys, String key) implements Form<R> {
+record ShorthandCodec<R extends Record>(RecordCodec<R> keys, String key) implements Codec<R> {
 
   @Override
   public String what() {
-    return keys.form(key).what() + ", or " + keys.what();
+    return keys.codec(key).what() + ", or " + keys.what();
   }
 
   @Override
@@ -17,7 +17,7 @@ record ShorthandCodec<R extends Record>(RecordForm<R> keys, String key) implemen
     if (value.tree() instanceof Tree.Mapping) {
       return keys.read(value);
     }
-    keys.form(key).read(value); // reports a bad value under the path that the user wrote
+    keys.codec(key).read(value); // reports a bad value under the path that the user wrote
     return keys.read(new Value(onlyKey(value.tree()), value.path(), value.files()));
   }
 
@@ -37,6 +37,6 @@ record ShorthandCodec<R extends Record>(RecordForm<R> keys, String key) implemen
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.anyOf(keys.form(key), keys);
+    return schemas.anyOf(keys.codec(key), keys);
   }
 }

@@ -42,7 +42,7 @@ record TableColumns(List<String> headings, int count) {
 
   /** Returns the column that a scenario names by heading or number. */
   int named(Value name) {
-    String text = Forms.TEXT.read(name);
+    String text = Codecs.TEXT.read(name);
     if (text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= count) {
       return Integer.parseInt(text) - 1;
     }

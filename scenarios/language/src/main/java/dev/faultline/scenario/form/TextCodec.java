@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record TextCodec<T>(
     String what, String pattern, Function<String, T> parse, Function<T, String> print)
-    implements Form<T> {
+    implements Codec<T> {
   @Override
   public T read(Value value) {
     String text = value.scalar(this, Kind.TEXT, Kind.NUMBER, Kind.BOOLEAN);

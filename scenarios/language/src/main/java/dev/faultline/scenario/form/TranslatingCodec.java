@@ -9,7 +9,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec that also reads a real system's syntax for a value. It writes the syntax of scenarios. */
-record TranslatingCodec<T>(Form<T> own, ValueSyntax syntax) implements Form<T> {
+record TranslatingCodec<T>(Codec<T> own, ValueSyntax syntax) implements Codec<T> {
   @Override
   public String what() {
     return own.what();

@@ -12,11 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record UnionCodec<T>(
     String what,
-    Form<T> first,
-    Form<T> second,
+    Codec<T> first,
+    Codec<T> second,
     Predicate<Value> readsFirst,
     Predicate<T> writesFirst)
-    implements Form<T> {
+    implements Codec<T> {
   @Override
   public T read(Value value) {
     return (readsFirst.test(value) ? first : second).read(value);

@@ -110,12 +110,20 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
   }
 
   /** Returns the text of this scalar, or throws if it is of none of these kinds. */
-  public String scalar(Form<?> form, Kind... kinds) {
+  public String scalar(Codec<?> codec, Kind... kinds) {
     if (tree instanceof Scalar scalar && List.of(kinds).contains(scalar.kind())) {
       return scalar.text();
     }
     throw error(
-        "expected " + form.what() + ", got " + tree.description() + quotingHint(List.of(kinds)));
+        "expected " + codec.what() + ", got " + tree.description() + quotingHint(List.of(kinds)));
+  }
+
+  /**
+   * @deprecated Use {@link #scalar(Codec, Kind...)}.
+   */
+  @Deprecated
+  public String scalar(Form<?> form, Kind... kinds) {
+    return scalar((Codec<?>) form, kinds);
   }
 
   /** Returns a hint if quotes cause the type mismatch, such as {@code '5'} being text. */
@@ -152,9 +160,9 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
   }
 
   /** Returns the keys of this mapping with their positions, or throws if it is no mapping. */
-  public List<Value> keys(Form<?> form) {
+  public List<Value> keys(Codec<?> codec) {
     if (!(tree instanceof Mapping mapping)) {
-      throw expected(form.what());
+      throw expected(codec.what());
     }
     return mapping.entries().stream()
         .map(entry -> new Value(new Scalar(entry.key(), Kind.TEXT, entry.place()), path))
@@ -162,11 +170,19 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
   }
 
   /** Returns the entries of this list, or throws if it is no list. */
-  public List<Value> items(Form<?> form) {
+  public List<Value> items(Codec<?> codec) {
     if (!(tree instanceof Sequence)) {
-      throw expected(form.what());
+      throw expected(codec.what());
     }
     return items();
+  }
+
+  /**
+   * @deprecated Use {@link #items(Codec)}.
+   */
+  @Deprecated
+  public List<Value> items(Form<?> form) {
+    return items((Codec<?>) form);
   }
 
   private List<Value> items() {

@@ -17,16 +17,17 @@ import tools.jackson.databind.node.ObjectNode;
  * without components is just the tag. Otherwise the tag maps to the single component, {@code {
  * weighted: { n1: 3, n2: 1 } }}, or to all components, {@code { grid: { rows: 2, columns: 3 } }}.
  */
-record VariantCodec<T>(String name, EnumForm<T> words, OneOfForm<T> mappings) implements Form<T> {
+record VariantCodec<T>(String name, EnumCodec<T> words, OneOfCodec<T> mappings)
+    implements Codec<T> {
   /** Returns the codec for a sealed interface, which must permit only records. */
-  static <T> VariantCodec<T> of(Class<T> type, Forms forms) {
+  static <T> VariantCodec<T> of(Class<T> type, Codecs codecs) {
     SequencedMap<String, T> words = new LinkedHashMap<>();
-    OneOfForm<T> mappings = OneOfForm.of("a mapping of one key");
+    OneOfCodec<T> mappings = OneOfCodec.of("a mapping of one key");
     for (Class<?> permitted : type.getPermittedSubclasses()) {
       if (!permitted.isRecord()) {
         throw new IllegalStateException("scenarios have no form for " + permitted);
       }
-      RecordForm<?> record = forms.record(permitted.asSubclass(Record.class));
+      RecordCodec<?> record = codecs.record(permitted.asSubclass(Record.class));
       if (record.names().isEmpty()) {
         words.put(word(permitted), type.cast(record.make()));
       } else {
@@ -35,7 +36,7 @@ record VariantCodec<T>(String name, EnumForm<T> words, OneOfForm<T> mappings) im
                 word(permitted), about(permitted), permitted::isInstance, values(type, record));
       }
     }
-    return new VariantCodec<>(type.getSimpleName(), new EnumForm<>(words), mappings);
+    return new VariantCodec<>(type.getSimpleName(), new EnumCodec<>(words), mappings);
   }
 
   private static String word(Class<?> type) {
@@ -48,16 +49,16 @@ record VariantCodec<T>(String name, EnumForm<T> words, OneOfForm<T> mappings) im
     return about == null ? "" : about.value();
   }
 
-  private static <T, R extends Record> Form<T> values(Class<T> type, RecordForm<R> record) {
-    Form<R> values = record.names().size() == 1 ? only(record) : record;
+  private static <T, R extends Record> Codec<T> values(Class<T> type, RecordCodec<R> record) {
+    Codec<R> values = record.names().size() == 1 ? only(record) : record;
     return values.as(type::cast, value -> record.type().cast(value));
   }
 
   /** Returns the codec that writes a one-component record as just that component. */
-  private static <R extends Record> Form<R> only(RecordForm<R> record) {
+  private static <R extends Record> Codec<R> only(RecordCodec<R> record) {
     RecordComponent component = record.component(record.names().getFirst());
     return record
-        .form(record.names().getFirst())
+        .codec(record.names().getFirst())
         .as(
             value -> record.make(value),
             made -> Objects.requireNonNull(record.get(component, made)));

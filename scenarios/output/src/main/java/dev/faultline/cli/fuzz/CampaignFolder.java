@@ -1,8 +1,8 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.record.WholeFolder;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ public final class CampaignFolder implements AutoCloseable {
 
   /** Writes the files of a finding, given as contents by file name, replacing any earlier ones. */
   public void write(String finding, Map<String, String> files) throws IOException {
-    WholeFolder.write(
+    AtomicDirectoryWriter.write(
         of(finding),
         fresh -> {
           for (Map.Entry<String, String> file : files.entrySet()) {
@@ -71,6 +71,14 @@ public final class CampaignFolder implements AutoCloseable {
   }
 
   /** Returns the regression corpus, which holds the failures of earlier campaigns. */
+  public RegressionCorpus regressionCorpus() {
+    return new RegressionCorpus(folder.resolve(GRAVEYARD));
+  }
+
+  /**
+   * @deprecated Use {@link #regressionCorpus}.
+   */
+  @Deprecated
   public Graveyard graveyard() {
     return new Graveyard(folder.resolve(GRAVEYARD));
   }
@@ -79,7 +87,7 @@ public final class CampaignFolder implements AutoCloseable {
   public void buryEarlierFindings() throws IOException {
     Files.deleteIfExists(folder.resolve(ReportPage.FILE));
     for (Path finding : findings()) {
-      graveyard().add(finding);
+      regressionCorpus().add(finding);
     }
   }
 

@@ -29,7 +29,7 @@ public final class ComparisonFolder {
       SequencedMap<Path, RunFolder.Contents> runs,
       RunFolder.Illustrator illustrator)
       throws IOException {
-    WholeFolder.write(
+    AtomicDirectoryWriter.write(
         folder,
         fresh -> {
           Files.writeString(fresh.resolve(COMPARISON), json, StandardCharsets.UTF_8);

@@ -162,7 +162,7 @@ public final class RunFolder {
 
   /** Writes all files, replacing those of an earlier run of the same seed. */
   public void write(Contents contents, Illustrator illustrator) throws IOException {
-    WholeFolder.write(
+    AtomicDirectoryWriter.write(
         folder,
         fresh -> {
           fill(fresh, contents);
@@ -176,7 +176,7 @@ public final class RunFolder {
 
   /** Like {@link #write} for a run that hung: writes only its scenario and its page, if any. */
   public void writeUnended(String yaml, Optional<PageRun> page) throws IOException {
-    WholeFolder.write(
+    AtomicDirectoryWriter.write(
         folder,
         fresh -> {
           Files.writeString(fresh.resolve(SCENARIO), yaml, StandardCharsets.UTF_8);

@@ -46,7 +46,7 @@ class CampaignFolderTest {
       bury(folder, "other", "third");
 
       Path graveyard = folder.path().resolve("graveyard");
-      assertThat(folder.graveyard().scenarios())
+      assertThat(folder.regressionCorpus().scenarios())
           .isEqualTo(
               List.of(
                   graveyard.resolve("group/found.yaml"),
@@ -68,7 +68,7 @@ class CampaignFolderTest {
       bury(folder, "other", "seed: 1\nsystem: { config: { version: 1 } }\n");
       bury(folder, "other", "seed: 1\nsystem: { config: { version: 2 } }\n");
 
-      assertThat(folder.graveyard().scenarios())
+      assertThat(folder.regressionCorpus().scenarios())
           .extracting(file -> file.getParent().getFileName().toString())
           .containsExactly("block", "group", "other", "other-2");
     }
@@ -79,7 +79,7 @@ class CampaignFolderTest {
     try (CampaignFolder folder = CampaignFolder.open(out, "example")) {
       bury(folder, ".group-123", "half");
 
-      assertThat(folder.graveyard().scenarios()).isEmpty();
+      assertThat(folder.regressionCorpus().scenarios()).isEmpty();
     }
   }
 
@@ -92,10 +92,10 @@ class CampaignFolderTest {
     Files.writeString(graveyard.resolve("by-hand.yaml"), "any");
     Files.writeString(graveyard.resolve("README.md"), "about");
 
-    assertThat(new Graveyard(graveyard).scenarios())
+    assertThat(new RegressionCorpus(graveyard).scenarios())
         .containsExactly(
             graveyard.resolve("by-hand.yaml"), graveyard.resolve("group/minimal.yaml"));
-    assertThat(new Graveyard(out.resolve("nowhere")).scenarios()).isEmpty();
+    assertThat(new RegressionCorpus(out.resolve("nowhere")).scenarios()).isEmpty();
   }
 
   private static void bury(CampaignFolder folder, String name, String scenario) throws IOException {

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerFact;
@@ -19,9 +19,9 @@ final class BalancerCoverageGoals {
 
   static List<Sometimes> of(BalancerConfig config) {
     List<Sometimes> goals = new ArrayList<>();
-    goals.add(new Sign<>("balancer/executed", true, Executed.class, executed -> true));
+    goals.add(new FactCoverageGoal<>("balancer/executed", true, Executed.class, executed -> true));
     goals.add(
-        new Sign<>(
+        new FactCoverageGoal<>(
             "balancer/failed", false, CountedRequests.class, counted -> counted.failed() > 0));
     addCallGoals(List.of(config.clientCalls(), config.balancerCalls()), goals);
     config.health().ifPresent(health -> addHealthGoals(health, goals));
@@ -30,11 +30,11 @@ final class BalancerCoverageGoals {
 
   private static void addCallGoals(List<CallSettings> hops, List<Sometimes> goals) {
     if (hops.stream().anyMatch(hop -> hop.retries().isPresent() || hop.hedging().isPresent())) {
-      goals.add(new Sign<>("balancer/repeated", BalancerFact.Repeated.class));
+      goals.add(new FactCoverageGoal<>("balancer/repeated", BalancerFact.Repeated.class));
     }
     if (hops.stream().anyMatch(hop -> hop.breaker().isPresent())) {
       goals.add(
-          new Sign<>(
+          new FactCoverageGoal<>(
               "balancer/breaker-opened",
               false,
               CircuitBreaker.BreakerChanged.class,
@@ -44,16 +44,17 @@ final class BalancerCoverageGoals {
 
   private static void addHealthGoals(HealthSettings health, List<Sometimes> goals) {
     if (health.check().isPresent()) {
-      goals.add(new Sign<>("balancer/found-unhealthy", HealthFact.FoundUnhealthy.class));
-      goals.add(new Sign<>("balancer/found-healthy", HealthFact.FoundHealthy.class));
-      goals.add(new Sign<>("balancer/panicked", HealthFact.Panic.class));
+      goals.add(
+          new FactCoverageGoal<>("balancer/found-unhealthy", HealthFact.FoundUnhealthy.class));
+      goals.add(new FactCoverageGoal<>("balancer/found-healthy", HealthFact.FoundHealthy.class));
+      goals.add(new FactCoverageGoal<>("balancer/panicked", HealthFact.Panic.class));
     }
     if (health.outliers().isPresent() || health.passive().isPresent()) {
-      goals.add(new Sign<>("balancer/ejected", HealthFact.Ejected.class));
-      goals.add(new Sign<>("balancer/readmitted", HealthFact.Readmitted.class));
+      goals.add(new FactCoverageGoal<>("balancer/ejected", HealthFact.Ejected.class));
+      goals.add(new FactCoverageGoal<>("balancer/readmitted", HealthFact.Readmitted.class));
     }
     if (health.drain().isPresent()) {
-      goals.add(new Sign<>("balancer/drained", HealthFact.FoundDraining.class));
+      goals.add(new FactCoverageGoal<>("balancer/drained", HealthFact.FoundDraining.class));
     }
   }
 }

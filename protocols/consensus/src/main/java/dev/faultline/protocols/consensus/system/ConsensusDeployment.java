@@ -1,7 +1,7 @@
 package dev.faultline.protocols.consensus.system;
 
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -66,7 +66,7 @@ record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosR
   public List<Sometimes> sometimes() {
     List<Sometimes> all =
         new ArrayList<>(PaxosSigns.of(ConsensusProtocol.NAME, acceptorGroups.servers()));
-    all.add(new Sign<>(ConsensusProtocol.NAME + "/group-taken-over", TookOver.class));
+    all.add(new FactCoverageGoal<>(ConsensusProtocol.NAME + "/group-taken-over", TookOver.class));
     return all;
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.multipaxos.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
@@ -22,18 +22,19 @@ final class MultiPaxosCoverageGoals {
   static List<Sometimes> of(MultiPaxosConfig config) {
     List<Sometimes> goals = new ArrayList<>(always());
     if (config.reads() == ReadMode.LEASE) {
-      goals.add(new Sign<>("multi-paxos/read-by-lease", ReadByLease.class));
+      goals.add(new FactCoverageGoal<>("multi-paxos/read-by-lease", ReadByLease.class));
     }
     return List.copyOf(goals);
   }
 
   private static List<Sometimes> always() {
     return List.of(
-        new Sign<>("multi-paxos/leader-elected", true, BecameLeader.class, fact -> true),
-        Sign.again("multi-paxos/leader-replaced", BecameLeader.class),
-        new Sign<>(
+        new FactCoverageGoal<>(
+            "multi-paxos/leader-elected", true, BecameLeader.class, fact -> true),
+        FactCoverageGoal.again("multi-paxos/leader-replaced", BecameLeader.class),
+        new FactCoverageGoal<>(
             "multi-paxos/hole-filled", false, Proposed.class, MultiPaxosCoverageGoals::fillsHole),
-        new Sign<>(
+        new FactCoverageGoal<>(
             "multi-paxos/slots-recovered", false, Recovered.class, fact -> fact.lastSlot() > 0));
   }
 

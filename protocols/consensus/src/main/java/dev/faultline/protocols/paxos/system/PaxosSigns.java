@@ -1,6 +1,6 @@
 package dev.faultline.protocols.paxos.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.paxos.PaxosFact.BallotStarted;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
@@ -21,18 +21,18 @@ public final class PaxosSigns {
    */
   public static List<Sometimes> of(String protocol, List<NodeId> learners) {
     return List.of(
-        new Sign<>(protocol + "/decided", true, Learned.class, fact -> true),
-        new Sign<>(
+        new FactCoverageGoal<>(protocol + "/decided", true, Learned.class, fact -> true),
+        new FactCoverageGoal<>(
             protocol + "/ballot-repeated",
             false,
             BallotStarted.class,
             fact -> fact.ballot().round() > 1),
-        new Sign<>(
+        new FactCoverageGoal<>(
             protocol + "/acceptance-told",
             false,
             Promised.class,
             fact -> fact.accepted().isPresent()),
-        new Sign<>(
+        new FactCoverageGoal<>(
             protocol + "/state-recovered", false, Started.class, fact -> fact.instances() > 0),
         new AllLearnedCoverageGoal(protocol, learners));
   }

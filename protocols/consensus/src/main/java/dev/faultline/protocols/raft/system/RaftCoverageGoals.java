@@ -1,6 +1,6 @@
 package dev.faultline.protocols.raft.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -25,22 +25,23 @@ final class RaftCoverageGoals {
   static List<Sometimes> of(RaftConfig config) {
     List<Sometimes> goals = new ArrayList<>(always());
     if (config.snapshotEvery() > 0) {
-      goals.add(new Sign<>("raft/snapshot-installed", SnapshotInstalled.class));
-      goals.add(new Sign<>("raft/snapshot-loaded", SnapshotLoaded.class));
+      goals.add(new FactCoverageGoal<>("raft/snapshot-installed", SnapshotInstalled.class));
+      goals.add(new FactCoverageGoal<>("raft/snapshot-loaded", SnapshotLoaded.class));
     }
     if (config.reads() == ReadMode.LEASE) {
-      goals.add(new Sign<>("raft/read-by-lease", ReadByLease.class));
+      goals.add(new FactCoverageGoal<>("raft/read-by-lease", ReadByLease.class));
     }
     return List.copyOf(goals);
   }
 
   private static List<Sometimes> always() {
     return List.of(
-        new Sign<>("raft/leader-elected", true, BecameLeader.class, fact -> true),
-        Sign.again("raft/leader-replaced", BecameLeader.class),
-        new Sign<>("raft/entries-removed", Truncated.class),
-        new Sign<>("raft/log-recovered", false, Recovered.class, fact -> fact.lastIndex() > 0),
-        new Sign<>("raft/members-changed", ConfigurationCommitted.class),
-        new Sign<>("raft/transfer-started", TransferStarted.class));
+        new FactCoverageGoal<>("raft/leader-elected", true, BecameLeader.class, fact -> true),
+        FactCoverageGoal.again("raft/leader-replaced", BecameLeader.class),
+        new FactCoverageGoal<>("raft/entries-removed", Truncated.class),
+        new FactCoverageGoal<>(
+            "raft/log-recovered", false, Recovered.class, fact -> fact.lastIndex() > 0),
+        new FactCoverageGoal<>("raft/members-changed", ConfigurationCommitted.class),
+        new FactCoverageGoal<>("raft/transfer-started", TransferStarted.class));
   }
 }

@@ -3,7 +3,7 @@ package dev.faultline.protocols.coordination.service;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.Errand;
+import dev.faultline.protocols.client.MultiStepOperation;
 import dev.faultline.protocols.coordination.Connection;
 import dev.faultline.protocols.coordination.CoordinationFact.ActedAsLeader;
 import dev.faultline.protocols.coordination.CoordinationRules;
@@ -23,7 +23,7 @@ final class ElectionAttempt implements Contender.Listener {
   private final BooleanSupplier mayLead;
   private final Timer work;
   private final Duration length;
-  private final Errand<TreeResult> operation;
+  private final MultiStepOperation<TreeResult> operation;
   private final EntryPath line;
   private final Contender contender;
   private long epoch;
@@ -39,7 +39,7 @@ final class ElectionAttempt implements Contender.Listener {
       Duration safeLease,
       Timer work,
       TreeOperation.Elect elect,
-      Errand<TreeResult> operation) {
+      MultiStepOperation<TreeResult> operation) {
     this.context = context;
     this.mayLead = () -> rules.mayLead(connection.isRenewedWithin(safeLease));
     this.work = work;

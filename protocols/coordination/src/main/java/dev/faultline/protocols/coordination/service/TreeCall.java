@@ -65,7 +65,7 @@ record TreeCall(Operation operation, EntryPath path, TreeResult result) {
       case Children list -> Optional.of(list.path());
       case WatchEntry watch -> Optional.of(watch.path());
       case WatchChildren watch -> Optional.of(watch.path());
-      case Members members -> Optional.of(TreeClient.GROUPS.child(members.group()));
+      case Members members -> Optional.of(CoordinationTreeClient.GROUPS.child(members.group()));
       case Elect elect -> Optional.of(ElectionAttempt.ELECTIONS.child(elect.election()));
       case Await await -> Optional.empty();
       case Join join -> Optional.empty();

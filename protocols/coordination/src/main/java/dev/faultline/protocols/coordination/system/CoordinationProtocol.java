@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coordination.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.figures.LostWritesMeter;
 import dev.faultline.protocols.coordination.CoordinationFact.ActedAsLeader;
 import dev.faultline.protocols.coordination.CoordinationFact.Notified;
@@ -11,7 +11,7 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.flawed.CoordinationFlaw;
 import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
-import dev.faultline.protocols.coordination.service.TreeClient;
+import dev.faultline.protocols.coordination.service.CoordinationTreeClient;
 import dev.faultline.protocols.coordination.service.TreeService;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -79,14 +79,15 @@ public final class CoordinationProtocol extends DeclaredProtocol<CoordinationCon
             config.ensemble(), nodes, config.entries(), rules(flaw, CoordinationRules::new));
     Consumer<DeploymentSpec<CoordinationMessage>> own =
         spec ->
-            spec.client(context -> new TreeClient(context, ensemble, config.clockError()))
+            spec.client(
+                    context -> new CoordinationTreeClient(context, ensemble, config.clockError()))
                 .clocks(new ClockAssumption.Rates(config.clockError()))
                 .invariants(() -> CoordinationInvariants.ofRecipes(NAME))
                 .mustSee("session-began", SessionBegan.class)
                 .maySee("watch-fired", Notified.class)
                 .maySee("leader-acted", ActedAsLeader.class)
                 .goal(() ->
-                    new Sign<>(
+                    new FactCoverageGoal<>(
                         NAME + "/barrier-passed",
                         false,
                         PassedBarrier.class,

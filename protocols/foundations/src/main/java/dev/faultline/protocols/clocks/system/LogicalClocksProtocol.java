@@ -1,6 +1,6 @@
 package dev.faultline.protocols.clocks.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.Waits;
@@ -106,13 +106,14 @@ public final class LogicalClocksProtocol extends DeclaredProtocol<ClocksConfig> 
             .invariants(() ->
                 List.of(new SyncBeforeAckInvariant(NAME, List.of(PeerMessage.class, Reply.class))))
             .goal(() ->
-                new Sign<>(
+                new FactCoverageGoal<>(
                     NAME + "/received",
                     true,
                     Stamped.class,
                     fact -> fact.type() == EventType.RECEIVE))
             .goal(() ->
-                new Sign<>(NAME + "/restored", false, Recovered.class, fact -> fact.events() > 0))
+                new FactCoverageGoal<>(
+                    NAME + "/restored", false, Recovered.class, fact -> fact.events() > 0))
             .maySee("rejected", Rejected.class)
             .timeouts(List.of(Waits.ofClients(config.clientRetry())))
             .recovery(() -> recovery(config, servers.size()));

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mqtt.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
@@ -66,7 +66,8 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, MetricCol
         .invariants(() -> List.of(new PacketFlowInvariant(setup), new TimeoutsInvariant(setup)))
         .mustSee("delivered", Delivered.class)
         .goal(() ->
-            new Sign<>("mqtt/session-resumed", false, Connected.class, Connected::sessionPresent))
+            new FactCoverageGoal<>(
+                "mqtt/session-resumed", false, Connected.class, Connected::sessionPresent))
         .goal(() -> closedBy("mqtt/keep-alive-expired", Cause.KEEP_ALIVE))
         .goal(() -> closedBy("mqtt/takeover", Cause.TAKEOVER))
         .timeouts(
@@ -90,7 +91,7 @@ final class MqttDeployment implements DeclaredDeployment<MqttMessage>, MetricCol
   }
 
   private static Sometimes closedBy(String name, Cause cause) {
-    return new Sign<>(name, false, Closed.class, closed -> closed.cause() == cause);
+    return new FactCoverageGoal<>(name, false, Closed.class, closed -> closed.cause() == cause);
   }
 
   @Override

@@ -126,7 +126,7 @@ class AllPairsTest {
       ScriptedRun run = history.run;
       double concurrent = history.count(false, (a, b) -> true);
 
-      assertThat(run.judges.violations()).isEmpty();
+      assertThat(run.invariantRunner.violations()).isEmpty();
       assertThat(history.pairsWithWrongVectors()).isZero();
       assertThat(run.figure("concurrentPairs")).isEqualTo(concurrent);
       assertThat(run.figure("wallInversions"))

@@ -95,7 +95,7 @@ class CausalityCheckerTest {
     restartEmpty();
     run.stamp(1, stamped, FIRST);
 
-    assertThat(run.judges.results())
+    assertThat(run.invariantRunner.results())
         .extracting(CheckResult::verdict)
         .containsOnly(Verdict.UNDECIDED);
     assertThat(run.meter.measure(10).values()).hasOnlyElementsOfType(MetricValue.Unmeasured.class);
@@ -106,7 +106,7 @@ class CausalityCheckerTest {
     run.stamp(1, 0, new Timestamps(1, List.of(0, 1), FIRST.hybrid(), 10));
     run.stamp(0, 0, FIRST);
 
-    assertThat(run.judges.results())
+    assertThat(run.invariantRunner.results())
         .extracting(CheckResult::why)
         .containsOnly(Optional.of("the servers stamped more than 2 events"));
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Feeds scripted handlers to the checker and the meter. A handler's number is also its time. */
 final class ScriptedRun {
   private final List<NodeId> servers;
-  final InvariantRunner judges;
+  final InvariantRunner invariantRunner;
   final ClockMeter meter;
   private long handlers;
 
@@ -27,7 +27,7 @@ final class ScriptedRun {
     List<Invariant> invariants =
         new CausalityChecker(new CausalHistory(this.servers, maxEvents), maxOffsetMicros)
             .invariants();
-    this.judges = new InvariantRunner(invariants);
+    this.invariantRunner = new InvariantRunner(invariants);
     this.meter = new ClockMeter(this.servers, true, 0, 1_000);
   }
 
@@ -44,12 +44,12 @@ final class ScriptedRun {
   }
 
   private void report(int server, Fact fact) {
-    judges.on(fact, servers.get(server), handlers, handlers);
+    invariantRunner.on(fact, servers.get(server), handlers, handlers);
     meter.on(fact, servers.get(server), handlers);
   }
 
   List<ClockProperty> violated() {
-    List<String> names = judges.violations().stream().map(Violation::check).toList();
+    List<String> names = invariantRunner.violations().stream().map(Violation::check).toList();
     return Stream.of(ClockProperty.values())
         .filter(each -> names.contains(each.checkName()))
         .toList();

@@ -28,7 +28,7 @@ class AgreementCheckerTest {
   private static final Decided ATTACKS = new Decided(ID, Order.ATTACK, 2);
   private static final Decided RETREATS = new Decided(ID, Order.RETREAT, 2);
 
-  private final InvariantRunner judges =
+  private final InvariantRunner invariantRunner =
       new InvariantRunner(
           AgreementChecker.invariants(GeneralsConfig.DEFAULT, Tier.SERVERS.numbered(4)));
   private long event;
@@ -41,12 +41,12 @@ class AgreementCheckerTest {
 
   private void report(Fact fact, String... nodes) {
     for (String node : nodes) {
-      judges.on(fact, NodeId.of(node), 0, ++event);
+      invariantRunner.on(fact, NodeId.of(node), 0, ++event);
     }
   }
 
   private void assertViolated(String... checks) {
-    assertThat(judges.violations()).extracting(Violation::check).containsExactly(checks);
+    assertThat(invariantRunner.violations()).extracting(Violation::check).containsExactly(checks);
   }
 
   @Test
@@ -94,8 +94,8 @@ class AgreementCheckerTest {
   void aGeneralNeverDecides() {
     report(new Crashed(), "n1");
     report(ATTACKS, "n2", "n3");
-    judges.atRest(0, event);
-    assertThat(judges.violations())
+    invariantRunner.atRest(0, event);
+    assertThat(invariantRunner.violations())
         .extracting(Violation::message)
         .containsExactly("n4 joined agreement c1-1 and never decided");
   }
@@ -131,7 +131,7 @@ class AgreementCheckerTest {
   }
 
   private CheckResult agreement() {
-    return judges.results().stream()
+    return invariantRunner.results().stream()
         .filter(result -> result.name().equals("generals/agreement"))
         .findFirst()
         .orElseThrow();

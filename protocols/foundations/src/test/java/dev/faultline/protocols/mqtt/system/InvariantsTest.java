@@ -48,7 +48,7 @@ class InvariantsTest {
 
   /** One invariant of a system in which s1 has subscribed and c1 has published a and b. */
   private static final class Run {
-    private final InvariantRunner judges;
+    private final InvariantRunner invariantRunner;
 
     Run(String invariant, int qos, boolean cleanSession) {
       MqttConfig usual = MqttConfig.DEFAULT;
@@ -64,7 +64,7 @@ class InvariantsTest {
               usual.jitter(),
               usual.handshakeTime(),
               usual.backlog());
-      judges =
+      invariantRunner =
           new InvariantRunner(
               new MqttProtocol()
                       .deploy(config, List.of(SUBSCRIBER, BROKER), Optional.empty())
@@ -80,13 +80,13 @@ class InvariantsTest {
     }
 
     Run at(NodeId node, Fact... facts) {
-      Stream.of(facts).forEach(fact -> judges.on(fact, node, 0, 0));
+      Stream.of(facts).forEach(fact -> invariantRunner.on(fact, node, 0, 0));
       return this;
     }
 
     List<String> violations() {
-      judges.atRest(0, 0);
-      return judges.violations().stream().map(Violation::message).toList();
+      invariantRunner.atRest(0, 0);
+      return invariantRunner.violations().stream().map(Violation::message).toList();
     }
 
     void finds(String text) {
@@ -245,7 +245,7 @@ class InvariantsTest {
   void lossIsFoundAlthoughNothingWasEverDelivered() {
     Run run = new Run("no-loss", 1).at(DEVICE, new PublishCompleted(A));
     run.finds("never got a");
-    assertThat(run.judges.results())
+    assertThat(run.invariantRunner.results())
         .extracting(CheckResult::verdict)
         .containsExactly(Verdict.VIOLATION);
   }

@@ -4,7 +4,7 @@ import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.blocks.placement.FailTogether;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.DataSize;
@@ -105,12 +105,12 @@ public record BlockStoreConfig(
 
   /** Repair, the removal of excess replicas and fencing all begin with a timeout. */
   @Override
-  public List<Effect> drawLongFaults(List<NodeId> servers, Luck luck) {
+  public List<Effect> drawLongFaults(List<NodeId> servers, SeededRandom random) {
     List<NodeId> dataNodes = BlockTiers.DATA_NODES.among(servers);
     List<Effect> effects = new ArrayList<>();
-    int count = luck.at("count").whole(0, 5);
+    int count = random.at("count").whole(0, 5);
     for (int i = 0; i < count; i++) {
-      Luck own = luck.at("effect", i);
+      SeededRandom own = random.at("effect", i);
       Target dataNode = new Target.Named(List.of(own.at("node").pick(dataNodes)));
       Target target = own.at("active").chance(0.3) ? new Target.Leader() : dataNode;
       effects.add(
@@ -123,27 +123,28 @@ public record BlockStoreConfig(
                           new Effect.Pause(target),
                           new Effect.Partition(new Cut.Isolate(target)))));
     }
-    if (luck.at("minority").chance(0.2)) {
+    if (random.at("minority").chance(0.2)) {
       // The first writer's next edits reach one journal node, which must discard them later.
       List<NodeId> minority =
           List.of(
               BlockTiers.NAME_NODES.among(servers).getFirst(),
-              luck.at("journal").pick(BlockTiers.JOURNAL_NODES.among(servers)));
+              random.at("journal").pick(BlockTiers.JOURNAL_NODES.among(servers)));
       effects.add(new Effect.Partition(new Cut.Split(new Target.Named(minority))));
     }
     return effects;
   }
 
   @Override
-  public Record draw(List<NodeId> servers, Luck luck) {
+  public Record draw(List<NodeId> servers, SeededRandom random) {
     StorageConfig drawn =
-        new StorageGenerator(timeScale(), BlockTiers.DATA_NODES.among(servers).size(), luck).draw();
+        new StorageGenerator(timeScale(), BlockTiers.DATA_NODES.among(servers).size(), random)
+            .draw();
     long tenth = drawn.hdfs().blockSize().bytes() / 10;
     return new BlockStoreConfig(
         drawn,
-        luck.at("preloadedBlocks").pick(List.of(0, 3, 10, 30)),
-        new DataSize(tenth * luck.at("fileSize").pick(List.of(1, 1, 3, 10, 12, 25))),
-        Optional.of(new DataSize(tenth * luck.at("appendSize").pick(List.of(1, 1, 2, 6)))),
+        random.at("preloadedBlocks").pick(List.of(0, 3, 10, 30)),
+        new DataSize(tenth * random.at("fileSize").pick(List.of(1, 1, 3, 10, 12, 25))),
+        Optional.of(new DataSize(tenth * random.at("appendSize").pick(List.of(1, 1, 2, 6)))),
         Optional.empty());
   }
 }

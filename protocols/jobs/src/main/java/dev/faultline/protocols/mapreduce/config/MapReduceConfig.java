@@ -5,7 +5,7 @@ import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobSettings;
 import dev.faultline.protocols.mapreduce.speculation.SpeculationSettings;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
@@ -125,8 +125,8 @@ public record MapReduceConfig(
   }
 
   @Override
-  public Record draw(List<NodeId> servers, Luck luck) {
-    return new ConfigGenerator(timeScale(), luck)
+  public Record draw(List<NodeId> servers, SeededRandom random) {
+    return new ConfigGenerator(timeScale(), random)
         .draw(job, MapReduceTiers.WORKERS.among(servers).size());
   }
 }

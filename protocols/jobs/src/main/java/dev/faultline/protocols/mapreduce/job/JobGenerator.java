@@ -2,7 +2,7 @@ package dev.faultline.protocols.mapreduce.job;
 
 import dev.faultline.network.Bandwidth;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
@@ -28,49 +28,49 @@ public final class JobGenerator {
    * kept, because they are what the campaign is meant to test.
    */
   public static JobSettings draw(
-      JobSettings stated, long blockBytes, Duration taskTime, Luck luck) {
-    return new JobGenerator(blockBytes, taskTime).job(stated, luck);
+      JobSettings stated, long blockBytes, Duration taskTime, SeededRandom random) {
+    return new JobGenerator(blockBytes, taskTime).job(stated, random);
   }
 
-  private JobSettings job(JobSettings stated, Luck luck) {
+  private JobSettings job(JobSettings stated, SeededRandom random) {
     boolean keep = !FUNCTIONS.contains(stated.function()) || !stated.stages().isEmpty();
     List<StageSettings> stages =
         keep
-            ? stated.stages().stream().map(stage -> scaled(stage, luck)).toList()
-            : stages(luck.at("stages"));
+            ? stated.stages().stream().map(stage -> scaled(stage, random)).toList()
+            : stages(random.at("stages"));
     boolean mapOnly =
-        stages.isEmpty() && (keep ? stated.reduces() == 0 : luck.at("mapOnly").chance(0.1));
+        stages.isEmpty() && (keep ? stated.reduces() == 0 : random.at("mapOnly").chance(0.1));
     return new JobSettings(
-        keep ? stated.function() : luck.at("function").pick(FUNCTIONS),
-        Optional.of(new DataSize(blockBytes * luck.at("blocks").whole(1, 8))),
-        keep ? stated.recordsPerBlock() : luck.at("records").whole(1, 5),
-        mapOnly ? 0 : luck.at("reduces").whole(1, 4),
-        stages.isEmpty() ? cost(luck.at("map")) : TaskCost.DEFAULT,
-        stages.isEmpty() && !mapOnly ? cost(luck.at("reduce")) : TaskCost.DEFAULT,
+        keep ? stated.function() : random.at("function").pick(FUNCTIONS),
+        Optional.of(new DataSize(blockBytes * random.at("blocks").whole(1, 8))),
+        keep ? stated.recordsPerBlock() : random.at("records").whole(1, 5),
+        mapOnly ? 0 : random.at("reduces").whole(1, 4),
+        stages.isEmpty() ? cost(random.at("map")) : TaskCost.DEFAULT,
+        stages.isEmpty() && !mapOnly ? cost(random.at("reduce")) : TaskCost.DEFAULT,
         stages);
   }
 
   /**
    * Keeps the graph valid: a narrow stage may join a shuffle with the input, so both shrink alike.
    */
-  private StageSettings scaled(StageSettings stage, Luck luck) {
+  private StageSettings scaled(StageSettings stage, SeededRandom random) {
     return new StageSettings(
         stage.name(),
         stage.from(),
         stage.narrow(),
         stage.dependency() == Dependency.SHUFFLE
-            ? Optional.of(luck.at("blocks").whole(1, 8))
+            ? Optional.of(random.at("blocks").whole(1, 8))
             : Optional.empty(),
         stage.function(),
-        cost(luck.at("stages").at(stage.name())));
+        cost(random.at("stages").at(stage.name())));
   }
 
   /** Draws no stages, or a chain in which a shuffle may also read an earlier stage. */
-  private List<StageSettings> stages(Luck luck) {
+  private List<StageSettings> stages(SeededRandom random) {
     List<StageSettings> stages = new ArrayList<>();
-    int count = luck.pick(List.of(0, 0, 0, 3, 4));
+    int count = random.pick(List.of(0, 0, 0, 3, 4));
     for (int i = 0; i < count; i++) {
-      Luck own = luck.at("stage", i);
+      SeededRandom own = random.at("stage", i);
       boolean shuffles = i > 0 && own.at("shuffles").chance(0.65);
       List<String> from = new ArrayList<>();
       from.add(i == 0 ? StageSettings.INPUT : stages.getLast().name());
@@ -89,17 +89,17 @@ public final class JobGenerator {
     return stages;
   }
 
-  private TaskCost cost(Luck luck) {
-    double secondsPerBlock = taskTime.toNanos() / 1e9 * luck.at("rate").magnitude(0.1, 0.6);
+  private TaskCost cost(SeededRandom random) {
+    double secondsPerBlock = taskTime.toNanos() / 1e9 * random.at("rate").magnitude(0.1, 0.6);
     return new TaskCost(
         new Bandwidth(8_000 * (long) Math.ceil(blockBytes / secondsPerBlock / 1_000)),
-        upTo(taskTime, luck.at("work")),
-        upTo(taskTime.multipliedBy(2), luck.at("overhead")),
-        luck.at("outputRatio").pick(List.of(0.0, 0.1, 0.1, 0.25, 0.5, 1.0)));
+        upTo(taskTime, random.at("work")),
+        upTo(taskTime.multipliedBy(2), random.at("overhead")),
+        random.at("outputRatio").pick(List.of(0.0, 0.1, 0.1, 0.25, 0.5, 1.0)));
   }
 
-  private static Optional<Distribution> upTo(Duration longest, Luck luck) {
-    return luck.chance(0.6)
+  private static Optional<Distribution> upTo(Duration longest, SeededRandom random) {
+    return random.chance(0.6)
         ? Optional.of(new Distribution.Uniform(new DurationRange(Duration.ZERO, longest)))
         : Optional.empty();
   }

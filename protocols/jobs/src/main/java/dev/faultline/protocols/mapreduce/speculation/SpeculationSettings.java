@@ -2,7 +2,7 @@ package dev.faultline.protocols.mapreduce.speculation;
 
 import dev.faultline.protocols.mapreduce.job.Dependency;
 import dev.faultline.protocols.mapreduce.job.Stage;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
@@ -79,26 +79,26 @@ public record SpeculationSettings(
   }
 
   /** Draws settings for a campaign whose tasks take about {@code taskTime}. */
-  public static SpeculationSettings draw(Duration taskTime, Luck luck) {
+  public static SpeculationSettings draw(Duration taskTime, SeededRandom random) {
     int millis = Math.clamp(taskTime.toMillis(), 4, 86_400_000);
     return new SpeculationSettings(
-        luck.at("policy").pick(List.of(SpeculationPolicy.values())),
-        luck.at("maps").chance(0.85),
-        luck.at("reduces").chance(0.85),
-        luck.at("scan").whole(1, millis / 4),
-        luck.at("pause").whole(1, millis),
-        luck.at("minimum").pick(List.of(0, 1, 1, 10)),
-        upTo(40, luck.at("total")),
-        upTo(60, luck.at("running")),
-        Duration.ofMillis(luck.at("minRuntime").whole(0, millis)),
-        upTo(40, luck.at("gap")),
-        upTo(40, luck.at("cap")),
-        upTo(100, luck.at("slowTask")),
-        upTo(60, luck.at("slowNode")));
+        random.at("policy").pick(List.of(SpeculationPolicy.values())),
+        random.at("maps").chance(0.85),
+        random.at("reduces").chance(0.85),
+        random.at("scan").whole(1, millis / 4),
+        random.at("pause").whole(1, millis),
+        random.at("minimum").pick(List.of(0, 1, 1, 10)),
+        upTo(40, random.at("total")),
+        upTo(60, random.at("running")),
+        Duration.ofMillis(random.at("minRuntime").whole(0, millis)),
+        upTo(40, random.at("gap")),
+        upTo(40, random.at("cap")),
+        upTo(100, random.at("slowTask")),
+        upTo(60, random.at("slowNode")));
   }
 
-  private static Share upTo(int percent, Luck luck) {
-    return new Share(luck.whole(0, percent) / 100.0);
+  private static Share upTo(int percent, SeededRandom random) {
+    return new Share(random.whole(0, percent) / 100.0);
   }
 
   /** Returns whether the tasks of a stage may get backups. */

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.blocks.BlockCluster;
@@ -143,7 +143,8 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
 
   private static <F extends Fact> Supplier<Sometimes> goal(
       String name, Class<F> fact, Predicate<F> condition) {
-    return () -> new Sign<>(MapReduceProtocol.NAME + "/" + name, false, fact, condition);
+    return () ->
+        new FactCoverageGoal<>(MapReduceProtocol.NAME + "/" + name, false, fact, condition);
   }
 
   @Override

@@ -4,7 +4,7 @@ import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.stream.connector.ConnectorConfig;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
@@ -83,14 +83,15 @@ public record StreamConfig(
 
   /** Tasks keep running beside their successors only if a fault outlasts the heartbeat timeout. */
   @Override
-  public List<Effect> drawLongFaults(List<NodeId> servers, Luck luck) {
-    if (luck.at("none").chance(0.4)) {
+  public List<Effect> drawLongFaults(List<NodeId> servers, SeededRandom random) {
+    if (random.at("none").chance(0.4)) {
       return List.of();
     }
-    Tier tier = luck.at("jobManager").chance(0.25) ? JOB_MANAGERS : TASK_MANAGERS;
+    Tier tier = random.at("jobManager").chance(0.25) ? JOB_MANAGERS : TASK_MANAGERS;
     Target target = new Target.Named(List.of(tier.among(servers).getFirst()));
     return List.of(
-        luck.at("kind")
+        random
+            .at("kind")
             .pick(
                 List.of(
                     new Effect.Crash(target, false),
@@ -105,8 +106,9 @@ public record StreamConfig(
   }
 
   @Override
-  public StreamConfig draw(List<NodeId> servers, Luck luck) {
-    return new StreamConfigGenerator(connector.draw(servers, luck.at("connector")), servers, luck)
+  public StreamConfig draw(List<NodeId> servers, SeededRandom random) {
+    return new StreamConfigGenerator(
+            connector.draw(servers, random.at("connector")), servers, random)
         .draw();
   }
 }

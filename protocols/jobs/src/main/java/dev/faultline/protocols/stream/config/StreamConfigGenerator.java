@@ -9,7 +9,7 @@ import dev.faultline.protocols.kafka.config.SettingsBuilder;
 import dev.faultline.protocols.stream.connector.ConnectorConfig;
 import dev.faultline.protocols.stream.connector.DeliveryGuarantee;
 import dev.faultline.protocols.stream.connector.KafkaCluster;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -24,13 +24,13 @@ import java.util.Optional;
 final class StreamConfigGenerator {
   private final ConnectorConfig connector;
   private final List<NodeId> servers;
-  private final Luck luck;
+  private final SeededRandom random;
   private final SettingsBuilder<FlinkConfig> flink = SettingsBuilder.from(FlinkConfig.DEFAULT);
 
-  StreamConfigGenerator(ConnectorConfig connector, List<NodeId> servers, Luck luck) {
+  StreamConfigGenerator(ConnectorConfig connector, List<NodeId> servers, SeededRandom random) {
     this.connector = connector;
     this.servers = servers;
-    this.luck = luck;
+    this.random = random;
   }
 
   StreamConfig draw() {
@@ -42,7 +42,7 @@ final class StreamConfigGenerator {
     drawFailover();
     drawChannels();
     Duration size = time("window", 0.1, 1.5);
-    Duration slide = Duration.ofMillis(size.toMillis() / luck.at("overlap").whole(2, 3));
+    Duration slide = Duration.ofMillis(size.toMillis() / random.at("overlap").whole(2, 3));
     FlinkConfig options = flink.build();
     return new StreamConfig(
         options,
@@ -117,7 +117,7 @@ final class StreamConfigGenerator {
           .set("restart-strategy.type", RestartStrategy.FIXED_DELAY)
           .set(
               FIXED_DELAY + "attempts",
-              chance("fewAttempts", 0.005) ? luck.at("attempts").whole(1, 3) : Integer.MAX_VALUE)
+              chance("fewAttempts", 0.005) ? random.at("attempts").whole(1, 3) : Integer.MAX_VALUE)
           .set(FIXED_DELAY + "delay", timeOrZero("delay", 0.9, 0.02, 1));
     } else {
       flink
@@ -129,7 +129,7 @@ final class StreamConfigGenerator {
           .set(EXPONENTIAL_DELAY + "reset-backoff-threshold", time("reset", 1, 20));
       if (chance("fewAttempts", 0.005)) {
         flink.set(
-            EXPONENTIAL_DELAY + "attempts-before-reset-backoff", luck.at("attempts").whole(1, 3));
+            EXPONENTIAL_DELAY + "attempts-before-reset-backoff", random.at("attempts").whole(1, 3));
       }
     }
   }
@@ -140,25 +140,25 @@ final class StreamConfigGenerator {
         .set("pipeline.auto-watermark-interval", time("watermarks", 0.05, 0.4))
         .set("execution.buffer-timeout.interval", timeOrZero("flush", 0.85, 0.02, 0.3))
         .set("taskmanager.memory.segment-size", new DataSize(records * connector.recordBytes()))
-        .set(NETWORK_MEMORY + "buffers-per-channel", luck.at("exclusive").whole(1, 2))
+        .set(NETWORK_MEMORY + "buffers-per-channel", random.at("exclusive").whole(1, 2))
         .set(NETWORK_MEMORY + "floating-buffers-per-gate", pick("floating", List.of(0, 2, 8)));
   }
 
   private Duration timeOrZero(String name, double probability, double least, double most) {
-    return luck.at(name).at("positive").chance(probability)
+    return random.at(name).at("positive").chance(probability)
         ? time(name, least, most)
         : Duration.ZERO;
   }
 
   private Duration time(String name, double least, double most) {
-    return luck.at(name).multipleOf(connector.timeScale(), least, most);
+    return random.at(name).multipleOf(connector.timeScale(), least, most);
   }
 
   private boolean chance(String name, double probability) {
-    return luck.at(name).chance(probability);
+    return random.at(name).chance(probability);
   }
 
   private <T> T pick(String name, List<T> values) {
-    return luck.at(name).pick(values);
+    return random.at(name).pick(values);
   }
 }

@@ -8,7 +8,7 @@ import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.config.SettingsBuilder;
 import dev.faultline.protocols.kafka.config.TopicConfig;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
@@ -120,8 +120,8 @@ public record ConnectorConfig(
   }
 
   /** Draws settings for a campaign, with timeouts near one second. */
-  public ConnectorConfig draw(List<NodeId> servers, Luck luck) {
-    return ConnectorConfigGenerator.draw(servers, luck.at("connector"));
+  public ConnectorConfig draw(List<NodeId> servers, SeededRandom random) {
+    return ConnectorConfigGenerator.draw(servers, random.at("connector"));
   }
 
   public List<InactiveSetting> inactiveSettings() {

@@ -9,7 +9,7 @@ import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.config.SettingsBuilder;
 import dev.faultline.protocols.kafka.config.TopicConfig;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -25,25 +25,25 @@ final class ConnectorConfigGenerator {
 
   private ConnectorConfigGenerator() {}
 
-  static ConnectorConfig draw(List<NodeId> servers, Luck luck) {
-    KafkaConfigGenerator kafka = new KafkaConfigGenerator(KafkaConfig.DEFAULT, servers, luck);
-    boolean transactional = luck.at("transactional").chance(0.6);
+  static ConnectorConfig draw(List<NodeId> servers, SeededRandom random) {
+    KafkaConfigGenerator kafka = new KafkaConfigGenerator(KafkaConfig.DEFAULT, servers, random);
+    boolean transactional = random.at("transactional").chance(0.6);
     DeliveryGuarantee otherwise =
-        luck.at("flushesSink").chance(0.8)
+        random.at("flushesSink").chance(0.8)
             ? DeliveryGuarantee.AT_LEAST_ONCE
             : DeliveryGuarantee.NONE;
 
     return new ConnectorConfig(
         transactional ? DeliveryGuarantee.EXACTLY_ONCE : otherwise,
-        transactional && luck.at("downstream").chance(0.85)
+        transactional && random.at("downstream").chance(0.85)
             ? IsolationLevel.READ_COMMITTED
             : IsolationLevel.READ_UNCOMMITTED,
-        eventDelay(luck.at("eventDelay")),
+        eventDelay(random.at("eventDelay")),
         ConnectorConfig.DEFAULT.recordBytes(),
         new ConnectorConfig.Topics(
-            topic(luck.at("input").whole(1, 4)), topic(luck.at("output").whole(1, 2))),
-        broker(kafka.broker(), luck),
-        producer(kafka.producer(false, transactional), luck),
+            topic(random.at("input").whole(1, 4)), topic(random.at("output").whole(1, 2))),
+        broker(kafka.broker(), random),
+        producer(kafka.producer(false, transactional), random),
         consumer(kafka.consumer(false, false)));
   }
 
@@ -52,39 +52,39 @@ final class ConnectorConfigGenerator {
    * outlast a timeout, the next attempt has the same backlog. So either batches are large or
    * timeouts are long.
    */
-  private static ProducerConfig producer(ProducerConfig drawn, Luck luck) {
+  private static ProducerConfig producer(ProducerConfig drawn, SeededRandom random) {
     SettingsBuilder<ProducerConfig> producer = SettingsBuilder.from(drawn);
-    if (luck.at("smallBatches").chance(0.35)) {
+    if (random.at("smallBatches").chance(0.35)) {
       return producer
-          .set("batch.size", luck.at("batchSize").pick(List.of(300, 300, 1_000, 16_384)))
+          .set("batch.size", random.at("batchSize").pick(List.of(300, 300, 1_000, 16_384)))
           .set("delivery.timeout.ms", BACKLOG_TIMEOUT)
           .set("transaction.timeout.ms", BACKLOG_TIMEOUT)
           .build();
     }
-    if (luck.at("longTransactions").chance(0.7)) {
+    if (random.at("longTransactions").chance(0.7)) {
       producer.set("transaction.timeout.ms", Duration.ofSeconds(30));
     }
     return producer.set("batch.size", ConnectorConfig.LARGE_BATCH_BYTES).build();
   }
 
-  private static Distribution eventDelay(Luck luck) {
-    return luck.chance(0.3)
+  private static Distribution eventDelay(SeededRandom random) {
+    return random.chance(0.3)
         ? ConnectorConfig.DEFAULT.eventDelay()
         : new Distribution.Uniform(
-            new DurationRange(Duration.ZERO, Duration.ofMillis(luck.at("most").whole(10, 300))));
+            new DurationRange(Duration.ZERO, Duration.ofMillis(random.at("most").whole(10, 300))));
   }
 
   private static TopicConfig topic(int partitions) {
     return SettingsBuilder.from(TopicConfig.DEFAULT).set("partitions", partitions).build();
   }
 
-  private static BrokerConfig broker(BrokerConfig drawn, Luck luck) {
-    if (luck.at("anyDurability").chance(0.01)) {
+  private static BrokerConfig broker(BrokerConfig drawn, SeededRandom random) {
+    if (random.at("anyDurability").chance(0.01)) {
       return drawn;
     }
     SettingsBuilder<BrokerConfig> broker = SettingsBuilder.from(drawn);
     // Without a failover, a partition is offline for the whole of a fault, so that sinks time out.
-    if (luck.at("unreplicated").chance(0.2)) {
+    if (random.at("unreplicated").chance(0.2)) {
       broker
           .set("default.replication.factor", 1)
           .set("min.insync.replicas", 1)

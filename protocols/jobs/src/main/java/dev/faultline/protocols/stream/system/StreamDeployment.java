@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
@@ -71,19 +71,20 @@ final class StreamDeployment
         .mustSee("window-emitted", SinkFact.ResultWritten.class)
         .maySee("checkpoint-completed", CheckpointCompleted.class)
         .goal(() ->
-            new Sign<>(
+            new FactCoverageGoal<>(
                 "stream/checkpoint-expired",
                 false,
                 CheckpointAborted.class,
                 CheckpointAborted::expired))
         .goal(() ->
-            new Sign<>(
+            new FactCoverageGoal<>(
                 "stream/restored", false, JobStarted.class, started -> started.checkpoint() > 0))
         .maySee("in-flight-restored", RecordRestored.class)
         .maySee("back-pressured", BackPressured.class)
         .maySee("commit-refused", SinkFact.CommitRefused.class)
         .goal(() ->
-            new Sign<>("stream/failed-permanently", false, JobFailed.class, JobFailed::terminal))
+            new FactCoverageGoal<>(
+                "stream/failed-permanently", false, JobFailed.class, JobFailed::terminal))
         .maySee("late-record", LateRecord.class)
         .maySee("partition-idle", PartitionIdle.class);
     setup.cluster().addTo(spec, KafkaFrame::new, message -> ((KafkaFrame) message).content());

@@ -55,7 +55,7 @@ class BlockInvariantsTest {
   private static final Fact STORED = new ReplicaStored(FIRST, Optional.empty());
   private static final long SECOND_NANOS = 1_000_000_000;
 
-  private InvariantRunner judges = judges(Placement.RACK_AWARE);
+  private InvariantRunner invariantRunner = judges(Placement.RACK_AWARE);
   private int events;
   private int seen;
 
@@ -115,7 +115,7 @@ class BlockInvariantsTest {
     write(1, 3);
     findsAtRest("2 replicas instead of 3");
     accepts("n4", STORED, new ReplicaDamaged(0, 0));
-    assertThat(judges.isQuiescent()).isTrue();
+    assertThat(invariantRunner.isQuiescent()).isTrue();
     accepts("n5", STORED);
     findsAtRest("4 replicas instead of 3");
     accepts("n4", new CorruptionFound(0, true, NodeId.of("n4")));
@@ -138,10 +138,10 @@ class BlockInvariantsTest {
 
   @Test
   void onlyOnePairCompletesTheCopysetOfANode() {
-    judges = judges(Placement.COPYSETS);
+    invariantRunner = judges(Placement.COPYSETS);
     for (int second = 2; second <= 6; second++) {
       for (int third = second + 1; third <= 6; third++) {
-        judges.on(placed(1, second, third), NodeId.of("m1"), 0, 0);
+        invariantRunner.on(placed(1, second, third), NodeId.of("m1"), 0, 0);
       }
     }
     assertThat(newViolations()).hasSize(9).allMatch(message -> message.endsWith("not a copyset"));
@@ -165,7 +165,7 @@ class BlockInvariantsTest {
 
   @Test
   void copiesKeepTheirLimits() {
-    judges =
+    invariantRunner =
         new InvariantRunner(List.of(new RepairLimits(config(Placement.RANDOM, Optional.of(5)))));
     accepts("m1", scheduled(2, 2, 5), scheduled(1, 4, 5));
     finds("m1", scheduled(2, 3, 5), "the limit is 2");
@@ -213,25 +213,25 @@ class BlockInvariantsTest {
 
   private void accepts(String node, Fact... facts) {
     for (Fact fact : facts) {
-      judges.on(fact, NodeId.of(node), 0, ++events);
+      invariantRunner.on(fact, NodeId.of(node), 0, ++events);
     }
     assertThat(newViolations()).isEmpty();
   }
 
   private void finds(String node, Fact fact, String message) {
-    judges.on(fact, NodeId.of(node), 0, ++events);
+    invariantRunner.on(fact, NodeId.of(node), 0, ++events);
     assertThat(newViolations()).singleElement().asString().contains(message);
   }
 
   private void findsAtRest(String message) {
-    assertThat(judges.isQuiescent()).isFalse();
-    judges.atRest(0, ++events);
+    assertThat(invariantRunner.isQuiescent()).isFalse();
+    invariantRunner.atRest(0, ++events);
     assertThat(newViolations()).singleElement().asString().contains(message);
   }
 
   private List<String> newViolations() {
     List<String> messages =
-        judges.violations().stream().skip(seen).map(Violation::message).toList();
+        invariantRunner.violations().stream().skip(seen).map(Violation::message).toList();
     seen += messages.size();
     return messages;
   }
@@ -268,7 +268,7 @@ class BlockInvariantsTest {
   }
 
   private static InvariantRunner judges(Placement placement) {
-    InvariantRunner judges =
+    InvariantRunner invariantRunner =
         new InvariantRunner(
             BlockInvariants.all(
                 new BlockCluster(
@@ -278,12 +278,12 @@ class BlockInvariantsTest {
                     List.of(),
                     List.of(),
                     List.of())));
-    judges.on(
+    invariantRunner.on(
         new TopologyLoaded(
             IntStream.range(0, 6).mapToObj(node -> new Locality("", "", "r" + node / 2)).toList()),
         node(1),
         0,
         0);
-    return judges;
+    return invariantRunner;
   }
 }

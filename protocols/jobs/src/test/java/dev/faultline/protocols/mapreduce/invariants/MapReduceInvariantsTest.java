@@ -330,18 +330,18 @@ class MapReduceInvariantsTest {
                 input(N1, N1)));
     Stream.of(N1, N2, N3).forEach(worker -> all.add(new WorkerRegistered(MASTER, worker)));
     all.addAll(List.of(facts));
-    InvariantRunner judges = new InvariantRunner(List.of(invariant));
+    InvariantRunner invariantRunner = new InvariantRunner(List.of(invariant));
     for (int event = 0; event < all.size(); event++) {
-      assertThat(judges.violations()).isEmpty();
-      judges.on(all.get(event), N1, event, event);
+      assertThat(invariantRunner.violations()).isEmpty();
+      invariantRunner.on(all.get(event), N1, event, event);
     }
-    assertThat(judges.violations())
+    assertThat(invariantRunner.violations())
         .map(Violation::message)
         .singleElement()
         .asString()
         .contains(message);
     assertThat(
-            judges.violations().getFirst().evidence().stream()
+            invariantRunner.violations().getFirst().evidence().stream()
                 .map(seen -> invariant.claim(seen.fact(), seen.node()).orElseThrow().subject())
                 .distinct())
         .hasSize(1);

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +102,7 @@ class JobPlanTest {
         job("sort", 4, 4, stage("load", "input"), stage("a", "load"), narrow("b", "a", "load"));
     for (int seed = 0; seed < 20; seed++) {
       JobSettings drawn =
-          JobGenerator.draw(stated, BLOCK, Duration.ofSeconds(1), Luck.of("job", seed));
+          JobGenerator.draw(stated, BLOCK, Duration.ofSeconds(1), SeededRandom.of("job", seed));
       assertThat(drawn.function()).isEqualTo("sort");
       assertThat(plan(drawn).stages()).map(Stage::name).containsExactly("load", "a", "b");
     }

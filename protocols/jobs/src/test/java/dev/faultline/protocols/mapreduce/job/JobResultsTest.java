@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.random.KeyedRandom;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -121,7 +121,7 @@ class JobResultsTest {
                   JobSettings.DEFAULT,
                   TestJobs.BLOCK,
                   Duration.ofSeconds(1),
-                  Luck.of("job", seed)));
+                  SeededRandom.of("job", seed)));
       assertThat(runTasks(plan).stream().mapToLong(TaskOutput::digest).toArray())
           .isEqualTo(IntStream.range(0, plan.tasks()).mapToLong(reference(plan)::digest).toArray());
     }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
@@ -82,7 +82,7 @@ public record KafkaConfig(
   }
 
   @Override
-  public KafkaConfig draw(List<NodeId> servers, Luck luck) {
-    return new KafkaConfigGenerator(this, servers, luck).draw();
+  public KafkaConfig draw(List<NodeId> servers, SeededRandom random) {
+    return new KafkaConfigGenerator(this, servers, random).draw();
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -25,15 +25,15 @@ public final class KafkaConfigGenerator {
   private final KafkaConfig base;
   private final int brokers;
   private final int consumers;
-  private final Luck luck;
+  private final SeededRandom random;
   private final double scaleMillis;
 
-  public KafkaConfigGenerator(KafkaConfig base, List<NodeId> servers, Luck luck) {
+  public KafkaConfigGenerator(KafkaConfig base, List<NodeId> servers, SeededRandom random) {
     this.base = base;
     this.brokers = ClusterPlan.BROKERS.among(servers).size();
     this.consumers = ClusterPlan.CONSUMERS.among(servers).size();
-    this.luck = luck;
-    this.scaleMillis = luck.at("scale").magnitude(700, 1_400);
+    this.random = random;
+    this.scaleMillis = random.at("scale").magnitude(700, 1_400);
   }
 
   KafkaConfig draw() {
@@ -87,13 +87,13 @@ public final class KafkaConfigGenerator {
 
   private TopicConfig topic(String name) {
     return SettingsBuilder.from(TopicConfig.DEFAULT)
-        .set("partitions", luck.at("partitions").at(name).whole(1, 4))
+        .set("partitions", random.at("partitions").at(name).whole(1, 4))
         .build();
   }
 
   /** Keeps the topics and size of a group. One member can process 500 records per time scale. */
   private GroupConfig group(String name, GroupConfig written) {
-    Luck own = luck.at("group").at(name);
+    SeededRandom own = random.at("group").at(name);
     long micros = Math.round(1_000 * scaleMillis * own.at("processing").magnitude(0.0001, 0.002));
     boolean writes = written.output().isPresent();
     return new GroupConfig(
@@ -124,7 +124,7 @@ public final class KafkaConfigGenerator {
     int minInSync =
         Math.min(replicas, chance("twoInSync", 0.8) ? 2 : pick("minInSync", List.of(1, 1, 3)));
     broker
-        .set("num.partitions", luck.at("partitions").whole(1, 4))
+        .set("num.partitions", random.at("partitions").whole(1, 4))
         .set("default.replication.factor", replicas)
         .set("offsets.topic.replication.factor", replicas)
         .set("transaction.state.log.replication.factor", replicas)
@@ -193,7 +193,7 @@ public final class KafkaConfigGenerator {
             : pick("acks", List.of(Acks.ALL, Acks.ALL, Acks.LEADER, Acks.LEADER, Acks.NONE)),
         idempotent ? Optional.empty() : Optional.of(false),
         chance("fewRetries", 0.15)
-            ? luck.at("retries").whole(idempotent ? 1 : 0, 3)
+            ? random.at("retries").whole(idempotent ? 1 : 0, 3)
             : Integer.MAX_VALUE,
         pick("inFlight", List.of(1, 2, 5, 5, 5)),
         linger,
@@ -266,7 +266,7 @@ public final class KafkaConfigGenerator {
 
   /** Draws a log-uniform time between two multiples of the time scale. */
   private Duration time(String name, double least, double most) {
-    return scaled(luck.at(name).magnitude(least, most));
+    return scaled(random.at(name).magnitude(least, most));
   }
 
   private Duration scaled(double factor) {
@@ -274,10 +274,10 @@ public final class KafkaConfigGenerator {
   }
 
   private boolean chance(String name, double probability) {
-    return luck.at(name).chance(probability);
+    return random.at(name).chance(probability);
   }
 
   private <T> T pick(String name, List<T> values) {
-    return luck.at(name).pick(values);
+    return random.at(name).pick(values);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kafka.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
 import dev.faultline.partitioned.LogMeter;
@@ -108,10 +108,10 @@ public final class KafkaDeployment
         .invariants(() -> KafkaInvariants.of(setup))
         .mustSee("acknowledged", Acknowledged.class)
         .goal(() ->
-            new Sign<>(
+            new FactCoverageGoal<>(
                 "kafka/leader-changed", false, BecameLeader.class, leader -> leader.epoch() > 0))
         .goal(() ->
-            new Sign<>(
+            new FactCoverageGoal<>(
                 "kafka/below-min-isr",
                 false,
                 PartitionChanged.class,

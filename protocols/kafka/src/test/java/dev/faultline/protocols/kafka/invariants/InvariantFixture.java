@@ -20,39 +20,39 @@ abstract class InvariantFixture {
   }
 
   final Set<Property> violationsAtRest() {
-    InvariantRunner judges = replay();
-    judges.atRest(0, 0);
-    return violated(judges);
+    InvariantRunner invariantRunner = replay();
+    invariantRunner.atRest(0, 0);
+    return violated(invariantRunner);
   }
 
   final CheckResult result(Property property) {
     return result(replay(), property);
   }
 
-  private static CheckResult result(InvariantRunner judges, Property property) {
-    return judges.results().stream()
+  private static CheckResult result(InvariantRunner invariantRunner, Property property) {
+    return invariantRunner.results().stream()
         .filter(each -> each.name().equals(property.checkName()))
         .findFirst()
         .orElseThrow();
   }
 
   final Optional<String> waiverAtRest(Property property) {
-    InvariantRunner judges = replay();
-    judges.atRest(0, 0);
-    return result(judges, property).why();
+    InvariantRunner invariantRunner = replay();
+    invariantRunner.atRest(0, 0);
+    return result(invariantRunner, property).why();
   }
 
   final InvariantRunner replay() {
-    InvariantRunner judges = new InvariantRunner(KafkaInvariants.of(settings.build()));
+    InvariantRunner invariantRunner = new InvariantRunner(KafkaInvariants.of(settings.build()));
     script
         .sightings()
-        .forEach(seen -> judges.on(seen.fact(), seen.node(), seen.time(), seen.event()));
-    return judges;
+        .forEach(seen -> invariantRunner.on(seen.fact(), seen.node(), seen.time(), seen.event()));
+    return invariantRunner;
   }
 
-  private static Set<Property> violated(InvariantRunner judges) {
+  private static Set<Property> violated(InvariantRunner invariantRunner) {
     Set<Property> violated = EnumSet.noneOf(Property.class);
-    for (Violation violation : judges.violations()) {
+    for (Violation violation : invariantRunner.violations()) {
       violated.add(
           Stream.of(Property.values())
               .filter(each -> each.checkName().equals(violation.check()))

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.services.ServicesFact;
 import dev.faultline.protocols.services.config.ServiceSpec;
@@ -19,25 +19,30 @@ final class ServicesCoverageGoals {
 
   static List<Sometimes> of(ServicesConfig config) {
     List<Sometimes> goals = new ArrayList<>();
-    goals.add(new Sign<>("services/container-restarted", ServicesFact.ContainerRestarted.class));
-    goals.add(new Sign<>("services/rollout-completed", ServicesFact.RolloutCompleted.class));
-    goals.add(new Sign<>("services/pod-evicted", ServicesFact.PodEvicted.class));
-    goals.add(new Sign<>("services/host-not-ready", ServicesFact.HostNotReady.class));
+    goals.add(
+        new FactCoverageGoal<>(
+            "services/container-restarted", ServicesFact.ContainerRestarted.class));
+    goals.add(
+        new FactCoverageGoal<>("services/rollout-completed", ServicesFact.RolloutCompleted.class));
+    goals.add(new FactCoverageGoal<>("services/pod-evicted", ServicesFact.PodEvicted.class));
+    goals.add(new FactCoverageGoal<>("services/host-not-ready", ServicesFact.HostNotReady.class));
     if (has(
         config, spec -> spec.pod().readinessProbe().or(spec.pod()::livenessProbe).isPresent())) {
-      goals.add(new Sign<>("services/probe-failed", ServicesFact.ProbeFailed.class));
+      goals.add(new FactCoverageGoal<>("services/probe-failed", ServicesFact.ProbeFailed.class));
     }
     if (has(config, spec -> spec.progressDeadlineSeconds() <= REACHABLE_DEADLINE_SECONDS)) {
-      goals.add(new Sign<>("services/rollout-stalled", ServicesFact.RolloutStalled.class));
+      goals.add(
+          new FactCoverageGoal<>("services/rollout-stalled", ServicesFact.RolloutStalled.class));
     }
     if (has(config, spec -> spec.autoscaler().isPresent())) {
-      goals.add(new Sign<>("services/scaled", ServicesFact.Scaled.class));
+      goals.add(new FactCoverageGoal<>("services/scaled", ServicesFact.Scaled.class));
     }
     if (has(config, spec -> spec.database().isPresent() && spec.maxReplicas() > 1)) {
-      goals.add(new Sign<>("services/primary-promoted", ServicesFact.PrimaryPromoted.class));
+      goals.add(
+          new FactCoverageGoal<>("services/primary-promoted", ServicesFact.PrimaryPromoted.class));
     }
     if (config.monitoring().isPresent()) {
-      goals.add(new Sign<>("services/alert-fired", ServicesFact.AlertFired.class));
+      goals.add(new FactCoverageGoal<>("services/alert-fired", ServicesFact.AlertFired.class));
     }
     return goals;
   }

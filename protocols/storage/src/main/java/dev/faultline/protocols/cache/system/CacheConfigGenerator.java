@@ -1,6 +1,6 @@
 package dev.faultline.protocols.cache.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.CacheFact.AnswerSource;
@@ -12,7 +12,7 @@ import dev.faultline.protocols.cache.CacheFact.MissCause;
 import dev.faultline.protocols.cache.CacheFact.RefillAbandoned;
 import dev.faultline.protocols.cache.CacheFact.RefillRejected;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -29,54 +29,55 @@ public final class CacheConfigGenerator {
   private CacheConfigGenerator() {}
 
   /** Adds cache nodes for some seeds, unless the scenario has its own. */
-  public static List<NodeId> drawServers(List<NodeId> servers, Luck luck) {
+  public static List<NodeId> drawServers(List<NodeId> servers, SeededRandom random) {
     boolean adds =
-        Caching.TIER.among(servers).isEmpty() && luck.at("cache").chance(CACHE_PROBABILITY);
-    int count = adds ? luck.at("caches").whole(1, 3) : 0;
+        Caching.TIER.among(servers).isEmpty() && random.at("cache").chance(CACHE_PROBABILITY);
+    int count = adds ? random.at("caches").whole(1, 3) : 0;
     return Stream.concat(servers.stream(), Caching.TIER.numbered(count).stream()).toList();
   }
 
   /** Draws the settings if there are cache nodes, with times around the store's time scale. */
-  public static Optional<CacheConfig> draw(List<NodeId> servers, Duration scale, Luck luck) {
+  public static Optional<CacheConfig> draw(
+      List<NodeId> servers, Duration scale, SeededRandom random) {
     if (Caching.TIER.among(servers).isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         new CacheConfig(
-            luck.at("strategy").pick(List.of(CacheConfig.Strategy.values())),
-            time(scale, 0.1, 30, luck.at("ttl")),
-            new Share(luck.at("ttlJitter").pick(List.of(0.0, 0.0, 0.1, 0.5, 1.0))),
-            maybe(luck.at("capacity"), own -> new Capacity(own.whole(1, 4)))
+            random.at("strategy").pick(List.of(CacheConfig.Strategy.values())),
+            time(scale, 0.1, 30, random.at("ttl")),
+            new Share(random.at("ttlJitter").pick(List.of(0.0, 0.0, 0.1, 0.5, 1.0))),
+            maybe(random.at("capacity"), own -> new Capacity(own.whole(1, 4)))
                 .orElse(Capacity.UNLIMITED),
-            luck.at("warmKeys").pick(List.of(0, 0, 2, 50)),
-            maybe(luck.at("recomputeTime"), own -> delay(scale, own))
+            random.at("warmKeys").pick(List.of(0, 0, 2, 50)),
+            maybe(random.at("recomputeTime"), own -> delay(scale, own))
                 .orElse(CacheConfig.DEFAULT.recomputeTime()),
-            time(scale, 0.2, 1, luck.at("timeout")),
-            maybe(luck.at("ejectFor"), own -> time(scale, 0.5, 10, own)),
-            maybe(luck.at("invalidationDelay"), own -> delay(scale, own)),
-            luck.at("invalidationRetries").pick(List.of(0, 1, 5)),
+            time(scale, 0.2, 1, random.at("timeout")),
+            maybe(random.at("ejectFor"), own -> time(scale, 0.5, 10, own)),
+            maybe(random.at("invalidationDelay"), own -> delay(scale, own)),
+            random.at("invalidationRetries").pick(List.of(0, 1, 5)),
             maybe(
-                luck.at("leases"),
+                random.at("leases"),
                 own ->
                     new CacheConfig.Leases(
                         time(scale, 0.1, 10, own), time(scale, 0.1, 0.5, own.at("retry")))),
-            luck.at("coalescing").chance(0.5),
+            random.at("coalescing").chance(0.5),
             maybe(
-                luck.at("earlyRecomputation"),
+                random.at("earlyRecomputation"),
                 own -> new CacheConfig.EarlyRecomputation(own.pick(List.of(0.5, 1.0, 10.0))))));
   }
 
-  private static <T> Optional<T> maybe(Luck luck, Function<Luck, T> value) {
-    return luck.chance(0.5) ? Optional.of(value.apply(luck.at("value"))) : Optional.empty();
+  private static <T> Optional<T> maybe(SeededRandom random, Function<SeededRandom, T> value) {
+    return random.chance(0.5) ? Optional.of(value.apply(random.at("value"))) : Optional.empty();
   }
 
-  private static Distribution delay(Duration scale, Luck luck) {
-    return new Distribution.Exponential(time(scale, 0.02, 1, luck));
+  private static Distribution delay(Duration scale, SeededRandom random) {
+    return new Distribution.Exponential(time(scale, 0.02, 1, random));
   }
 
-  private static Duration time(Duration scale, double least, double most, Luck luck) {
+  private static Duration time(Duration scale, double least, double most, SeededRandom random) {
     return Duration.ofMillis(
-        Math.max(1, Math.round(scale.toMillis() * luck.magnitude(least, most))));
+        Math.max(1, Math.round(scale.toMillis() * random.magnitude(least, most))));
   }
 
   static List<Sometimes> goals() {
@@ -86,17 +87,17 @@ public final class CacheConfigGenerator {
         answeredBy("cache/coalesced", AnswerSource.SHARED_READ),
         missed("cache/expired", MissCause.EXPIRED),
         missed("cache/recomputed-early", MissCause.EARLY),
-        new Sign<>("cache/evicted", EntryEvicted.class),
-        new Sign<>("cache/refill-rejected", RefillRejected.class),
-        new Sign<>("cache/lease-returned", RefillAbandoned.class),
-        new Sign<>("cache/node-unreachable", CacheUnreachable.class));
+        new FactCoverageGoal<>("cache/evicted", EntryEvicted.class),
+        new FactCoverageGoal<>("cache/refill-rejected", RefillRejected.class),
+        new FactCoverageGoal<>("cache/lease-returned", RefillAbandoned.class),
+        new FactCoverageGoal<>("cache/node-unreachable", CacheUnreachable.class));
   }
 
   private static Sometimes answeredBy(String name, AnswerSource source) {
-    return new Sign<>(name, false, CallFinished.class, call -> call.source() == source);
+    return new FactCoverageGoal<>(name, false, CallFinished.class, call -> call.source() == source);
   }
 
   private static Sometimes missed(String name, MissCause cause) {
-    return new Sign<>(name, false, EntryMissed.class, miss -> miss.cause() == cause);
+    return new FactCoverageGoal<>(name, false, EntryMissed.class, miss -> miss.cause() == cause);
   }
 }

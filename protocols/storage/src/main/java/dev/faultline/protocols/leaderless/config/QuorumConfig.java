@@ -3,7 +3,7 @@ package dev.faultline.protocols.leaderless.config;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.system.CacheConfigGenerator;
 import dev.faultline.protocols.client.Waits;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
@@ -183,13 +183,14 @@ public record QuorumConfig(
   }
 
   @Override
-  public QuorumConfig draw(List<NodeId> servers, Luck luck) {
-    return new QuorumConfigGenerator(this, Tier.SERVERS.among(servers).size(), luck).draw(servers);
+  public QuorumConfig draw(List<NodeId> servers, SeededRandom random) {
+    return new QuorumConfigGenerator(this, Tier.SERVERS.among(servers).size(), random)
+        .draw(servers);
   }
 
   @Override
-  public List<NodeId> drawServers(List<NodeId> servers, Luck luck) {
-    return CacheConfigGenerator.drawServers(servers, luck);
+  public List<NodeId> drawServers(List<NodeId> servers, SeededRandom random) {
+    return CacheConfigGenerator.drawServers(servers, random);
   }
 
   @Override

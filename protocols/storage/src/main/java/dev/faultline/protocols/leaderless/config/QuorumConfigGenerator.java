@@ -2,7 +2,7 @@ package dev.faultline.protocols.leaderless.config;
 
 import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.cache.system.CacheConfigGenerator;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Draws a configuration whose intervals are so short that each mechanism acts within a few seconds.
  */
-record QuorumConfigGenerator(QuorumConfig base, int servers, Luck luck) {
+record QuorumConfigGenerator(QuorumConfig base, int servers, SeededRandom random) {
   QuorumConfig draw(List<NodeId> allTiers) {
     QuorumConfig.Mode mode =
         chance("dynamo", 0.4) ? QuorumConfig.Mode.DYNAMO : QuorumConfig.Mode.CASSANDRA;
@@ -30,7 +30,7 @@ record QuorumConfigGenerator(QuorumConfig base, int servers, Luck luck) {
         new DataSize(pick("valueSize", List.of(100, 1000, 40_000))),
         List.of(),
         /* freshnessProbe= */ List.of(),
-        CacheConfigGenerator.draw(allTiers, server().writeRequestTimeout(), luck.at("cache")));
+        CacheConfigGenerator.draw(allTiers, server().writeRequestTimeout(), random.at("cache")));
   }
 
   private int replicas() {
@@ -53,7 +53,7 @@ record QuorumConfigGenerator(QuorumConfig base, int servers, Luck luck) {
   }
 
   private int quorum(String name) {
-    return chance("majorities", 0.5) ? replicas() / 2 + 1 : luck.at(name).whole(1, replicas());
+    return chance("majorities", 0.5) ? replicas() / 2 + 1 : random.at(name).whole(1, replicas());
   }
 
   private CassandraSettings cassandra() {
@@ -130,14 +130,14 @@ record QuorumConfigGenerator(QuorumConfig base, int servers, Luck luck) {
   }
 
   private boolean chance(String name, double probability) {
-    return luck.at(name).chance(probability);
+    return random.at(name).chance(probability);
   }
 
   private <T> T pick(String name, List<T> values) {
-    return luck.at(name).pick(values);
+    return random.at(name).pick(values);
   }
 
   private Duration millis(String name, int least, int most) {
-    return Duration.ofMillis(Math.round(luck.at(name).magnitude(least, most)));
+    return Duration.ofMillis(Math.round(random.at(name).magnitude(least, most)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.leaderless.system;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.order.Administrator;
@@ -101,7 +101,8 @@ final class QuorumDeployment
   }
 
   private <F extends Fact> void goal(String name, Class<F> fact, Predicate<F> condition) {
-    spec.goal(() -> new Sign<>(QuorumProtocol.NAME + "/" + name, false, fact, condition));
+    spec.goal(
+        () -> new FactCoverageGoal<>(QuorumProtocol.NAME + "/" + name, false, fact, condition));
   }
 
   @Override

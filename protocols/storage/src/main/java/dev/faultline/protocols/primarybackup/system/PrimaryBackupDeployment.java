@@ -2,8 +2,8 @@ package dev.faultline.protocols.primarybackup.system;
 
 import static dev.faultline.protocols.primarybackup.system.PrimaryBackupProtocol.NAME;
 
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.LostWrites;
-import dev.faultline.check.Sign;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -51,9 +51,10 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
         .invariants(() -> PrimaryBackupInvariants.of(config))
         .mustSee("acknowledged", Acknowledged.class)
         .goal(() ->
-            new Sign<>(
+            new FactCoverageGoal<>(
                 NAME + "/promoted-again", false, Promoted.class, it -> it.base().index() > 0))
-        .goal(() -> new Sign<>(NAME + "/roster-shrunk", false, InSync.class, this::hasShrunk))
+        .goal(() ->
+            new FactCoverageGoal<>(NAME + "/roster-shrunk", false, InSync.class, this::hasShrunk))
         .maySee("rewound", Rewound.class);
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.protocols.sharded.config;
 import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -19,77 +19,77 @@ import java.util.stream.IntStream;
  *
  * @param base supplies the columns, which operations may name, and the time scale
  */
-record ConfigGenerator(ShardedConfig base, List<NodeId> servers, Luck luck) {
+record ConfigGenerator(ShardedConfig base, List<NodeId> servers, SeededRandom random) {
   private static final int VALUE_BYTES = 1_000;
 
   /** The most keys that a campaign's workload usually has. */
   private static final int KEYS = 4;
 
   ShardedConfig draw(Optional<CacheConfig> cache) {
-    Partitioning partitioning = luck.at("partitioning").pick(List.of(Partitioning.values()));
+    Partitioning partitioning = random.at("partitioning").pick(List.of(Partitioning.values()));
     boolean ordered = partitioning.isOrdered();
-    int replicas = Math.min(servers.size(), luck.at("replicas").pick(List.of(1, 2, 3, 3, 3, 5)));
-    int splitValues = luck.at("splitValues").whole(2, 6);
+    int replicas = Math.min(servers.size(), random.at("replicas").pick(List.of(1, 2, 3, 3, 3, 5)));
+    int splitValues = random.at("splitValues").whole(2, 6);
     return new ShardedConfig(
         partitioning,
-        luck.at("shards").pick(List.of(1, 1, 2, 3, 5)),
-        ordered && luck.at("ranges").chance(0.1) ? ranges() : List.of(),
-        luck.at("columnGroups").chance(0.2) ? List.of(base.table().columns()) : List.of(),
+        random.at("shards").pick(List.of(1, 1, 2, 3, 5)),
+        ordered && random.at("ranges").chance(0.1) ? ranges() : List.of(),
+        random.at("columnGroups").chance(0.2) ? List.of(base.table().columns()) : List.of(),
         replicas,
         table(),
         maybe("splitSize", ordered ? 0.5 : 0, values(splitValues)),
         maybe(
             "mergeSize",
             ordered ? 0.6 : 0,
-            values(luck.at("mergeValues").whole(splitValues - 1, splitValues))),
+            values(random.at("mergeValues").whole(splitValues - 1, splitValues))),
         moves(),
-        IntStream.range(0, luck.at("changes").whole(0, 8))
-            .mapToObj(i -> change(ordered, replicas, luck.at("change", i)))
+        IntStream.range(0, random.at("changes").whole(0, 8))
+            .mapToObj(i -> change(ordered, replicas, random.at("change", i)))
             .toList(),
         maybe("hedging", replicas > 1 ? 0.3 : 0, hedging()),
-        maybe("partialAfter", 0.2, time(luck.at("partialTime"), 0.01, 1).plusMillis(1)),
-        maybe("work", 0.3, new Distribution.Exponential(time(luck.at("workTime"), 0.0005, 0.01))),
-        luck.at("workers").whole(1, 4),
+        maybe("partialAfter", 0.2, time(random.at("partialTime"), 0.01, 1).plusMillis(1)),
+        maybe("work", 0.3, new Distribution.Exponential(time(random.at("workTime"), 0.0005, 0.01))),
+        random.at("workers").whole(1, 4),
         new DurationRange(
             base.electionTimeout().min(),
-            base.timeScale().plus(time(luck.at("electionTimeout"), 0.01, 0.5))),
-        luck.at("snapshotEvery").pick(List.of(0, 3, 10, 30, 100)),
-        time(luck.at("clientRetry"), 0.3, 1.5).plusMillis(1),
+            base.timeScale().plus(time(random.at("electionTimeout"), 0.01, 0.5))),
+        random.at("snapshotEvery").pick(List.of(0, 3, 10, 30, 100)),
+        time(random.at("clientRetry"), 0.3, 1.5).plusMillis(1),
         cache);
   }
 
   private TableSettings table() {
     return new TableSettings(
         base.table().columns(),
-        luck.at("rows").pick(List.of(0, 0, 2, 4, 4, 8)),
+        random.at("rows").pick(List.of(0, 0, 2, 4, 4, 8)),
         values(1),
-        luck.at("scanLength").whole(1, 2 * KEYS),
-        luck.at("multiGetKeys").whole(1, KEYS));
+        random.at("scanLength").whole(1, 2 * KEYS),
+        random.at("multiGetKeys").whole(1, KEYS));
   }
 
   private List<KeyRange> ranges() {
-    Optional<String> boundary = Optional.of(key(luck.at("boundary")));
+    Optional<String> boundary = Optional.of(key(random.at("boundary")));
     return List.of(
         new KeyRange(Optional.empty(), boundary), new KeyRange(boundary, Optional.empty()));
   }
 
   private MoveSettings moves() {
     double valuesPerSecond =
-        luck.at("throttle").magnitude(10, 1_000) * 1e9 / (double) base.timeScale().toNanos();
+        random.at("throttle").magnitude(10, 1_000) * 1e9 / (double) base.timeScale().toNanos();
     return new MoveSettings(
         new Bandwidth((long) Math.ceil(valuesPerSecond) * VALUE_BYTES * Byte.SIZE),
-        values(luck.at("chunkSize").pick(List.of(1, 1, 2, 100))),
-        luck.at("concurrency").whole(1, 3));
+        values(random.at("chunkSize").pick(List.of(1, 1, 2, 100))),
+        random.at("concurrency").whole(1, 3));
   }
 
   private HedgingSettings hedging() {
-    return luck.at("fixedHedge").chance(0.7)
+    return random.at("fixedHedge").chance(0.7)
         ? new HedgingSettings(
-            Optional.of(time(luck.at("hedgeAfter"), 0.001, 0.3)), Optional.empty())
+            Optional.of(time(random.at("hedgeAfter"), 0.001, 0.3)), Optional.empty())
         : new HedgingSettings(Optional.empty(), Optional.of(50.0));
   }
 
-  private ScheduledChange change(boolean ordered, int replicas, Luck own) {
+  private ScheduledChange change(boolean ordered, int replicas, SeededRandom own) {
     Duration at = time(own.at("at"), 1.5, 20);
     Optional<String> key = Optional.of(key(own.at("key")));
     Optional<String> column = Optional.of(own.at("column").pick(base.table().columns()));
@@ -105,11 +105,11 @@ record ConfigGenerator(ShardedConfig base, List<NodeId> servers, Luck luck) {
   }
 
   private <T> Optional<T> maybe(String name, double probability, T value) {
-    return luck.at(name).chance(probability) ? Optional.of(value) : Optional.empty();
+    return random.at(name).chance(probability) ? Optional.of(value) : Optional.empty();
   }
 
   /** Draws a multiple of the time scale, in whole microseconds and at most a day. */
-  private Duration time(Luck own, double least, double most) {
+  private Duration time(SeededRandom own, double least, double most) {
     double nanos =
         Math.min(
             (double) Duration.ofDays(1).toNanos(),
@@ -117,7 +117,7 @@ record ConfigGenerator(ShardedConfig base, List<NodeId> servers, Luck luck) {
     return Duration.ofNanos((long) Math.ceil(nanos / 1_000) * 1_000);
   }
 
-  private static String key(Luck own) {
+  private static String key(SeededRandom own) {
     return "k" + own.whole(1, KEYS);
   }
 

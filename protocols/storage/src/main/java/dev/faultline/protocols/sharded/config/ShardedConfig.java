@@ -5,7 +5,7 @@ import dev.faultline.protocols.cache.system.CacheConfigGenerator;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Luck;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.About;
@@ -104,13 +104,13 @@ public record ShardedConfig(
   }
 
   @Override
-  public Record draw(List<NodeId> servers, Luck luck) {
-    return new ConfigGenerator(this, Tier.SERVERS.among(servers), luck)
-        .draw(CacheConfigGenerator.draw(servers, timeScale(), luck.at("cache")));
+  public Record draw(List<NodeId> servers, SeededRandom random) {
+    return new ConfigGenerator(this, Tier.SERVERS.among(servers), random)
+        .draw(CacheConfigGenerator.draw(servers, timeScale(), random.at("cache")));
   }
 
   @Override
-  public List<NodeId> drawServers(List<NodeId> servers, Luck luck) {
-    return CacheConfigGenerator.drawServers(servers, luck);
+  public List<NodeId> drawServers(List<NodeId> servers, SeededRandom random) {
+    return CacheConfigGenerator.drawServers(servers, random);
   }
 }

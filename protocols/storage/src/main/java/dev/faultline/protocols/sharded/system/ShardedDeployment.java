@@ -1,6 +1,6 @@
 package dev.faultline.protocols.sharded.system;
 
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
@@ -93,7 +93,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedCluster clust
 
   private static <F extends Fact> Sometimes goal(
       String name, Class<F> fact, Predicate<F> condition) {
-    return new Sign<>(ShardedProtocol.NAME + "/" + name, false, fact, condition);
+    return new FactCoverageGoal<>(ShardedProtocol.NAME + "/" + name, false, fact, condition);
   }
 
   @Override

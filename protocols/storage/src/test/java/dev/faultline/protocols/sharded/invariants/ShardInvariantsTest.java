@@ -42,13 +42,15 @@ class ShardInvariantsTest {
   private final Shard first = shards.getFirst();
 
   private String violations(Fact... facts) {
-    InvariantRunner judges = new InvariantRunner(ShardInvariants.of(cluster));
-    judges.on(new ServerStarted(shards, Locality.NOWHERE), NODES.getFirst(), 0, 0);
+    InvariantRunner invariantRunner = new InvariantRunner(ShardInvariants.of(cluster));
+    invariantRunner.on(new ServerStarted(shards, Locality.NOWHERE), NODES.getFirst(), 0, 0);
     for (int i = 0; i < facts.length; i++) {
-      judges.on(facts[i], NODES.get(i), i, i);
+      invariantRunner.on(facts[i], NODES.get(i), i, i);
     }
-    judges.atRest(facts.length, facts.length);
-    return judges.violations().stream().map(Violation::message).collect(Collectors.joining("\n"));
+    invariantRunner.atRest(facts.length, facts.length);
+    return invariantRunner.violations().stream()
+        .map(Violation::message)
+        .collect(Collectors.joining("\n"));
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.tcc.system;
 
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -55,9 +55,11 @@ final class TccDeployment extends WorkflowDeployment<TccMessage, TccConfig> {
   @Override
   public List<Sometimes> sometimes() {
     return List.of(
-        new Sign<>(TccProtocol.NAME + "/confirmed", true, Ended.class, Ended::completed),
-        new Sign<>(TccProtocol.NAME + "/cancelled", false, Ended.class, it -> !it.completed()),
-        new Sign<>(
+        new FactCoverageGoal<>(
+            TccProtocol.NAME + "/confirmed", true, Ended.class, Ended::completed),
+        new FactCoverageGoal<>(
+            TccProtocol.NAME + "/cancelled", false, Ended.class, it -> !it.completed()),
+        new FactCoverageGoal<>(
             TccProtocol.NAME + "/empty-cancel", false, Undone.class, it -> it.shift().isEmpty()));
   }
 

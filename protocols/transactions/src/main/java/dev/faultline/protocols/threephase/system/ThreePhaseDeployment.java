@@ -1,7 +1,7 @@
 package dev.faultline.protocols.threephase.system;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -57,10 +57,10 @@ record ThreePhaseDeployment(
             .leaders(List.of())
             .invariants(() -> ThreePhaseInvariants.of(ThreePhaseProtocol.NAME))
             .goal(() ->
-                new Sign<>(
+                new FactCoverageGoal<>(
                     ThreePhaseProtocol.NAME + "/committed", true, Decided.class, Decided::commit))
             .goal(() ->
-                new Sign<>(
+                new FactCoverageGoal<>(
                     ThreePhaseProtocol.NAME + "/aborted", false, Decided.class, it -> !it.commit()))
             .maySee("took-over", TookOver.class)
             .maySee("back-in-doubt", InDoubt.class)

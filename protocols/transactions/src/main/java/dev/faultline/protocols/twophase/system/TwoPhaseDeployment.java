@@ -1,7 +1,7 @@
 package dev.faultline.protocols.twophase.system;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Sign;
+import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
@@ -72,10 +72,10 @@ record TwoPhaseDeployment(
             .leaders(coordinators)
             .invariants(() -> TwoPhaseInvariants.of(TwoPhaseProtocol.NAME, log.isPresent()))
             .goal(() ->
-                new Sign<>(
+                new FactCoverageGoal<>(
                     TwoPhaseProtocol.NAME + "/committed", true, Decided.class, Decided::commit))
             .goal(() ->
-                new Sign<>(
+                new FactCoverageGoal<>(
                     TwoPhaseProtocol.NAME + "/aborted", false, Decided.class, it -> !it.commit()))
             .maySee("back-in-doubt", InDoubt.class)
             .timeouts(

@@ -47,7 +47,7 @@ final class CampaignHtmlReport {
       Execution execution = new Execution(failure.scenario(), protocols, false);
       RunRecording recorded =
           WatchdogTaskRunner.call(
-              hangTimeout, vigil -> execution.watchedBy(vigil).record(Progress.NONE));
+              hangTimeout, listener -> execution.withListener(listener).record(Progress.NONE));
       CompletedRun run = recorded.run();
       if (MemoryReserve.isNeededAfter(run.result())) {
         return;

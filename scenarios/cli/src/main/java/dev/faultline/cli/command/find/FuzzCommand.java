@@ -278,7 +278,7 @@ public final class FuzzCommand implements Callable<Integer>, Mergeable {
       Scenario scenario = entry.getValue();
       CampaignFolder folder = folders.of(scenario.name());
       folder.buryEarlierFindings();
-      List<Path> corpus = folder.graveyard().loadableScenarios(protocols, environment::warn);
+      List<Path> corpus = folder.regressionCorpus().loadableScenarios(protocols, environment::warn);
       FuzzPlan plan = plan(scenario, protocols, budget, corpus, shrinking);
       Function<Seeds, String> rerun =
           seeds -> options.rerunCommand(environment.command(), entry.getKey(), seeds);

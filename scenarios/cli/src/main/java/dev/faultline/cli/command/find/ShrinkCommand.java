@@ -144,7 +144,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.LONG_GRACE);
     try (DelayedProgressBar bar = environment.startTask("shrinking")) {
       return tasks
-          .one(vigil -> shrinker.watchedBy(vigil).shrink(source.scenario(), bar))
+          .one(listener -> shrinker.withListener(listener).shrink(source.scenario(), bar))
           .flatMap(minimal -> minimal);
     } catch (HangException hang) {
       environment.complain(

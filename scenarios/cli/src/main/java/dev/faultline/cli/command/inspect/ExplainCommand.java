@@ -65,7 +65,7 @@ public final class ExplainCommand implements Callable<Integer> {
       Execution execution = new Execution(source.scenario(), source.protocols(), false);
       RunRecording recorded =
           WatchdogTaskRunner.call(
-              hangTimeout.duration(), vigil -> execution.watchedBy(vigil).record(bar));
+              hangTimeout.duration(), listener -> execution.withListener(listener).record(bar));
       explanation = explain(recorded.account(), recorded.run().names());
     } catch (HangException hung) {
       Account upTo =

@@ -127,9 +127,9 @@ public final class TraceCommand implements Callable<Integer> {
     try (DelayedProgressBar bar = environment.startTask("running")) {
       WatchdogTaskRunner.call(
           hangTimeout.duration(),
-          vigil -> {
+          listener -> {
             Execution execution =
-                new Execution(source.scenario(), source.protocols(), false).watchedBy(vigil);
+                new Execution(source.scenario(), source.protocols(), false).withListener(listener);
             Consumer<TraceEntry> sink =
                 entry -> {
                   if (filter.keeps(entry) && entries.size() <= MAX_ENTRIES) {

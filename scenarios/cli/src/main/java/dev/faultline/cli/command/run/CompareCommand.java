@@ -12,9 +12,9 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.ComparisonSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.comparison.Circumstances;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.comparison.Measures;
+import dev.faultline.comparison.SharedConditions;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -155,12 +155,12 @@ public final class CompareCommand implements Callable<Integer> {
       return sides;
     }
     sides.add(new Side(first, run.get(), Measures.of(run.get(), protocols)));
-    Circumstances same = Circumstances.of(first, run.get(), environment.version());
+    SharedConditions same = SharedConditions.of(first, run.get(), environment.version());
     List<String> printed = ScenarioWarnings.of(seeded, protocols);
     for (Map.Entry<String, Scenario> other : compared.entrySet()) {
       if (!other.getKey().equals(first)) {
         Scenario scenario = same.around(other.getValue(), other.getKey(), protocols);
-        Circumstances.settingWarnings(other.getValue(), scenario, protocols).stream()
+        SharedConditions.settingWarnings(other.getValue(), scenario, protocols).stream()
             .filter(warning -> !printed.contains(warning))
             .forEach(warning -> environment.warn(other.getKey() + ": " + warning));
         Optional<CompletedRun> next = run(other.getKey(), scenario, protocols);
@@ -188,7 +188,7 @@ public final class CompareCommand implements Callable<Integer> {
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.SHORT_GRACE);
     try (DelayedProgressBar bar = environment.startTask("running " + name)) {
-      return tasks.one(vigil -> execution.watchedBy(vigil).run(bar));
+      return tasks.one(listener -> execution.withListener(listener).run(bar));
     }
   }
 

@@ -1,0 +1,15 @@
+package dev.faultline.execution;
+
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Simulation;
+import java.util.Optional;
+
+/**
+ * @deprecated Use {@link SimulationListener}.
+ */
+@Deprecated
+public interface Vigil {
+  Vigil NONE = (scenario, simulation) -> {};
+
+  void sees(Scenario scenario, Optional<Simulation> simulation);
+}

@@ -1,0 +1,7 @@
+package dev.faultline.scenario.fault;
+
+/**
+ * @deprecated Use {@link FaultCodecs}.
+ */
+@Deprecated
+record FaultForms(FaultCodecs codecs) {}

@@ -1,0 +1,346 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.values.KeyHint;
+import dev.faultline.values.PropertySection;
+import dev.faultline.values.RecordShape;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for a record: a mapping with a key for each component. The key is the component's name,
+ * unless {@link dev.faultline.values.Spelled} or {@link RenamedKeys} gives another. Optional
+ * components and those with a default can be omitted. An empty optional is not written, nor is an
+ * empty list whose default is empty.
+ *
+ * <p>A <em>section</em> is a component whose type has {@link dev.faultline.values.Defaults}. Its
+ * omitted keys come from the enclosing record's default, if that enables the section. A disabled
+ * section is written as {@code false}, because the default may enable it.
+ */
+public final class RecordCodec<R extends Record> implements Codec<R> {
+  private static final ClassValue<Layout> LAYOUTS =
+      new ClassValue<>() {
+        @Override
+        protected Layout computeValue(Class<?> type) {
+          return Layout.of(type);
+        }
+      };
+
+  private final Class<R> type;
+  private final RecordShape shape;
+  private final Codecs codecs;
+  private final Layout layout;
+  private final Map<String, Codec<?>> customCodecs = new TreeMap<>();
+  private final Map<String, Object> defaults = new TreeMap<>();
+  private final Set<String> leftOut = new TreeSet<>();
+  private final List<String> otherKeys = new ArrayList<>();
+  private final Map<String, Object> alreadyRead = new TreeMap<>();
+
+  /** The components of a record class and their keys, which are slow to find by reflection. */
+  private record Layout(RenamedKeys renamed, List<RecordComponent> components, List<String> keys) {
+    static Layout of(Class<?> type) {
+      RenamedKeys renamed = RenamedKeys.of(type);
+      List<RecordComponent> components = RecordShape.of(type).components();
+      return new Layout(
+          renamed,
+          components,
+          components.stream().map(RecordShape::key).map(renamed::current).toList());
+    }
+  }
+
+  RecordCodec(Class<R> type, Codecs codecs) {
+    this.type = type;
+    this.shape = RecordShape.of(type);
+    this.codecs = codecs;
+    this.layout = LAYOUTS.get(type);
+  }
+
+  /** Returns the documented key of a component. */
+  String key(RecordComponent component) {
+    return layout.keys().get(layout.components().indexOf(component));
+  }
+
+  public RenamedKeys renamed() {
+    return layout.renamed();
+  }
+
+  /** Uses the components of this record as the defaults of omitted keys. */
+  RecordCodec<R> defaults(R record) {
+    for (RecordComponent component : layout.components()) {
+      Object value = get(component, record);
+      if (value != null && !value.equals(Optional.empty())) {
+        defaults.put(key(component), value);
+      }
+    }
+    return this;
+  }
+
+  public RecordCodec<R> orElse(String key, Object value) {
+    defaults.put(key, value);
+    return this;
+  }
+
+  /** Sets the value of a key that the caller has read, because other keys depend on it. */
+  public RecordCodec<R> alreadyRead(String key, Object value) {
+    alreadyRead.put(key, value);
+    return this;
+  }
+
+  /** Marks a key as optional in the schema; the caller supplies its default when reading. */
+  public RecordCodec<R> leftOut(String key) {
+    leftOut.add(key);
+    return this;
+  }
+
+  /** Accepts keys that are no components; the caller reads and writes them. */
+  public RecordCodec<R> alsoAccepting(List<String> keys) {
+    otherKeys.addAll(keys);
+    return this;
+  }
+
+  /** Sets the codec of a key, in place of the default codec for its type. */
+  public RecordCodec<R> with(String key, Codec<?> codec) {
+    customCodecs.put(key, codec);
+    return this;
+  }
+
+  @Override
+  public String what() {
+    return "{ " + String.join(", ", names()) + " }";
+  }
+
+  /** Checks a mapping for unknown keys, and gives renamed keys their current names. */
+  public Keys keys(Value value) {
+    Value resolved = propertyKeys().map(keys -> keys.resolve(value)).orElse(value);
+    List<String> known = new ArrayList<>(names());
+    known.addAll(otherKeys);
+    return Keys.of(renamed().normalize(resolved), known, this, this::hint);
+  }
+
+  public boolean isPropertySection() {
+    return PropertySection.class.isAssignableFrom(type);
+  }
+
+  /** Returns whether this is a property section that accepts a key and drops its value. */
+  public boolean ignores(String key) {
+    return !names().contains(key) && propertyKeys().filter(keys -> keys.ignores(key)).isPresent();
+  }
+
+  Optional<PropertyKeys> propertyKeys() {
+    return isPropertySection()
+        ? RecordShape.defaults(type)
+            .map(usual ->
+                new PropertyKeys(names(), ((PropertySection) usual).catalog(), codecs.folder()))
+        : Optional.empty();
+  }
+
+  /** Returns the {@link KeyHint} of this record, or of an inlined one, for an unknown key. */
+  public Optional<String> hint(String key) {
+    return layout.components().stream()
+        .map(RecordComponent::getDeclaringRecord)
+        .distinct()
+        .flatMap(declaring -> Stream.of(declaring.getAnnotationsByType(KeyHint.class)))
+        .filter(hint -> List.of(hint.keys()).contains(key))
+        .map(KeyHint::advice)
+        .findFirst();
+  }
+
+  @Override
+  public R read(Value value) {
+    Keys keys = keys(value);
+    List<Object> components = new ArrayList<>();
+    for (RecordComponent component : layout.components()) {
+      components.add(read(component, keys));
+    }
+    return keys.mapping().checked(() -> make(components.toArray()), renamed()::inMessage);
+  }
+
+  private Object read(RecordComponent component, Keys keys) {
+    String key = key(component);
+    Object known = alreadyRead.get(key);
+    if (known != null) {
+      return known;
+    }
+    Codec<Object> codec = codec(component);
+    if ((Codec<?>) codec instanceof NamedValuesCodec<?>) {
+      keys.mapping().get(key).ifPresent(map -> rejectHintedNames(key, map.keys(codec)));
+    }
+    Optional<Object> given = keys.read(key, codec);
+    Object otherwise = defaults.get(key);
+    if (isOptional(component) && !(given.isPresent() && isSection(component))) {
+      return given.isPresent() || otherwise == null ? given : otherwise;
+    }
+    return given
+        .or(() -> Optional.ofNullable(otherwise))
+        .orElseThrow(() -> keys.missing(key, codec.what()));
+  }
+
+  private void rejectHintedNames(String key, List<Value> names) {
+    for (Value name : names) {
+      String text = Codecs.TEXT.read(name);
+      Optional<String> advice = hint(key + "." + text);
+      if (advice.isPresent()) {
+        throw name.error("unknown key '" + text + "'; " + advice.get());
+      }
+    }
+  }
+
+  @Override
+  public Tree write(R record) {
+    List<Entry> entries = new ArrayList<>();
+    for (RecordComponent component : layout.components()) {
+      Object value = get(component, record);
+      Object given = isSection(component) ? value : unwrap(value);
+      String key = key(component);
+      if (given != null && !(List.of().equals(value) && List.of().equals(defaults.get(key)))) {
+        entries.add(Tree.entry(key, codec(component).write(given)));
+      }
+    }
+    return Tree.mapping(entries);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return schemas.record(this);
+  }
+
+  public Class<R> type() {
+    return type;
+  }
+
+  boolean isRequired(String key) {
+    return !isOptional(component(key)) && !defaults.containsKey(key) && !leftOut.contains(key);
+  }
+
+  /** Returns the codec of a key, without the {@link Optional} unless the key is a section. */
+  public Codec<Object> codec(String key) {
+    return codec(component(key));
+  }
+
+  /** Returns the codec of a nested section; empty if the key is not a section. */
+  public Optional<RecordCodec<?>> section(String key) {
+    RecordComponent component = component(key);
+    return isSection(component)
+        ? Optional.of((RecordCodec<?>) codecs.of(valueType(component)))
+        : Optional.empty();
+  }
+
+  /** Returns the codec of a key that is written as a record's keys, whether a section or not. */
+  public Optional<RecordCodec<?>> nested(String key) {
+    Codec<?> codec = codec(key);
+    return codec instanceof RecordCodec<?> inner ? Optional.of(inner) : section(key);
+  }
+
+  /** Returns the codec of the entries of a key that maps the user's names to records. */
+  public Optional<RecordCodec<?>> named(String key) {
+    Codec<?> codec = codec(key);
+    return codec instanceof NamedValuesCodec<?>(RecordCodec<?> entry)
+        ? Optional.of(entry)
+        : Optional.empty();
+  }
+
+  /** Returns the class of a key's values; for an {@link Optional}, the wrapped class. */
+  public Class<?> valueClass(String key) {
+    return valueClass(component(key));
+  }
+
+  private static Class<?> valueClass(RecordComponent component) {
+    Type type = valueType(component);
+    Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+    return MethodType.methodType((Class<?>) raw).wrap().returnType();
+  }
+
+  Optional<Tree> defaultOf(String key) {
+    Object value = defaults.get(key);
+    return Optional.ofNullable(isSection(component(key)) ? value : unwrap(value))
+        .map(codec(key)::write);
+  }
+
+  RecordComponent component(String key) {
+    return layout.components().stream()
+        .filter(component -> key(component).equals(key))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public List<String> names() {
+    return layout.keys();
+  }
+
+  // The cast is safe, because a component's codec handles values of the component's type.
+  @SuppressWarnings("unchecked")
+  private Codec<Object> codec(RecordComponent component) {
+    Codec<?> own = customCodecs.get(key(component));
+    return (Codec<Object>) (own != null ? own : defaultCodec(component));
+  }
+
+  private Codec<?> propertyCodec(RecordComponent component, Codec<?> typed) {
+    Codec<?> own = PropertyValueCodec.of(component, valueClass(component), typed);
+    return RecordShape.defaults(type)
+        .flatMap(usual -> ((PropertySection) usual).catalog().syntaxOf(valueClass(component)))
+        .<Codec<?>>map(syntax -> new TranslatingCodec<>(own, syntax))
+        .orElse(own);
+  }
+
+  private Codec<?> defaultCodec(RecordComponent component) {
+    Codec<?> codec = codecs.of(valueType(component));
+    if (!isSection(component)) {
+      return isPropertySection() ? propertyCodec(component, codec) : codec;
+    }
+    RecordCodec<?> keys =
+        unwrap(defaults.get(key(component))) instanceof Record inherited
+            ? codecs.record(inherited)
+            : (RecordCodec<?>) codec;
+    return isOptional(component) ? new SectionCodec<>(keys) : keys;
+  }
+
+  private boolean isSection(RecordComponent component) {
+    return !customCodecs.containsKey(key(component))
+        && valueType(component) instanceof Class<?> raw
+        && raw.isRecord()
+        && RecordShape.defaults(raw).isPresent()
+        && codecs.of(raw) instanceof RecordCodec;
+  }
+
+  private static @Nullable Object unwrap(@Nullable Object value) {
+    return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+  }
+
+  private static boolean isOptional(RecordComponent component) {
+    return component.getType() == Optional.class;
+  }
+
+  private static Type valueType(RecordComponent component) {
+    return isOptional(component)
+        ? ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0]
+        : component.getGenericType();
+  }
+
+  @Nullable Object get(RecordComponent component, Record record) {
+    return shape.readAsDeclared(record, layout.components().indexOf(component));
+  }
+
+  /** Creates the record. Only an {@link IllegalArgumentException} means that a value is invalid. */
+  R make(@Nullable Object... components) {
+    try {
+      return type.cast(shape.make(components));
+    } catch (IllegalArgumentException invalid) {
+      throw invalid;
+    } catch (RuntimeException e) {
+      throw new IllegalStateException("cannot make a " + type, e);
+    }
+  }
+}

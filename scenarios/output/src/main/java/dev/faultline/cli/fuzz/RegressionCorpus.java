@@ -1,0 +1,137 @@
+package dev.faultline.cli.fuzz;
+
+import dev.faultline.cli.record.AtomicDirectoryWriter;
+import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A regression corpus: the failures of earlier campaigns, as scenario files or failure folders.
+ * Each is rerun before a campaign, and none is ever removed.
+ */
+public class RegressionCorpus {
+  /** The scenario files of a failure folder, in order of preference. */
+  private static final List<String> SCENARIOS =
+      List.of(CampaignFolder.MINIMAL, CampaignFolder.FOUND, CampaignFolder.SCENARIO);
+
+  private static final Pattern COMMENTS = Pattern.compile("(?m)^#.*\\R?");
+
+  /** Matches the version in a scenario's {@code found} or {@code recorded} section. */
+  private static final Pattern VERSION =
+      Pattern.compile("(?m)^((?:found|recorded):.*(?:\\R\\h.*)*?\\bversion: )[^,}\\s]+");
+
+  private final Path folder;
+
+  /** Opens the corpus in a folder, which need not exist. */
+  public RegressionCorpus(Path folder) {
+    this.folder = folder;
+  }
+
+  /** Returns the scenario files, sorted by name. */
+  public List<Path> scenarios() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.sorted().flatMap(entry -> scenario(entry).stream()).toList();
+    }
+  }
+
+  /**
+   * Like {@link #scenarios}, but with a failure's recording in place of a minimal scenario that
+   * does not load.
+   *
+   * @param warnings receives a sentence for each such replacement
+   */
+  public List<Path> loadableScenarios(Protocols protocols, Consumer<String> warnings)
+      throws IOException {
+    ScenarioLoader loader = new ScenarioLoader(protocols);
+    return scenarios().stream().map(file -> loadable(file, loader, warnings)).toList();
+  }
+
+  private Path loadable(Path file, ScenarioLoader loader, Consumer<String> warnings) {
+    Path recording = file.resolveSibling(CampaignFolder.FOUND);
+    if (!file.endsWith(CampaignFolder.MINIMAL)
+        || folder.equals(file.getParent())
+        || !Files.exists(recording)) {
+      return file;
+    }
+    try {
+      loader.load(file, List.of());
+      return file;
+    } catch (ScenarioException invalid) {
+      warnings.accept(
+          "regression corpus: "
+              + CampaignFolder.FOUND
+              + " is run instead of "
+              + invalid.getMessage());
+      return recording;
+    }
+  }
+
+  private static Optional<Path> scenario(Path entry) {
+    if (Files.isDirectory(entry)) {
+      return SCENARIOS.stream().map(entry::resolve).filter(Files::exists).findFirst();
+    }
+    return entry.toString().endsWith(".yaml") ? Optional.of(entry) : Optional.empty();
+  }
+
+  /**
+   * Moves a failure's folder into the corpus. A duplicate is deleted; a different failure with the
+   * same name gets a numeric suffix.
+   */
+  void add(Path failure) throws IOException {
+    Files.createDirectories(folder);
+    Path target = folder.resolve(failure.getFileName());
+    for (int number = 2; Files.exists(target); number++) {
+      if (isSameFailure(failure, target)) {
+        AtomicDirectoryWriter.delete(failure);
+        return;
+      }
+      target = folder.resolve(failure.getFileName() + "-" + number);
+    }
+    AtomicDirectoryWriter.move(failure, target);
+    updateCommands(failure, target);
+  }
+
+  /** Points the commands in a failure's files to the folder to which it was moved. */
+  private static void updateCommands(Path from, Path to) throws IOException {
+    for (String name : List.of(CampaignFolder.TEXT, CampaignFolder.MINIMAL)) {
+      Path file = to.resolve(name);
+      if (Files.exists(file)) {
+        AtomicFileWriter.write(file, Files.readString(file).replace(tail(from, 2), tail(to, 3)));
+      }
+    }
+  }
+
+  /** Returns the last names of a folder, which do not depend on how {@code --out} was spelled. */
+  private static String tail(Path folder, int names) {
+    Path absolute = folder.toAbsolutePath();
+    return absolute.subpath(absolute.getNameCount() - names, absolute.getNameCount())
+        + File.separator;
+  }
+
+  private static boolean isSameFailure(Path one, Path other) throws IOException {
+    Optional<Path> here = scenario(one);
+    Optional<Path> there = scenario(other);
+    return here.isPresent()
+        && there.isPresent()
+        && normalized(here.get()).equals(normalized(there.get()));
+  }
+
+  /** Returns the text of a scenario without comments and version. */
+  private static String normalized(Path scenario) throws IOException {
+    String text = COMMENTS.matcher(Files.readString(scenario)).replaceAll("");
+    return VERSION.matcher(text).replaceAll("$1");
+  }
+}

@@ -1,0 +1,25 @@
+package dev.faultline.random;
+
+/**
+ * @deprecated Use {@link SeededRandom}.
+ */
+@Deprecated
+public final class Luck extends SeededRandom {
+  public Luck(SeededRandom source) {
+    super(source);
+  }
+
+  public static Luck of(String purpose, long seed) {
+    return new Luck(SeededRandom.of(purpose, seed));
+  }
+
+  @Override
+  public Luck at(String name) {
+    return new Luck(super.at(name));
+  }
+
+  @Override
+  public Luck at(String name, int number) {
+    return new Luck(super.at(name, number));
+  }
+}
