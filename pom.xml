@@ -181,6 +181,16 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-services</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-programs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>scenarios-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -19,6 +19,8 @@
     <module>campaigns</module>
     <module>output</module>
     <module>debugger</module>
+    <module>services</module>
+    <module>programs</module>
     <module>cli</module>
     <module>junit</module>
     <module>all</module>

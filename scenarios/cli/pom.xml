@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>protocols-services</artifactId>
+      <artifactId>scenarios-services</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>programs</artifactId>
+      <artifactId>scenarios-programs</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

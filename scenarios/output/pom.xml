@@ -11,7 +11,7 @@
 
   <artifactId>scenarios-output</artifactId>
   <name>Faultline: scenarios/output</name>
-  <description>Writes results: summaries for the terminal, and the files of runs, campaigns and sweeps.</description>
+  <description>Writes results: summaries for the terminal, and the files of runs, campaigns and sweeps. It also has what all commands share.</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,10 @@
     <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>histories</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jline</groupId>

@@ -38,6 +38,7 @@ class ArchitectureTest {
                       ROOT + ".sweep..",
                       ROOT + ".campaign..",
                       ROOT + ".cli..",
+                      ROOT + ".family..",
                       ROOT + ".junit..")))
           .as("simulated code");
 

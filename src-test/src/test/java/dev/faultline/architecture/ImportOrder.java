@@ -64,6 +64,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             tools("execution"),
             tools("comparison", "campaign", "sweep"),
             tools("cli"),
+            tools("family"),
             tools("junit")));
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.partitioned.KafkaMetric;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.ProgramSystem;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -22,6 +23,13 @@ public class ExplanationBuilder {
 
   /** Explains the first violation, or summarizes a run without one. */
   public static Story of(Account account) {
+    return Families.providers(FamilyExplainer.class).stream()
+        .flatMap(family -> family.explain(account).stream())
+        .findFirst()
+        .orElseGet(() -> general(account));
+  }
+
+  private static Story general(Account account) {
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
       String incomplete =

@@ -29,10 +29,12 @@ import dev.faultline.cli.fuzz.FailureText;
 import dev.faultline.cli.shard.Cluster;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FamilyCommand;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.scenario.tree.Secrets;
+import dev.faultline.simulation.Families;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -89,8 +91,7 @@ public final class Faultline {
 
   CommandLine command() {
     CommandLine root = new CommandLine(new RootCommand());
-    List<Object> commands =
-        List.of(
+    List.of(
             new RunCommand(environment),
             new FuzzCommand(environment, cluster),
             new MergeCommand(environment),
@@ -109,13 +110,18 @@ public final class Faultline {
             new TraceCommand(environment),
             new DebugCommand(environment),
             new NewCommand(environment),
-            ImportCommand.withSubcommands(environment),
+            ImportCommand.withSubcommands(environment))
+        .forEach(root::addSubcommand);
+    for (FamilyCommand family : Families.providers(FamilyCommand.class)) {
+      root.addSubcommand(family.create(environment));
+    }
+    List.of(
             new SchemaCommand(environment),
             new CompletionCommand(environment),
             new VerificationRerunCommand(environment),
             new CampaignRerunCommand(environment),
-            new BisectStepCommand(environment));
-    commands.forEach(root::addSubcommand);
+            new BisectStepCommand(environment))
+        .forEach(root::addSubcommand);
     root.setCaseInsensitiveEnumValuesAllowed(true);
     HelpLayout.apply(root, environment.version());
     root.setColorScheme(

@@ -10,6 +10,7 @@ import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.simulation.Families;
 import dev.faultline.values.About;
 import dev.faultline.values.Extensions;
 import java.util.List;
@@ -23,8 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class LanguageExtensions {
   /** Those of every {@link Protocols}. */
-  public static final LanguageExtensions BUILT_IN =
-      new LanguageExtensions(List.of(), List.of(), List.of());
+  public static final LanguageExtensions BUILT_IN = ofFamilies();
 
   private final List<Entry<Record>> sections;
   private final List<Entry<Effect>> faults;
@@ -41,6 +41,14 @@ public final class LanguageExtensions {
     this.sections = sections;
     this.faults = faults;
     this.gates = gates;
+  }
+
+  private static LanguageExtensions ofFamilies() {
+    LanguageExtensions all = new LanguageExtensions(List.of(), List.of(), List.of());
+    for (FamilyLanguage family : Families.providers(FamilyLanguage.class)) {
+      all = family.extend(all);
+    }
+    return all;
   }
 
   /** Returns a copy with an optional top-level section, read into {@link Scenario#extensions}. */

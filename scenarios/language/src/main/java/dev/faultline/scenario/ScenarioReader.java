@@ -13,6 +13,7 @@ import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Orchestration;
 import dev.faultline.simulation.Protocol;
@@ -126,6 +127,9 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());
     SloGateValidator.refuse(read, writtenChecks, protocols.service(read));
+    for (FamilyLanguage family : Families.providers(FamilyLanguage.class)) {
+      family.validate(read, root, deployment);
+    }
 
     new CallGraphGateValidator(read, Orchestration.of(deployment)).refuse(writtenChecks);
     new LogGateValidator(read, deployment).refuse(writtenChecks);

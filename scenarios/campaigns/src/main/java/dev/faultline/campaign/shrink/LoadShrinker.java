@@ -37,7 +37,10 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
   /** Shrinks to a short list of operations if possible, and otherwise to a lighter workload. */
   ScenarioWithResult reduce(ScenarioWithResult failing) {
     Scenario defaults = new ScenarioWriter(runner.protocols()).defaults(failing.scenario());
-    if (ContainerSystemDetector.isIn(failing.scenario(), runner.protocols())) {
+    if (FamilyShrinker.of(failing.scenario(), runner.protocols())
+            .filter(FamilyShrinker::keepsLoad)
+            .isPresent()
+        || ContainerSystemDetector.isIn(failing.scenario(), runner.protocols())) {
       return reduce(failing, ReduceLoadPass.faultPasses(new ScenarioCostFunction(defaults)));
     }
     return listed(failing)

@@ -237,7 +237,9 @@ public final class Shrinker {
    * {@link ContainerSystemDetector} or a program must stay as it is instead.
    */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (ContainerSystemDetector.isIn(failing, protocols) || ProgramScenarios.includes(failing)) {
+    if (FamilyShrinker.of(failing, protocols).isPresent()
+        || ContainerSystemDetector.isIn(failing, protocols)
+        || ProgramScenarios.includes(failing)) {
       return scenario -> scenario.system().equals(failing.system());
     }
     return withoutNewMisfits(failing).and(VariantTolerance.forShrinking(failing, protocols));

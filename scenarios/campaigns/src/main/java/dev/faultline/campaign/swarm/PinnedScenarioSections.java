@@ -1,13 +1,10 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.campaign.run.ContainerSystemDetector;
-import dev.faultline.disk.DiskSettings;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.NetworkSection;
-import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Families;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,59 +14,41 @@ import java.util.stream.Stream;
  * that they refer to. For example, kept faults, links and operations refer to servers, clients and
  * times.
  *
- * @param isOrchestrated whether they include those that an {@link ContainerSystemDetector} keeps
+ * @param generator the generator of the scenario's family, if it has its own
  */
-record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrchestrated) {
-  PinnedScenarioSections {
+public record PinnedScenarioSections(
+    Scenario base, List<Kept> listed, Optional<FamilyGenerator> generator) {
+  public PinnedScenarioSections {
     listed = List.copyOf(listed);
   }
 
   static PinnedScenarioSections of(Scenario base) {
     return new PinnedScenarioSections(
-        base, base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of()), false);
+        base, base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of()), Optional.empty());
   }
 
-  /** A system that runs containers also keeps each section for which {@code fuzz} has no key. */
+  /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario base, Protocols protocols) {
-    if (ProgramScenarios.includes(base)) {
-      return ofPrograms(base);
-    }
-    if (!ContainerSystemDetector.isIn(base, protocols)) {
-      return of(base);
-    }
-    PinnedScenarioSections pinned =
-        new PinnedScenarioSections(base, of(base).listed(), true)
-            .andUnlessVaried(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS);
-    return base.workload().isPresent() ? pinned.andUnlessVaried(Kept.WORKLOAD) : pinned;
+    Optional<FamilyGenerator> generator =
+        Stream.concat(
+                Families.providers(FamilyGenerator.class).stream(),
+                Stream.of(new ProgramsGenerator(), new ServicesGenerator()))
+            .filter(family -> family.appliesTo(base, protocols))
+            .findFirst();
+    PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
+    return generator.map(family -> family.pin(listed)).orElse(listed);
   }
 
-  /**
-   * Programs keep the environment that the user has described, unless {@code fuzz} has keys for it.
-   */
-  private static PinnedScenarioSections ofPrograms(Scenario base) {
-    PinnedScenarioSections pinned = of(base).andUnlessVaried(Kept.CLOCKS);
-    if (!base.network().over(Optional.empty()).equals(NetworkSection.CALM)) {
-      pinned = pinned.andUnlessVaried(Kept.NETWORK);
-    }
-    if (!base.disk().equals(DiskSettings.DEFAULT)) {
-      pinned = pinned.andUnlessVaried(Kept.DISK);
-    }
-    if (!base.operations().isEmpty()) {
-      pinned = pinned.andUnlessVaried(Kept.WORKLOAD);
-    }
-    return base.workload().isEmpty() ? pinned.and(Kept.WORKLOAD) : pinned;
-  }
-
-  PinnedScenarioSections and(Kept section) {
+  public PinnedScenarioSections and(Kept section) {
     return new PinnedScenarioSections(
-        base, Stream.concat(listed.stream(), Stream.of(section)).toList(), isOrchestrated);
+        base, Stream.concat(listed.stream(), Stream.of(section)).toList(), generator);
   }
 
   /** Also keeps those of these sections for which {@code fuzz} states no values. */
-  PinnedScenarioSections andUnlessVaried(Kept... sections) {
+  public PinnedScenarioSections andUnlessVaried(Kept... sections) {
     Stream<Kept> unvaried = Stream.of(sections).filter(section -> !isVaried(section));
     return new PinnedScenarioSections(
-        base, Stream.concat(listed.stream(), unvaried).toList(), isOrchestrated);
+        base, Stream.concat(listed.stream(), unvaried).toList(), generator);
   }
 
   /** Keeps all of a drawn scenario, so that only further faults and the checks are drawn. */
@@ -77,30 +56,30 @@ record PinnedScenarioSections(Scenario base, List<Kept> listed, boolean isOrches
     return new PinnedScenarioSections(
         drawn.edited(draft -> draft.fuzz = base.fuzz()),
         Stream.of(Kept.values()).filter(kept -> kept != Kept.CHECKS || includes(kept)).toList(),
-        isOrchestrated);
+        generator);
   }
 
-  FuzzSection fuzz() {
+  public FuzzSection fuzz() {
     return base.fuzz().orElse(FuzzSection.USUAL);
   }
 
-  boolean isVaried(Kept section) {
+  public boolean isVaried(Kept section) {
     return !StatedFuzzKeys.of(fuzz(), section).names().isEmpty();
   }
 
-  boolean includes(Kept section) {
+  public boolean includes(Kept section) {
     return listed.contains(section);
   }
 
-  boolean nodes() {
+  public boolean nodes() {
     return includes(Kept.SYSTEM) || includes(Kept.FAULTS) || links();
   }
 
-  boolean clients() {
+  public boolean clients() {
     return base.workload().isPresent() && (includes(Kept.FAULTS) || links());
   }
 
-  boolean duration() {
+  public boolean duration() {
     return includes(Kept.FAULTS) || (includes(Kept.WORKLOAD) && !base.operations().isEmpty());
   }
 

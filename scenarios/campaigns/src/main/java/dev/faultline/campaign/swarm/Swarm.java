@@ -11,7 +11,6 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.ProgramSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -177,12 +176,10 @@ public final class Swarm {
 
   private Scenario generate(PinnedScenarioSections pinned, long seed) {
     SeededRandom random = SeededRandom.of("swarm", seed);
-    if (pinned.base().system().config() instanceof ProgramSettings settings) {
-      return new ProgramScenarioGenerator(protocols, beyondBudget, pinned, settings, random)
-          .scenario(seed);
-    }
-    return pinned.isOrchestrated()
-        ? new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed)
-        : new ScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed);
+    return pinned
+        .generator()
+        .map(family -> family.generate(protocols, beyondBudget, pinned, random, seed))
+        .orElseGet(
+            () -> new ScenarioGenerator(protocols, beyondBudget, pinned, random).scenario(seed));
   }
 }

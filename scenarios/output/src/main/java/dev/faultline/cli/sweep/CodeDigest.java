@@ -1,12 +1,15 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.campaign.swarm.FamilyGenerator;
 import dev.faultline.check.Invariant;
 import dev.faultline.engine.Engine;
 import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.scenario.ClassPathEntries;
+import dev.faultline.scenario.FamilyLanguage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.ProgramSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.sweep.Digest;
@@ -18,6 +21,7 @@ import java.net.URISyntaxException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -102,7 +106,13 @@ public final class CodeDigest {
 
   /** Returns Faultline's jars or class folders whose code affects runs. */
   static List<Path> modules() {
-    Stream<Class<?>> families = Protocols.installed().all().stream().map(Object::getClass);
+    Stream<Class<?>> families =
+        Stream.of(
+                Protocols.installed().all(),
+                Families.providers(FamilyLanguage.class),
+                Families.providers(FamilyGenerator.class))
+            .flatMap(Collection::stream)
+            .map(Object::getClass);
     return Stream.concat(OURS.stream(), families).map(CodeDigest::home).distinct().toList();
   }
 

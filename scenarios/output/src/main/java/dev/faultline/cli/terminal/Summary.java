@@ -6,6 +6,7 @@ import dev.faultline.check.SharedInvariant;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.record.ResultJson;
+import dev.faultline.cli.terminal.FamilySummary.Position;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.figures.LazyMeasurements;
@@ -20,6 +21,7 @@ import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.simulation.Families;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -70,6 +72,7 @@ public final class Summary {
     ProblemRows.write(rows, problems);
     ClusterRows cluster = new ClusterRows(rows, result);
     cluster.incomplete();
+    familyRows(Position.AFTER_PROBLEMS);
     undecided();
     run.timeoutWarning().ifPresent(words -> rows.row("warning", words));
     period();
@@ -78,6 +81,7 @@ public final class Summary {
       rows.row("servers", ServerLoadText.of(result.readings()));
       result.readings().callGraph().ifPresent(figures -> CallGraphTables.write(rows, figures, ink));
     }
+    familyRows(Position.AFTER_OPERATIONS);
     result.log().ifPresent(log -> LogRows.write(rows, log));
     MeasurementRows.write(rows, result.measurements());
     checks();
@@ -98,10 +102,18 @@ public final class Summary {
     new FaultRows(rows, result, run.names()).write();
     cluster.pods(result);
     cluster.events();
+    familyRows(Position.AFTER_FAULTS);
     ImpactTable.write(rows, result, run.names(), ink);
 
     result.paging().ifPresent(report -> PagingRows.write(rows, report, run.names(), ink));
+    familyRows(Position.AFTER_IMPACT);
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
+  }
+
+  private void familyRows(Position position) {
+    for (FamilySummary family : Families.providers(FamilySummary.class)) {
+      family.write(position, rows, run, ink);
+    }
   }
 
   private void undecided() {

@@ -1,0 +1,27 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Families;
+import java.util.Optional;
+
+/**
+ * Restricts shrinking for a family whose system is the user's own architecture or code. A failure
+ * of any other system would say nothing about it, so the section {@code system} stays as it is.
+ */
+public interface FamilyShrinker {
+
+  /** Returns the rules of the scenario's family, if it has its own. */
+  static Optional<FamilyShrinker> of(Scenario scenario, Protocols protocols) {
+    return Families.providers(FamilyShrinker.class).stream()
+        .filter(family -> family.appliesTo(scenario, protocols))
+        .findFirst();
+  }
+
+  boolean appliesTo(Scenario scenario, Protocols protocols);
+
+  /** Returns whether a generated workload stays too, so that only faults and duration shrink. */
+  default boolean keepsLoad() {
+    return false;
+  }
+}

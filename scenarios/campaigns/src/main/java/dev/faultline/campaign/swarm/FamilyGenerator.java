@@ -1,0 +1,26 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+
+/** Generates the scenarios of campaigns for a family, in place of {@link ScenarioGenerator}. */
+public interface FamilyGenerator {
+
+  boolean appliesTo(Scenario scenario, Protocols protocols);
+
+  /** Adds the sections that the family keeps to those that {@code fuzz.keep} lists. */
+  PinnedScenarioSections pin(PinnedScenarioSections listed);
+
+  /**
+   * Returns the scenario of a seed, which must depend only on the arguments.
+   *
+   * @param beyondBudget whether more servers are to stop permanently than the system tolerates
+   */
+  Scenario generate(
+      Protocols protocols,
+      boolean beyondBudget,
+      PinnedScenarioSections pinned,
+      SeededRandom random,
+      long seed);
+}

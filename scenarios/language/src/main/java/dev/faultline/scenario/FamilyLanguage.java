@@ -1,0 +1,20 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.Value;
+import dev.faultline.simulation.Deployment;
+
+/** What a family adds to the scenario language. Every provider is asked about every scenario. */
+public interface FamilyLanguage {
+
+  /** Returns the language with the family's sections, faults and gates. */
+  default LanguageExtensions extend(LanguageExtensions language) {
+    return language;
+  }
+
+  /**
+   * Checks a scenario that is otherwise valid, whether it was read or generated.
+   *
+   * @param root what the scenario was decoded from, for the position of an error
+   */
+  default void validate(Scenario scenario, Value root, Deployment<?> deployment) {}
+}

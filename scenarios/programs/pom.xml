@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+  xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.faultline</groupId>
+    <artifactId>scenarios-parent</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>scenarios-programs</artifactId>
+  <name>Faultline: scenarios/programs</name>
+  <description>What campaigns and explanations need for unmodified Java programs.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios-output</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>programs</artifactId>
+    </dependency>
+  </dependencies>
+</project>
