@@ -166,6 +166,11 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>scenarios-campaigns</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -16,6 +16,7 @@
 
   <modules>
     <module>language</module>
+    <module>testkit</module>
     <module>campaigns</module>
     <module>output</module>
     <module>debugger</module>

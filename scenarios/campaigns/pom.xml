@@ -36,5 +36,10 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -20,6 +20,7 @@ class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(location -> !location.contains("/test-classes/"))
+          .withImportOption(location -> !location.contains("/dev/faultline/testkit/"))
           .importPackages(ROOT);
 
   /** The simulator, its checkers and the systems under test. */

@@ -8,6 +8,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,7 @@ class CampaignNetworkTest {
 
   @Test
   void aDrawnNetworkKeepsTheBandwidthAndDropsTheDelays() {
-    Scenario base = StoreRun.load("calm", List.of(BANDWIDTH, DELAYS));
+    Scenario base = Scenarios.load("quorum-store/calm", BANDWIDTH, DELAYS);
     assertThat(drawn(base))
         .allMatch(network -> network.nodeBandwidth().equals(base.network().nodeBandwidth()))
         .allMatch(network -> network.delays().isEmpty());
@@ -37,16 +38,20 @@ class CampaignNetworkTest {
 
   @Test
   void aKeptNetworkHasBoth() {
-    Scenario base = StoreRun.load("calm", List.of(BANDWIDTH, DELAYS, "fuzz={keep: [network]}"));
+    Scenario base =
+        Scenarios.load("quorum-store/calm", BANDWIDTH, DELAYS, "fuzz={keep: [network]}");
     assertThat(drawn(base)).containsOnly(base.network());
   }
 
   @Test
   void shrinkingRemovesBothFromAFailureThatNeedsNeither() {
     Scenario failing =
-        StoreRun.load(
-            "flaw-a11-timestamps-over-vector-clocks",
-            List.of(BANDWIDTH, DELAYS, "checks=[quorum-store]", "expect=pass"));
+        Scenarios.load(
+            "quorum-store/flaw-a11-timestamps-over-vector-clocks",
+            BANDWIDTH,
+            DELAYS,
+            "checks=[quorum-store]",
+            "expect=pass");
     assertThat(
             new Shrinker(PROTOCOLS, "test", Effort.USUAL.withRuns(1500))
                 .shrink(failing)

@@ -7,13 +7,14 @@ import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DrawnRegionsTest {
   private static List<Scenario> draw(int seeds, String... overrides) {
-    Scenario base = StoreRun.load("calm", List.of(overrides));
+    Scenario base = Scenarios.load("quorum-store/calm", overrides);
     Swarm swarm = new Swarm(Protocols.installed());
     List<Scenario> drawn =
         LongStream.rangeClosed(1, seeds).mapToObj(seed -> swarm.draw(base, seed)).toList();

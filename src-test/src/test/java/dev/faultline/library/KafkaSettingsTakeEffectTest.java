@@ -10,6 +10,7 @@ import dev.faultline.library.SettingChanges.Setting;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Sketch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,7 @@ class ServiceSettingWarningsTest {
           faults=[{ at: 1s, kill: { target: api-3 } }] | services.api.replicas: a fault names api-3, but the service has 2 pods and nothing creates another
           """)
   void oneWarningSaysWhatIsNeeded(String overrides, String warning) {
-    assertThat(SettingWarningsTest.warnings(load(SCENARIO, overrides)))
+    assertThat(Scenarios.settingWarnings(load(SCENARIO, overrides)))
         .singleElement()
         .asString()
         .startsWith(warning);
@@ -112,7 +113,7 @@ class ServiceSettingWarningsTest {
         "faults=[{ at: 1s, kill: { target: api-3 } }]; .services.api.autoscaler={ maxReplicas: 4, busyThreads: 2 }"
       })
   void aSettingThatAppliesGetsNone(String overrides) {
-    assertThat(SettingWarningsTest.warnings(load(SCENARIO, overrides))).isEmpty();
+    assertThat(Scenarios.settingWarnings(load(SCENARIO, overrides))).isEmpty();
   }
 
   @Test
@@ -122,8 +123,8 @@ class ServiceSettingWarningsTest {
     String effective = new ScenarioWriter(PROTOCOLS).print(scenario, Optional.empty());
 
     assertThat(effective).contains("deadlineMargin", "failover");
-    assertThat(SettingWarningsTest.warnings(load(effective, "seed=1"))).isEmpty();
-    assertThat(SettingWarningsTest.warnings(load(effective, ".services.db.database.failover=9s")))
+    assertThat(Scenarios.settingWarnings(load(effective, "seed=1"))).isEmpty();
+    assertThat(Scenarios.settingWarnings(load(effective, ".services.db.database.failover=9s")))
         .hasSize(1);
   }
 

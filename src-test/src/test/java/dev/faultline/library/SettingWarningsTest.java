@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.SettingWarnings;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,14 +29,6 @@ class SettingWarningsTest {
     Path file =
         Path.of(System.getProperty("faultline.root", "."), "scenarios/library", name + ".yaml");
     return new ScenarioLoader(PROTOCOLS).load(file, List.of(overrides));
-  }
-
-  static List<String> warnings(Scenario scenario) {
-    PreparedRun run = scenario.prepare(PROTOCOLS);
-    return Stream.concat(
-            SettingWarnings.of(scenario, run.settings(), PROTOCOLS).stream(),
-            run.deployment().misfits(run.settings()).stream().map(Misfit::sentence))
-        .toList();
   }
 
   @ParameterizedTest
@@ -57,13 +47,14 @@ class SettingWarningsTest {
           kafka/calm | flaw=A09 | flaw A09 has no effect: it needs producer.transactional.id or a group with exactlyOnce
           """)
   void aWarningNamesWhatIsNeeded(String name, String override, String warning) {
-    assertThat(warnings(load(name, "system." + override))).containsExactly(warning);
+    assertThat(Scenarios.settingWarnings(load(name, "system." + override)))
+        .containsExactly(warning);
   }
 
   @Test
   void aSettingMayTakeEffectAfterAnUpgrade() {
     assertThat(
-            warnings(
+            Scenarios.settingWarnings(
                 load(
                     "raft/calm",
                     "system.config.snapshotChunk=2",
@@ -76,8 +67,9 @@ class SettingWarningsTest {
     assertThat(
             LibraryTest.scenarios().stream()
                 .map(LibraryTest::load)
-                .flatMap(
-                    each -> warnings(each).stream().map(warning -> each.name() + ": " + warning)))
+                .flatMap(each ->
+                    Scenarios.settingWarnings(each).stream()
+                        .map(warning -> each.name() + ": " + warning)))
         .isEmpty();
   }
 
@@ -87,10 +79,12 @@ class SettingWarningsTest {
     String effective = new ScenarioWriter(PROTOCOLS).print(scenario, Optional.empty());
 
     assertThat(effective).contains("fanOut");
-    assertThat(warnings(new ScenarioLoader(PROTOCOLS).parse(effective, "all", List.of())))
+    assertThat(
+            Scenarios.settingWarnings(
+                new ScenarioLoader(PROTOCOLS).parse(effective, "all", List.of())))
         .isEmpty();
     assertThat(
-            warnings(
+            Scenarios.settingWarnings(
                 new ScenarioLoader(PROTOCOLS)
                     .parse(effective, "all", List.of("system.config.fanOut=2"))))
         .hasSize(1);
@@ -134,13 +128,17 @@ class SettingWarningsTest {
     ScenarioLoader loader = new ScenarioLoader(PROTOCOLS);
     List<String> few = load.contains("keys") ? List.of() : List.of("workload.keys.count=4");
 
-    assertThat(warnings(loader.parse(text, "shop", few)))
+    assertThat(Scenarios.settingWarnings(loader.parse(text, "shop", few)))
         .singleElement()
         .asString()
         .startsWith("initialBalance: the default of 100 runs out, and 'charge' refuses");
-    assertThat(warnings(loader.parse(text, "shop", List.of("system.config.opening=100"))))
+    assertThat(
+            Scenarios.settingWarnings(
+                loader.parse(text, "shop", List.of("system.config.opening=100"))))
         .isEmpty();
-    assertThat(warnings(loader.parse(text, "shop", List.of("workload.keys={ count: 10000 }"))))
+    assertThat(
+            Scenarios.settingWarnings(
+                loader.parse(text, "shop", List.of("workload.keys={ count: 10000 }"))))
         .isEmpty();
   }
 }

@@ -8,7 +8,9 @@ import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.mapreduce.job.KeyValue;
 import dev.faultline.protocols.mapreduce.job.MapReduceJob;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -84,15 +86,19 @@ public class OwnJobTest {
     }
     try (URLClassLoader loader =
         new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader())) {
-      return JobRun.of(
-              Protocols.visibleTo(loader),
-              "straggler",
+      Protocols protocols = Protocols.visibleTo(loader);
+      List<String> overrides =
+          List.of(
+              "checks=[mapreduce]",
               "faults=[]",
               "duration=30s",
               "system.config.job={ function: own, input: "
                   + 128 * blocks
-                  + "MiB, map: { outputRatio: 0.01 } }")
-          .result();
+                  + "MiB, map: { outputRatio: 0.01 } }");
+      return Scenarios.run(
+          new ScenarioLoader(protocols)
+              .load(Scenarios.file("mapreduce/straggler"), overrides)
+              .prepare(protocols));
     }
   }
 

@@ -3,22 +3,16 @@ package dev.faultline.sharded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.Shape;
-import dev.faultline.scenario.PreparedRun;
-import dev.faultline.simulation.Simulation;
-import java.util.List;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.testkit.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 
 class ShardFailureSignatureTest {
   private static Shape signature(int shards) {
-    PreparedRun run =
-        TableRuns.load(
-                "flaw-h04-deleted-before-durable", List.of(TableRuns.CONFIG + "shards=" + shards))
-            .prepare(TableRuns.PROTOCOLS);
-    return Shape.of(
-        new Simulation(run.deployment(), run.settings(), run.options())
-            .run()
-            .violations()
-            .getFirst());
+    Scenario scenario =
+        Scenarios.load(
+            "sharded-store/flaw-h04-deleted-before-durable", "system.config.shards=" + shards);
+    return Shape.of(Scenarios.run(scenario).violations().getFirst());
   }
 
   @Test

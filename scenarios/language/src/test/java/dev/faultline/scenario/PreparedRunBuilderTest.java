@@ -8,7 +8,6 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,22 +55,6 @@ class PreparedRunBuilderTest {
     assertThat(one.options().invariants()).contains(one.invariants());
   }
 
-  @ParameterizedTest
-  @CsvSource({"two-phase-commit,PASS", "raft/snapshots-agree,UNDECIDED"})
-  void aRuleOfAnInnerLogMayBeIdleUnlessItIsNamed(String check, Verdict verdict) throws IOException {
-    String text =
-        """
-        duration: 1s
-        system: { protocol: two-phase-commit, nodes: 4, config: { coordinator: raft } }
-        workload: { service: txn, clients: 1, rate: 20/s }
-        checks: [%s]
-        """
-            .formatted(check);
-    PreparedRun run = prepareRaft(text);
-    assertThat(new Simulation(run.deployment(), run.settings(), run.options()).run().verdict())
-        .isEqualTo(verdict);
-  }
-
   @Test
   void everyRunHasJudgesOfItsOwn() throws IOException {
     Scenario scenario = load(SYSTEM);
@@ -79,84 +62,6 @@ class PreparedRunBuilderTest {
     PreparedRun second = scenario.prepare(ToyProtocol.INSTALLED);
     assertThat(first.deployment()).isNotSameAs(second.deployment());
     assertThat(first.invariants().getFirst()).isNotSameAs(second.invariants().getFirst());
-  }
-
-  @Test
-  void bothVersionsAreJudged() throws IOException {
-    String raft = "system: { protocol: raft, nodes: 3, ";
-    String slow = "electionTimeout: 5s..10s, heartbeat: 100ms, snapshotEvery: 20";
-    PreparedRun plain = prepareRaft(raft + "config: {} }");
-    PreparedRun slower = prepareRaft(raft + "config: { " + slow + " } }");
-    PreparedRun upgraded = prepareRaft(raft + "upgrade: { " + slow + " } }");
-    PreparedRun downgraded =
-        prepareRaft(
-            raft
-                + "config: { "
-                + slow
-                + " }, upgrade: { electionTimeout: 150ms..300ms, heartbeat: 50ms,"
-                + " snapshotEvery: 0 } }");
-    assertThat(rules(plain)).doesNotContain("raft/snapshots-agree");
-    for (PreparedRun run : List.of(upgraded, downgraded)) {
-      assertThat(rules(run)).containsExactlyInAnyOrderElementsOf(rules(slower));
-      assertThat(run.deployment().recovery().bound())
-          .isEqualTo(slower.deployment().recovery().bound())
-          .isGreaterThan(plain.deployment().recovery().bound());
-    }
-  }
-
-  @Test
-  void noCauseEndsARunBeforeWhatIsExpectedOfIt() throws IOException {
-    String raft = "system: { protocol: raft, nodes: 3 }\n";
-    String cause = "raft/one-vote-per-term";
-    String expected = "expect: { violation: raft/election-safety }\n";
-    assertThat(rules(prepareRaft(raft))).contains(cause, "raft/election-safety");
-    assertThat(rules(prepareRaft(raft + expected)))
-        .contains("raft/election-safety", "raft/commit-own-term")
-        .doesNotContain(cause);
-    assertThat(rules(prepareRaft(raft + "expect: { violation: " + cause + " }\n")))
-        .contains(cause)
-        .doesNotContain("raft/executed-once");
-    assertThat(rules(prepareRaft(raft + "expect: violation\n"))).contains(cause);
-    assertThat(rules(prepareRaft(raft + expected + "checks: [raft, " + cause + "]\n")))
-        .contains(cause);
-  }
-
-  private static List<String> rules(PreparedRun run) {
-    return run.invariants().stream().map(Invariant::name).toList();
-  }
-
-  private PreparedRun prepareRaft(String text) throws IOException {
-    Protocols installed = Protocols.installed();
-    return load(text, installed).prepare(installed);
-  }
-
-  @Test
-  void aRecordingRunsAsItWasRecorded() throws IOException {
-    Protocols installed = Protocols.installed();
-    Scenario scenario =
-        load(
-            """
-            system: { protocol: raft, nodes: 3 }
-            duration: 4s
-            network: { latency: 1ms..9ms, loss: 2%, duplicate: 2% }
-            workload: { rate: 50/s, clients: 3 }
-            faults:
-              - { random: 30/m, for: 100ms..400ms, crash: { target: leader } }
-              - { on: { disk: before-sync, nth: 9 }, for: 300ms, pause: { target: follower } }
-            """,
-            installed);
-    RunResult result = run(scenario.withSeed(77), installed);
-    assertThat(result.actions()).as("faults that happened").hasSizeGreaterThan(1);
-
-    String printed =
-        new ScenarioWriter(installed).print(scenario.recording(result, "1.2"), Optional.empty());
-    Scenario recording = load(printed, installed);
-    assertThat(recording.seed()).isEqualTo(77);
-    assertThat(recording.recorded()).contains(new Recording("1.2", result.fingerprint()));
-
-    RunResult replay = run(recording, installed);
-    assertThat(replay.fingerprint()).isEqualTo(result.fingerprint());
-    assertThat(replay.history()).isEqualTo(result.history());
   }
 
   @ParameterizedTest
@@ -180,17 +85,8 @@ class PreparedRunBuilderTest {
   }
 
   private Scenario load(String text) throws IOException {
-    return load(text, ToyProtocol.INSTALLED);
-  }
-
-  private Scenario load(String text, Protocols protocols) throws IOException {
     Path file = Files.writeString(folder.resolve("scenario.yaml"), text);
-    return new ScenarioLoader(protocols).load(file, List.of());
-  }
-
-  private static RunResult run(Scenario scenario, Protocols protocols) {
-    PreparedRun run = scenario.prepare(protocols);
-    return new Simulation(run.deployment(), run.settings(), run.options()).run();
+    return new ScenarioLoader(ToyProtocol.INSTALLED).load(file, List.of());
   }
 
   private static RunResult result(Verdict verdict, String broken) {

@@ -1,0 +1,117 @@
+package dev.faultline.protocols.kafka.scenarios;
+
+import static dev.faultline.partitioned.KafkaMetric.LAG;
+import static dev.faultline.partitioned.KafkaMetric.PAUSED;
+import static dev.faultline.partitioned.KafkaMetric.REBALANCES;
+import static dev.faultline.partitioned.KafkaMetric.REPROCESSED;
+import static dev.faultline.partitioned.KafkaMetric.SKIPPED;
+import static dev.faultline.partitioned.KafkaMetric.STALL;
+import static dev.faultline.protocols.kafka.scenarios.LibraryRun.CONSUMER;
+import static dev.faultline.protocols.kafka.scenarios.LibraryRun.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How long consumer groups stall, and what they repeat or skip. */
+@Tag("system")
+class ConsumerOutcomesTest {
+  /** The session ends after 42 to 45 s, and the survivor hears of it within a heartbeat of 3 s. */
+  @Test
+  void killedConsumerIdlesItsPartitionsForItsSession() {
+    LibraryRun run = run("consumer-killed");
+    assertThat(run.seconds(STALL)).isBetween(42.0, 48.2);
+    // Its half of 20 records a second, since an auto-commit at most 5 s ago.
+    assertThat(run.count(REPROCESSED)).isBetween(1L, 60L);
+    assertThat(run.count(SKIPPED)).isZero();
+  }
+
+  @Test
+  void stoppedConsumerCommitsAndLeaves() {
+    LibraryRun run = run("consumer-killed", "faults=[{at: 19s, stop: {target: r2}}]");
+    assertThat(run.seconds(STALL)).isLessThan(3.2);
+    assertThat(run.count(REPROCESSED)).isZero();
+  }
+
+  @Test
+  void processingInAnotherThreadSkipsRecords() {
+    assertThat(run("async-processing").count(SKIPPED)).isPositive();
+    assertThat(run("async-processing", "system.config.groups.app.async=false").count(SKIPPED))
+        .isZero();
+  }
+
+  @Test
+  void batchThatOutlastsThePollIntervalRepeatsWithoutEnd() {
+    LibraryRun run = run("slow-batch");
+    LibraryRun longer = run("slow-batch", "duration=300s");
+    assertThat(longer.group().processed()).isEqualTo(run.group().processed());
+    assertThat(longer.count(REPROCESSED)).isGreaterThan(2 * run.count(REPROCESSED));
+    assertThat(longer.count(REBALANCES)).isGreaterThan(2 * run.count(REBALANCES));
+    LibraryRun cured = run("slow-batch", CONSUMER + "max.poll.records=100");
+    assertThat(cured.count(REPROCESSED)).isZero();
+    assertThat(cured.count(REBALANCES)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "partition.assignment.strategy=range, 6",
+    "partition.assignment.strategy=cooperative-sticky, 2",
+    "group.protocol=consumer, 2"
+  })
+  void onlyEagerRebalancingPausesPartitionsThatStay(String setting, long paused) {
+    LibraryRun run = run("consumer-joins", CONSUMER + setting);
+    assertThat(run.count(PAUSED)).isEqualTo(paused);
+    assertThat(run.count(REPROCESSED)).isZero();
+  }
+
+  @Test
+  void staticMemberRestartsWithoutRebalance() {
+    LibraryRun run = run("static-membership");
+    assertThat(run.count(REBALANCES)).isZero();
+    assertThat(run.seconds(STALL)).isBetween(9.0, 11.0);
+    assertThat(run("static-membership", "system.config.consumer={}").count(REBALANCES))
+        .isEqualTo(2);
+  }
+
+  /** Of 53 s at 20 records a second, the last 20 to 30 s are retained. */
+  @Test
+  void retentionOvertakesAnAbsentConsumer() {
+    assertThat(run("retention-overtakes").count(SKIPPED)).isBetween(960L, 1160L);
+    assertThat(run("retention-overtakes", CONSUMER + "auto.offset.reset=earliest").count(SKIPPED))
+        .isBetween(400L, 720L);
+    assertThat(
+            run("retention-overtakes", "system.config.topics.events.retention.ms=2m")
+                .count(SKIPPED))
+        .isZero();
+  }
+
+  /** After a stop of T, with arrival rate λ and capacity μ, lag drains in λT / (μ − λ). */
+  @ParameterizedTest
+  @CsvSource({"100, 200", "100, 500", "150, 250"})
+  void lagDrainsAtTheSpareCapacity(double rate, int capacity) {
+    LibraryRun run =
+        run(
+            "static-membership",
+            "duration=80s",
+            "system.nodes.consumers=1",
+            "workload.rate=" + rate + "/s",
+            "system.config.groups={app: {processing: " + 1000 / capacity + "ms}}",
+            "faults=[{at: 15s, for: 20s, stop: {target: r1}}]");
+    long drained =
+        run.group().lag().stream()
+            .filter(sample -> sample.time() / 1e9 > 35 && sample.records() < 20)
+            .findFirst()
+            .orElseThrow()
+            .time();
+    assertThat((double) run.count(LAG)).isCloseTo(rate * 20, withinPercentage(10));
+    assertThat(drained / 1e9 - 35).isCloseTo(rate * 20 / (capacity - rate), withinPercentage(12));
+  }
+
+  @Test
+  void consumersAreNotReportedAsServersOfRequests() {
+    assertThat(run("calm").result().readings().servers()).isEmpty();
+  }
+}

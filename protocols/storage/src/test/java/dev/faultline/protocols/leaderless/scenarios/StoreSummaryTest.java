@@ -1,0 +1,86 @@
+package dev.faultline.protocols.leaderless.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.figures.Measurements;
+import dev.faultline.figures.MetricValue;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StoreSummaryTest {
+  private static Measurements calm(String override) {
+    return StoreRun.run("calm", "duration=2s", override).result().measurements();
+  }
+
+  @Test
+  void figuresOfUnusedFeaturesAreLeftOutButCanStillBeGates() {
+    Measurements cassandra = calm("workload.mix={get: 50%, put: 50%}");
+    assertThat(cassandra.value("siblingReads")).isPresent();
+    assertThat(cassandra.withoutInapplicable().values())
+        .map(value -> value.figure().key())
+        .contains("lostWrites")
+        .doesNotContain("siblingReads", "lostUpdates", "moveTime", "repairBytes");
+    assertThat(calm("system.config={mode: dynamo}").withoutInapplicable().values())
+        .map(value -> value.figure().key())
+        .contains("siblingReads", "lostUpdates", "repairBytes");
+  }
+
+  @Test
+  void aNoteExplainsWhyADeadServerIsNotRemoved() {
+    String faults = "faults=[{at: 1s, remove: {target: n1}}, {at: 100ms, kill: {target: n1}";
+    assertThat(calm(faults + "}]").notes()).anyMatch(note -> note.contains("restart of n1"));
+    assertThat(calm(faults + ", for: 100ms}]").notes())
+        .noneMatch(note -> note.contains("restart of n1"));
+  }
+
+  @Test
+  void thePromisesDoNotCoverACache() {
+    assertThat(StoreRun.run("cache-lost-invalidation").result().measurements().notes())
+        .contains("Uncached reads see acknowledged writes.");
+  }
+
+  @Test
+  void aMoveThatOnlyTheRecoveryUnblocksHasNoDuration() {
+    String faults = "faults=[{at: 1s, remove: {target: n1}}, {at: 100ms, kill: {target: n1}";
+    assertThat(calm(faults + "}]").value("moveTime").orElseThrow().knownAmount()).isEmpty();
+    assertThat(calm(faults + ", for: 1s}]").value("moveTime").orElseThrow().knownAmount())
+        .isPresent();
+  }
+
+  @Test
+  void aNoteExplainsTheLatencyOfFailovers() {
+    assertThat(calm("faults=[{at: 1s, kill: {target: n1}}]").notes())
+        .anyMatch(note -> note.contains("clientHeartbeat"));
+    assertThat(calm("faults=[]").notes()).noneMatch(note -> note.contains("clientHeartbeat"));
+  }
+
+  @Test
+  void aMoveThatEndsInTheRecoveryPhaseHasALowerBound() {
+    assertThat(calm("faults=[{at: 1997ms, remove: {target: n1}}]").value("moveTime").orElseThrow())
+        .isInstanceOfSatisfying(
+            MetricValue.AtLeast.class, bound -> assertThat(bound.amount()).isBetween(0.0, 3e6));
+  }
+
+  @Test
+  void aViolationNamesTheWriteThatWonByItsTimestamp() {
+    assertThat(
+            StoreRun.simulate(
+                    "flaw-a11-timestamps-over-vector-clocks",
+                    List.of("checks=[quorum-store/reads-see-writes]"))
+                .violations()
+                .getFirst()
+                .message())
+        .containsPattern(
+            "missed 'put new'.* returned 'put old', whose timestamp [0-9]+us is 4.9s higher");
+  }
+
+  @Test
+  void aReplicationMapFromCqlIsAnsweredWithWhatToWrite() {
+    for (String map :
+        List.of("{'dc1': '3', 'class': 'NetworkTopologyStrategy'}", "{'replication_factor': 3}")) {
+      assertThatThrownBy(() -> calm("system.config.replication=" + map))
+          .hasMessageContainingAll("write replication: { dc1: 3", "write replication_factor: 3");
+    }
+  }
+}
