@@ -64,7 +64,7 @@ public class InvariantRunner implements Verdicts {
       if (checker.check(reported, reporter, verdicts)) {
         for (InvariantState member : members) {
           current = member;
-          member.invariant.on(reported, reporter, verdicts);
+          ((SharedInvariant) member.invariant).report(verdicts);
         }
       }
     }
@@ -300,20 +300,27 @@ public class InvariantRunner implements Verdicts {
     if (state.judgesRest && !state.sawQuiescence) {
       return undecided(state, "the run has no recovery, or ended before it came to rest");
     }
-    if (state.invariant instanceof SharedInvariant member && member.whyUndecided().isPresent()) {
-      return new CheckResult(member.name(), Verdict.UNDECIDED, evaluations, member.whyUndecided());
-    }
-    if (!state.mayBeIdle
-        && state.invariant instanceof SharedInvariant named
-        && named.whyNotEnforced().isPresent()) {
-      return undecided(state, named.whyNotEnforced().orElseThrow());
-    }
-    Optional<String> waiver =
-        state.invariant instanceof SharedInvariant member
-            ? member.waiver().map(SharedInvariant.WAIVED::concat)
-            : Optional.empty();
+    PropertyStatus status =
+        state.invariant instanceof SharedInvariant member ? member.status().orElse(null) : null;
+    return switch (status) {
+      case null -> passed(state, Optional.empty());
+      case PropertyStatus.Waived(String reason) -> passed(state, Optional.of(reason));
+      case PropertyStatus.NotEnforced(String reason, String waiver) ->
+          state.mayBeIdle ? passed(state, Optional.of(waiver)) : undecided(state, reason);
+      case PropertyStatus.Undecided(String reason) ->
+          new CheckResult(
+              state.invariant.name(), Verdict.UNDECIDED, evaluations, Optional.of(reason));
+    };
+  }
+
+  private static CheckResult passed(InvariantState state, Optional<String> waiver) {
+    long evaluations = state.evaluations();
     return evaluations > 0
-        ? new CheckResult(state.invariant.name(), Verdict.PASS, evaluations, waiver)
+        ? new CheckResult(
+            state.invariant.name(),
+            Verdict.PASS,
+            evaluations,
+            waiver.map(SharedInvariant.WAIVED::concat))
         : undecided(state, "never evaluated");
   }
 

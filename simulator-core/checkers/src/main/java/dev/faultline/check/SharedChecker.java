@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Keeps the state that several {@linkplain SharedInvariant invariants} need, and checks them all in
- * one pass over each fact.
+ * one pass over each fact. Protocols extend the kit's {@code PropertyChecker}, which implements it.
  */
 public interface SharedChecker {
 
@@ -22,13 +22,11 @@ public interface SharedChecker {
   boolean isQuiescent();
 
   /** Called before the recovery phase starts any operation, if the run has that phase. */
-  default void onRecoveryStart() {}
+  void onRecoveryStart();
 
   /**
    * Returns the members of the observed fact families that no trace of this system contains. They
    * are no fault triggers, and no gaps in a campaign's coverage.
    */
-  default List<Class<? extends Fact>> untraced() {
-    return List.of();
-  }
+  List<Class<? extends Fact>> untraced();
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.SameRule;
 import dev.faultline.check.SharedChecker;
 import dev.faultline.check.SharedInvariant;
@@ -46,7 +47,30 @@ class SharedCheckerTest {
 
     @Override
     public void on(Fact fact, NodeId node, Verdicts verdicts) {
+      throw new AssertionError("facts go to the checker");
+    }
+
+    @Override
+    public void report(Verdicts verdicts) {
       throw new AssertionError("the checker found no violation");
+    }
+
+    @Override
+    public void onRecoveryStart() {}
+
+    @Override
+    public List<Class<? extends Fact>> untraced() {
+      return List.of();
+    }
+
+    @Override
+    public boolean isRequired() {
+      return false;
+    }
+
+    @Override
+    public Optional<PropertyStatus> status() {
+      return Optional.empty();
     }
 
     @Override
@@ -126,8 +150,8 @@ class SharedCheckerTest {
     }
 
     @Override
-    public Optional<String> whyNotEnforced() {
-      return Optional.of("not promised");
+    public Optional<PropertyStatus> status() {
+      return Optional.of(new PropertyStatus.NotEnforced("not promised", "waived"));
     }
   }
 

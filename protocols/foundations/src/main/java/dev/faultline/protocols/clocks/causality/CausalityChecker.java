@@ -1,25 +1,22 @@
 package dev.faultline.protocols.clocks.causality;
 
-import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
-import dev.faultline.check.NamedInvariant;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.SharedInvariant;
+import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.clocks.ClockFact.Recovered;
 import dev.faultline.protocols.clocks.ClockFact.Rejected;
 import dev.faultline.protocols.clocks.ClockFact.Stamped;
 import dev.faultline.protocols.clocks.HybridTime;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.HandlerStarted;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,48 +27,39 @@ import org.jspecify.annotations.Nullable;
  * so a scalar clock that increases along these edges orders all causal pairs. Vectors that count
  * each event's causal past are ordered as these sets are, which is the relation itself.
  */
-public final class CausalityChecker implements SharedChecker {
-  private static final List<Class<? extends Fact>> OBSERVED =
-      List.of(HandlerStarted.class, Stamped.class, Rejected.class, Recovered.class);
-
+public final class CausalityChecker extends PropertyChecker {
+  private final Map<ClockProperty, CheckedProperty> properties = new EnumMap<>(ClockProperty.class);
   private final CausalHistory history;
   private final long maxOffsetMicros;
-
-  /** What the current fact violates. */
-  private final List<Failure> failures = new ArrayList<>();
-
   private long events;
   private long deliveries;
-
-  private record Failure(ClockProperty property, List<Sighting> evidence, String message) {}
 
   public CausalityChecker(List<NodeId> servers, long maxOffsetMicros) {
     this(new CausalHistory(servers, CausalHistory.MAX_EVENTS), maxOffsetMicros);
   }
 
   CausalityChecker(CausalHistory history, long maxOffsetMicros) {
+    super(List.of(HandlerStarted.class, Stamped.class, Rejected.class, Recovered.class));
     this.history = history;
     this.maxOffsetMicros = maxOffsetMicros;
+    for (ClockProperty each : ClockProperty.values()) {
+      properties.put(
+          each,
+          property(each.checkName(), each.reason)
+              .claims((fact, node) -> each.claim(fact))
+              .countedBy(() -> each == ClockProperty.MAX_OFFSET ? deliveries : events)
+              .status(() -> history.whyIncomplete().map(PropertyStatus.Undecided::new)));
+    }
+    checked(ClockProperty.MAX_OFFSET).mayBeIdle();
   }
 
-  public List<Invariant> invariants() {
-    return Stream.of(ClockProperty.values()).<Invariant>map(PropertyInvariant::new).toList();
+  private CheckedProperty checked(ClockProperty property) {
+    return Objects.requireNonNull(properties.get(property));
   }
 
   @Override
-  public List<Class<? extends Fact>> observes() {
-    return OBSERVED;
-  }
-
-  @Override
-  public boolean isQuiescent() {
-    return true;
-  }
-
-  @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
-    failures.clear();
-    Sighting seen = verdicts.sighting();
+  protected void check(Fact fact, NodeId node) {
+    Sighting seen = sighting();
     CausalEvent event = history.on(fact, node, seen.time());
     if (event != null) {
       events++;
@@ -82,7 +70,6 @@ public final class CausalityChecker implements SharedChecker {
     } else if (fact instanceof Rejected(long wallMicros)) {
       checkOffset(seen, wallMicros, false);
     }
-    return !failures.isEmpty();
   }
 
   /** Lamport's clock condition. */
@@ -166,11 +153,8 @@ public final class CausalityChecker implements SharedChecker {
           accepted
               ? " accepted a message that was more than"
               : " rejected a message that was at most";
-      failures.add(
-          new Failure(
-              ClockProperty.MAX_OFFSET,
-              List.of(send.sighting, receipt),
-              receipt.node() + action + " maxOffset ahead of its wall clock"));
+      checked(ClockProperty.MAX_OFFSET)
+          .violated(send.sighting, receipt.node() + action + " maxOffset ahead of its wall clock");
     }
   }
 
@@ -185,57 +169,7 @@ public final class CausalityChecker implements SharedChecker {
         evidence.add(cause.sighting);
       }
     }
-    evidence.sort(Comparator.comparingLong(Sighting::event));
-    failures.add(
-        new Failure(
-            property, evidence, event.sighting.node() + " stamped an event with " + timestamp));
-  }
-
-  private final class PropertyInvariant extends NamedInvariant implements SharedInvariant {
-    private final ClockProperty property;
-
-    PropertyInvariant(ClockProperty property) {
-      super(property.checkName(), property.reason, OBSERVED);
-      this.property = property;
-    }
-
-    @Override
-    public void on(Fact fact, NodeId node, Verdicts verdicts) {
-      for (Failure failure : failures) {
-        if (failure.property() == property) {
-          verdicts.violated(failure.evidence(), "%s", failure.message());
-        }
-      }
-    }
-
-    @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
-      if (fact instanceof Rejected(long wallMicros)) {
-        return Optional.of(ClockProperty.wallClockClaim(wallMicros));
-      }
-      return fact instanceof Stamped stamped
-          ? Optional.of(property.claim(stamped.timestamps()))
-          : Optional.empty();
-    }
-
-    @Override
-    public SharedChecker checker() {
-      return CausalityChecker.this;
-    }
-
-    @Override
-    public long evaluations() {
-      return property == ClockProperty.MAX_OFFSET ? deliveries : events;
-    }
-
-    @Override
-    public boolean mayBeIdle() {
-      return property == ClockProperty.MAX_OFFSET;
-    }
-
-    @Override
-    public Optional<String> whyUndecided() {
-      return history.whyIncomplete();
-    }
+    checked(property)
+        .violated(evidence, event.sighting.node() + " stamped an event with " + timestamp);
   }
 }

@@ -1,9 +1,13 @@
 package dev.faultline.protocols.clocks.causality;
 
 import dev.faultline.check.Claim;
+import dev.faultline.protocols.clocks.ClockFact.Rejected;
+import dev.faultline.protocols.clocks.ClockFact.Stamped;
 import dev.faultline.protocols.clocks.HybridTime;
 import dev.faultline.protocols.clocks.Timestamps;
+import dev.faultline.trace.Fact;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The names and reasons of the invariants that {@link CausalityChecker} checks. */
 enum ClockProperty {
@@ -30,7 +34,15 @@ enum ClockProperty {
     return "logical-clocks/" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  Claim claim(Timestamps of) {
+  Optional<Claim> claim(Fact fact) {
+    return switch (fact) {
+      case Stamped stamped -> Optional.of(claim(stamped.timestamps()));
+      case Rejected(long wallMicros) -> Optional.of(wallClockClaim(wallMicros));
+      default -> Optional.empty();
+    };
+  }
+
+  private Claim claim(Timestamps of) {
     return switch (this) {
       case LAMPORT_ORDER -> new Claim("the Lamport clock", Long.toString(of.lamport()));
       case VECTOR_ORDER -> new Claim("the vector clock", of.vector().toString());
@@ -41,7 +53,7 @@ enum ClockProperty {
     };
   }
 
-  static Claim wallClockClaim(long micros) {
+  private static Claim wallClockClaim(long micros) {
     return new Claim("the wall clock", HybridTime.instant(micros).toString());
   }
 }

@@ -1,17 +1,20 @@
 package dev.faultline.protocols.generals.invariants;
 
+import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SharedChecker;
+import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsFact.Joined;
 import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
+import dev.faultline.protocols.generals.GeneralsFact.Received;
 import dev.faultline.protocols.generals.GeneralsFact.Started;
 import dev.faultline.protocols.generals.Order;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.BecameTraitor;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
@@ -32,16 +35,42 @@ import java.util.SequencedMap;
  *
  * <p>A set of generals is a bit mask of their positions.
  */
-public final class AgreementChecker implements SharedChecker {
+public final class AgreementChecker extends PropertyChecker {
   private static final int COMMANDER = 1;
 
-  private final GeneralsInvariant agreement = new GeneralsInvariant(Property.AGREEMENT, this);
-  private final GeneralsInvariant validity = new GeneralsInvariant(Property.VALIDITY, this);
-  private final GeneralsInvariant termination = new GeneralsInvariant(Property.TERMINATION, this);
-  private final GeneralsInvariant clientResult =
-      new GeneralsInvariant(Property.CLIENT_RESULT, this);
-  private final GeneralsInvariant messageCount =
-      new GeneralsInvariant(Property.MESSAGE_COUNT, this);
+  /** It may be idle, because the commander may be a traitor throughout a run. */
+  private final CheckedProperty validity =
+      declare(
+              "validity",
+              "Loyal lieutenants must obey the order of a loyal commander (IC2). Otherwise the traitors choose what the others do.")
+          .mayBeIdle()
+          .status(this::consistencyStatus);
+
+  private final CheckedProperty agreement =
+      declare(
+              "agreement",
+              "Loyal lieutenants must obey the same order (IC1). Otherwise some of them attack while the others retreat.")
+          .status(this::consistencyStatus);
+  private final CheckedProperty termination =
+      declare(
+              "termination",
+              "A general must decide after the last round, whatever is missing. Otherwise a traitor can block it by sending nothing.")
+          .checkedAtRest()
+          .claims((fact, node) ->
+              fact instanceof Joined joined ? claim(joined.id(), "undecided") : claim(fact));
+
+  /** It may be idle, because silent traitors may leave clients without results. */
+  private final CheckedProperty clientResult =
+      declare(
+              "client-result",
+              "A client must learn an order that a loyal general decided. Otherwise traitors mislead it although the loyal generals agree.")
+          .mayBeIdle();
+
+  private final CheckedProperty messageCount =
+      declare(
+          "message-count",
+          "The algorithm fixes how many messages a general sends. Any other number means that relays are missing or repeated.");
+
   private final GeneralsConfig config;
   private final List<NodeId> generals;
   private final int all;
@@ -59,7 +88,6 @@ public final class AgreementChecker implements SharedChecker {
   private final Counts load = new Counts();
   private final Counts recovery = new Counts();
   private Counts currentPhase = load;
-  private boolean isViolated;
 
   /** Counts the agreements that were proposed in one phase of the run. */
   private static final class Counts {
@@ -91,6 +119,15 @@ public final class AgreementChecker implements SharedChecker {
   }
 
   private AgreementChecker(GeneralsConfig config, List<NodeId> generals) {
+    super(
+        List.of(
+            Started.class,
+            Proposed.class,
+            Joined.class,
+            Decided.class,
+            Learned.class,
+            BecameTraitor.class,
+            Crashed.class));
     this.config = config;
     this.generals = generals;
     this.all = (1 << generals.size()) - 1;
@@ -100,31 +137,16 @@ public final class AgreementChecker implements SharedChecker {
 
   /** Creates the invariants for one run. */
   public static List<Invariant> invariants(GeneralsConfig config, List<NodeId> generals) {
-    AgreementChecker checker = new AgreementChecker(config, generals);
-    return List.of(
-        checker.validity,
-        checker.agreement,
-        checker.termination,
-        checker.clientResult,
-        checker.messageCount);
+    return new AgreementChecker(config, generals).invariants();
+  }
+
+  private CheckedProperty declare(String name, String reason) {
+    return property("generals/" + name, reason).claims((fact, node) -> claim(fact));
   }
 
   @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        Started.class,
-        Proposed.class,
-        Joined.class,
-        Decided.class,
-        Learned.class,
-        BecameTraitor.class,
-        Crashed.class);
-  }
-
-  @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
-    isViolated = false;
-    Sighting seen = verdicts.sighting();
+  protected void check(Fact fact, NodeId node) {
+    Sighting seen = sighting();
     int general = generals.indexOf(node);
     switch (fact) {
       case Joined joined -> onJoined(joined.id(), general, seen);
@@ -141,7 +163,6 @@ public final class AgreementChecker implements SharedChecker {
       }
       default -> {}
     }
-    return isViolated;
   }
 
   private void onJoined(AgreementId id, int general, Sighting seen) {
@@ -153,10 +174,10 @@ public final class AgreementChecker implements SharedChecker {
   }
 
   private void onDecided(Decided decided, int general, Sighting seen) {
-    if (termination.failsUnless(undecided.get(general).remove(decided.id()) != null)) {
+    if (failsUnless(termination, undecided.get(general).remove(decided.id()) != null)) {
       violated(termination, List.of(seen), "without having it open");
     }
-    if (messageCount.failsUnless(isExpectedCount(decided.messages(), general))) {
+    if (failsUnless(messageCount, isExpectedCount(decided.messages(), general))) {
       violated(
           messageCount,
           List.of(seen),
@@ -185,11 +206,11 @@ public final class AgreementChecker implements SharedChecker {
   /** The interactive consistency conditions of §1. With a loyal commander, IC2 implies IC1. */
   private void checkConsistency(Execution execution, Order order, int faulty, Sighting seen) {
     int opponents = execution.decidedTo(order.opposite()) & ~faulty & ~COMMANDER;
-    if ((faulty & COMMANDER) == 0 && validity.failsUnless(order == execution.proposed)) {
+    if ((faulty & COMMANDER) == 0 && failsUnless(validity, order == execution.proposed)) {
       violated(
           validity, List.of(execution.proposal, seen), "against the order of the loyal commander");
     }
-    if (!seen.node().equals(generals.getFirst()) && agreement.failsUnless(opponents == 0)) {
+    if (!seen.node().equals(generals.getFirst()) && failsUnless(agreement, opponents == 0)) {
       Sighting other = execution.decisions[Integer.numberOfTrailingZeros(opponents)];
       violated(
           agreement,
@@ -215,10 +236,8 @@ public final class AgreementChecker implements SharedChecker {
       return;
     }
     if (!isBeyondBound(traitors)
-        && clientResult.failsUnless((execution.decidedTo(learned.order()) & ~traitors) != 0)) {
-      isViolated = true;
-      clientResult.found(
-          List.of(seen),
+        && failsUnless(clientResult, (execution.decidedTo(learned.order()) & ~traitors) != 0)) {
+      clientResult.violated(
           seen.node()
               + " learned a result of agreement "
               + learned.id()
@@ -246,47 +265,67 @@ public final class AgreementChecker implements SharedChecker {
     }
   }
 
+  /** Counts an evaluation, and returns whether it failed. */
+  private static boolean failsUnless(CheckedProperty property, boolean holds) {
+    property.evaluated();
+    return !holds;
+  }
+
   /** Reports a violation by the decision that ends the evidence. */
-  private void violated(GeneralsInvariant invariant, List<Sighting> evidence, String how) {
+  private static void violated(CheckedProperty property, List<Sighting> evidence, String how) {
     Sighting decision = evidence.getLast();
-    isViolated = true;
-    invariant.found(
+    property.violated(
         evidence,
         decision.node() + " decided agreement " + ((Decided) decision.fact()).id() + " " + how);
   }
 
   /** Says for how many agreements IC1 and IC2 were waived, if for any. */
-  Optional<String> waiver() {
+  private Optional<PropertyStatus> consistencyStatus() {
     long waived = load.waived + recovery.waived;
-    return waived == 0
-        ? Optional.empty()
-        : Optional.of(
-            "in "
-                + waived
-                + " of "
-                + (load.withDecision + recovery.withDecision)
-                + " agreements, more generals were absent or traitors than are tolerated");
-  }
-
-  /** The agreements of the recovery phase alone say nothing about the scenario's faults. */
-  Optional<String> whyNotEnforced() {
-    return load.waived > 0 && load.waived == load.withDecision
-        ? Optional.of(
-            "in every agreement of the load, more generals were absent or traitors than are tolerated")
-        : Optional.empty();
+    if (waived == 0) {
+      return Optional.empty();
+    }
+    String cause = ", more generals were absent or traitors than are tolerated";
+    String waiver =
+        "in "
+            + waived
+            + " of "
+            + (load.withDecision + recovery.withDecision)
+            + " agreements"
+            + cause;
+    // The agreements of the recovery phase alone say nothing about the scenario's faults.
+    return Optional.of(
+        load.waived > 0 && load.waived == load.withDecision
+            ? new PropertyStatus.NotEnforced("in every agreement of the load" + cause, waiver)
+            : new PropertyStatus.Waived(waiver));
   }
 
   @Override
-  public void onRecoveryStart() {
+  protected void onRecoveryStart() {
     currentPhase = recovery;
   }
 
-  Optional<Sighting> firstUndecided() {
-    return undecided.stream().flatMap(open -> open.values().stream()).findFirst();
+  @Override
+  protected void checkAtRest() {
+    undecided.stream()
+        .flatMap(open -> open.values().stream())
+        .findFirst()
+        .ifPresent(joined ->
+            termination.violated(
+                joined, joined.node() + " " + joined.fact().inWords() + " and never decided"));
   }
 
-  @Override
-  public boolean isQuiescent() {
-    return undecided.stream().allMatch(Map::isEmpty);
+  private static Optional<Claim> claim(Fact fact) {
+    return switch (fact) {
+      case Proposed proposed -> claim(proposed.id(), proposed.order().toString());
+      case Received received -> claim(received.id(), received.order().toString());
+      case Decided decided -> claim(decided.id(), decided.order().toString());
+      case Learned learned -> claim(learned.id(), learned.order().toString());
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Claim> claim(AgreementId id, String value) {
+    return Optional.of(new Claim("agreement " + id, value));
   }
 }

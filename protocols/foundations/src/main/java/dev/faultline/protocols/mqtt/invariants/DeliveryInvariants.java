@@ -2,11 +2,8 @@ package dev.faultline.protocols.mqtt.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.NamedInvariant;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.SharedInvariant;
-import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.mqtt.ApplicationMessage;
 import dev.faultline.protocols.mqtt.MqttFact.Closed;
 import dev.faultline.protocols.mqtt.MqttFact.Delivered;
@@ -29,17 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The end-to-end promises of each QoS level. They share one {@link DeliveryHistory}. */
-public final class DeliveryInvariants implements SharedChecker {
-  private static final List<Class<? extends Fact>> OBSERVED =
-      List.of(
-          Published.class,
-          PublishCompleted.class,
-          Delivered.class,
-          Subscribed.class,
-          Closed.class,
-          PacketSent.class,
-          Crashed.class);
-
+public final class DeliveryInvariants extends PropertyChecker {
   private static final class SubscriberState {
     /** For each device, the latest of its messages that was delivered. */
     final NodeTable<Delivery> latest = new NodeTable<>();
@@ -55,47 +42,57 @@ public final class DeliveryInvariants implements SharedChecker {
   /** The positions of the deliveries that may happen more than once. */
   private final BitSet mayRepeat = new BitSet();
 
-  private final Check noLoss = new NoLoss();
-  private final Check noDuplicates =
-      new Check(
-          "mqtt/no-duplicates",
+  private final CheckedProperty noLoss =
+      declare(
+              "no-loss",
+              "A device discards a message once its publication is complete. Only the end of a session, or a broken connection at QoS 0, may lose it.")
+          .checkedAtRest();
+  private final CheckedProperty noDuplicates =
+      declare(
+          "no-duplicates",
           "Only a resend at QoS 1 may duplicate a message. Applications that use QoS 0 or 2 do not deduplicate, so they would act twice.");
-  private final Check inOrder =
-      new Check(
-          "mqtt/in-order",
+  private final CheckedProperty inOrder =
+      declare(
+          "in-order",
           "A subscriber must get what a device published, in that order. Otherwise an old reading can replace a newer one.");
   private long deliveries;
 
   private DeliveryInvariants(MqttSetup setup) {
+    super(
+        List.of(
+            Published.class,
+            PublishCompleted.class,
+            Delivered.class,
+            Subscribed.class,
+            Closed.class,
+            PacketSent.class,
+            Crashed.class));
     this.setup = setup;
     this.history = new DeliveryHistory(setup);
   }
 
   public static List<Invariant> all(MqttSetup setup) {
-    DeliveryInvariants shared = new DeliveryInvariants(setup);
-    return List.of(shared.noLoss, shared.noDuplicates, shared.inOrder);
+    return new DeliveryInvariants(setup).invariants();
+  }
+
+  private CheckedProperty declare(String name, String reason) {
+    return property("mqtt/" + name, reason)
+        .countedBy(() -> deliveries)
+        .claims((fact, node) -> claim(fact));
   }
 
   @Override
-  public List<Class<? extends Fact>> observes() {
-    return OBSERVED;
-  }
-
-  @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
+  protected void check(Fact fact, NodeId node) {
     switch (fact) {
       case PacketSent sent -> sent(sent, node);
-      case Delivered delivered -> {
-        return delivered(delivered, node, verdicts);
-      }
-      case Published(ApplicationMessage message) -> history.published(message, verdicts.sighting());
+      case Delivered delivered -> delivered(delivered, node);
+      case Published(ApplicationMessage message) -> history.published(message, sighting());
       case PublishCompleted(ApplicationMessage message) -> history.completed(message, node);
       case Subscribed() -> history.subscribed(node);
-      case Closed closed -> history.disconnected(node, verdicts.sighting().time());
-      case Crashed() -> crashed(node, verdicts.sighting().time());
+      case Closed closed -> history.disconnected(node, sighting().time());
+      case Crashed() -> crashed(node, sighting().time());
       default -> {}
     }
-    return false;
   }
 
   private void sent(PacketSent sent, NodeId node) {
@@ -120,43 +117,44 @@ public final class DeliveryInvariants implements SharedChecker {
     }
   }
 
-  private boolean delivered(Delivered fact, NodeId node, Verdicts verdicts) {
+  private void delivered(Delivered fact, NodeId node) {
     deliveries++;
     String payload = fact.message().payload();
     Delivery delivery = history.delivered(fact.message(), node);
     if (delivery == null || !messageOf(delivery).equals(fact.message())) {
-      return inOrder.fail(
-          node + " delivered " + payload + ", which nobody published", verdicts.sighting());
+      inOrder.violated(node + " delivered " + payload + ", which nobody published");
+      return;
     }
     SubscriberState subscriber = subscriber(node);
     if (setup.config().deliveryQos() == 2) {
       subscriber.unacknowledged.put(fact.packetId(), delivery);
     }
     if (delivery.copies() > 1) {
-      return !mayRepeat.get(delivery.position)
-          && noDuplicates.fail(
-              node + " delivered " + payload + " twice, although nobody resent it at QoS 1",
-              delivery.published,
-              verdicts.sighting());
+      if (!mayRepeat.get(delivery.position)) {
+        noDuplicates.violated(
+            delivery.published,
+            node + " delivered " + payload + " twice, although nobody resent it at QoS 1");
+      }
+      return;
     }
     Delivery latest = subscriber.latest.get(delivery.published.node());
     if (latest == null || latest.position < delivery.position) {
       subscriber.latest.put(delivery.published.node(), delivery);
-      return false;
+      return;
     }
     // A resent copy comes after later messages, and is the first to arrive if the original was
     // lost.
     boolean mayBeLate = mayRepeat.get(delivery.position) && !delivery.isGuaranteed();
-    return !mayBeLate
-        && inOrder.fail(
-            node
-                + " delivered "
-                + payload
-                + " after "
-                + messageOf(latest).payload()
-                + ", which was published later",
-            delivery.published,
-            verdicts.sighting());
+    if (!mayBeLate) {
+      inOrder.violated(
+          delivery.published,
+          node
+              + " delivered "
+              + payload
+              + " after "
+              + messageOf(latest).payload()
+              + ", which was published later");
+    }
   }
 
   private SubscriberState subscriber(NodeId node) {
@@ -167,93 +165,35 @@ public final class DeliveryInvariants implements SharedChecker {
     return ((Published) delivery.published.fact()).message();
   }
 
-  private Optional<NodeId> absentSubscriber() {
-    return setup.subscribers().stream().filter(node -> !history.isReceiving(node)).findFirst();
-  }
-
   @Override
-  public boolean isQuiescent() {
-    return absentSubscriber().isEmpty() && history.firstOutstanding().isEmpty();
-  }
-
-  private class Check extends NamedInvariant implements SharedInvariant {
-    private List<Sighting> evidence = List.of();
-    private String problem = "";
-
-    Check(String name, String reason) {
-      super(name, reason, OBSERVED);
-    }
-
-    /** Keeps a violation for {@link #on}, and returns true. */
-    boolean fail(String message, Sighting... facts) {
-      problem = message;
-      evidence = List.of(facts);
-      return true;
-    }
-
-    @Override
-    public void on(Fact fact, NodeId node, Verdicts verdicts) {
-      if (!evidence.isEmpty()) {
-        verdicts.violated(evidence, "%s", problem);
-        evidence = List.of();
+  protected void checkAtRest() {
+    history
+        .firstOutstanding()
+        .ifPresent(lost ->
+            noLoss.violated(
+                lost.published,
+                lost.subscriber
+                    + " never got "
+                    + messageOf(lost).payload()
+                    + ", although it was subscribed and "
+                    + lost.published.node()
+                    + " completed the publication"));
+    for (NodeId node : setup.subscribers()) {
+      if (!history.isReceiving(node)) {
+        noLoss.violated(node + " did not connect and subscribe after the faults ended");
       }
     }
-
-    @Override
-    public SharedChecker checker() {
-      return DeliveryInvariants.this;
-    }
-
-    @Override
-    public long evaluations() {
-      return deliveries;
-    }
-
-    @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
-      return switch (fact) {
-        case Published(ApplicationMessage message) ->
-            Optional.of(new Claim("message " + message.payload(), "published"));
-        case PublishCompleted(ApplicationMessage message) ->
-            Optional.of(new Claim("message " + message.payload(), "completed"));
-        case Delivered delivered ->
-            Optional.of(new Claim("message " + delivered.message().payload(), "delivered"));
-        default -> Optional.empty();
-      };
-    }
   }
 
-  private final class NoLoss extends Check {
-    NoLoss() {
-      super(
-          "mqtt/no-loss",
-          "A device discards a message once its publication is complete. Only the end of a session, or a broken connection at QoS 0, may lose it.");
-    }
-
-    @Override
-    public boolean judgesRest() {
-      return true;
-    }
-
-    @Override
-    public void atRest(Verdicts verdicts) {
-      history
-          .firstOutstanding()
-          .ifPresentOrElse(
-              lost ->
-                  verdicts.violated(
-                      List.of(lost.published),
-                      "%s never got %s, although it was subscribed and %s completed the publication",
-                      lost.subscriber,
-                      messageOf(lost).payload(),
-                      lost.published.node()),
-              () ->
-                  absentSubscriber()
-                      .ifPresent(node ->
-                          verdicts.violated(
-                              List.of(),
-                              "%s did not connect and subscribe after the faults ended",
-                              node)));
-    }
+  private static Optional<Claim> claim(Fact fact) {
+    return switch (fact) {
+      case Published(ApplicationMessage message) ->
+          Optional.of(new Claim("message " + message.payload(), "published"));
+      case PublishCompleted(ApplicationMessage message) ->
+          Optional.of(new Claim("message " + message.payload(), "completed"));
+      case Delivered delivered ->
+          Optional.of(new Claim("message " + delivered.message().payload(), "delivered"));
+      default -> Optional.empty();
+    };
   }
 }

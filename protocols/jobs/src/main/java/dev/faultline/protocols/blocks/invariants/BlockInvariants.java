@@ -15,10 +15,10 @@ public final class BlockInvariants {
   public static List<Invariant> all(BlockCluster cluster) {
     ReplicaChecker checker = new ReplicaChecker(cluster);
     return List.of(
-        checker.add(new Durability(checker)),
+        checker.durability.invariant(),
         new NoStaleReplica(),
-        checker.add(new NoCorruptReplica(checker)),
-        checker.add(new ReplicationConverges(checker)),
+        checker.noCorruptReplica.invariant(),
+        checker.replicationConverges.invariant(),
         new PlacementFollowsPolicy(cluster),
         new RepairOrder(cluster.config()),
         new RepairLimits(cluster.config()),

@@ -1,13 +1,16 @@
 package dev.faultline.protocols.blocks.invariants;
 
 import dev.faultline.protocols.blocks.Block;
+import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockCommitted;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaDeleted;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaStored;
 import dev.faultline.protocols.blocks.history.BlockHistory;
+import dev.faultline.protocols.blocks.history.StoreHistory;
 import dev.faultline.protocols.blocks.placement.NodeSets;
+import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -21,7 +24,7 @@ import java.util.Set;
  * Checks that a block is lost only if faults destroy as many replicas as its write had: it is
  * synced on its whole pipeline before the commit, and the system discards only excess replicas.
  */
-final class Durability extends ReplicaInvariant {
+final class Durability {
   /** The excess replicas of a block that await deletion, and the holders that justified them. */
   private static final class PendingDeletions {
     final Set<NodeId> chosen = new HashSet<>();
@@ -29,20 +32,21 @@ final class Durability extends ReplicaInvariant {
   }
 
   private final Map<Integer, PendingDeletions> pendingByBlock = new HashMap<>();
+  private final CheckedProperty property;
+  private final BlockCluster cluster;
+  private final StoreHistory history;
 
-  Durability(ReplicaChecker checker) {
-    super(
-        "durability",
-        "An acknowledged block must survive the loss of all but one of its replicas, so the store may neither skip nor discard a replica that it needs.",
-        checker);
+  Durability(CheckedProperty property, BlockCluster cluster, StoreHistory history) {
+    this.property = property;
+    this.cluster = cluster;
+    this.history = history;
   }
 
-  @Override
   void check(Fact fact, NodeId node) {
     switch (fact) {
       case BlockCommitted commit -> checkCommit(commit.block(), commit.pipeline());
       case BlockAcknowledged(Block block, List<NodeId> pipeline) ->
-          require(
+          property.require(
               history.block(block.id()).version(block.stamp()).equals(Optional.of(block)),
               () -> node + " acknowledged block " + block.id() + " before it was committed");
       case ExcessChosen excess -> {
@@ -74,7 +78,7 @@ final class Durability extends ReplicaInvariant {
     BlockHistory block = history.block(version.id());
     int replicas = new HashSet<>(pipeline).size();
     int minimum = cluster.hdfs().minReplication();
-    require(
+    property.require(
         replicas >= minimum,
         () ->
             "block "
@@ -84,11 +88,11 @@ final class Durability extends ReplicaInvariant {
                 + " of at least "
                 + minimum
                 + " replicas");
-    require(
+    property.require(
         !block.exists() || version.stamp() > block.current().stamp(),
         () -> "block " + block.id() + " was committed again without a newer generation stamp");
     for (NodeId node : pipeline) {
-      require(
+      property.require(
           block.isStoredOrLostToFault(version, cluster.indexOf(node)),
           () ->
               "block "
@@ -103,7 +107,7 @@ final class Durability extends ReplicaInvariant {
     int[] holders = block.holders();
     int left = holders.length - 1;
     int replication = cluster.hdfs().replication();
-    require(
+    property.require(
         !NodeSets.contains(holders, cluster.indexOf(node))
             || left + countedButDestroyed(block, node) >= replication,
         () ->

@@ -1,31 +1,36 @@
 package dev.faultline.protocols.blocks.invariants;
 
 import dev.faultline.protocols.blocks.Block;
+import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
 import dev.faultline.protocols.blocks.BlockFact.CorruptionFound;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaServed;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaStored;
+import dev.faultline.protocols.blocks.history.StoreHistory;
+import dev.faultline.protocols.kit.CheckedProperty;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 
 /**
  * Checks that only committed content is served and copied, and that only damage fails a checksum.
  */
-final class NoCorruptReplica extends ReplicaInvariant {
-  NoCorruptReplica(ReplicaChecker checker) {
-    super(
-        "no-corrupt-replica",
-        "Checksums must tell damaged replicas from intact ones, or readers get wrong data and re-replication spreads it.",
-        checker);
+final class NoCorruptReplica {
+  private final CheckedProperty property;
+  private final BlockCluster cluster;
+  private final StoreHistory history;
+
+  NoCorruptReplica(CheckedProperty property, BlockCluster cluster, StoreHistory history) {
+    this.property = property;
+    this.cluster = cluster;
+    this.history = history;
   }
 
-  @Override
   void check(Fact fact, NodeId node) {
     switch (fact) {
       case ReplicaServed served -> checkServed(served.content(), node);
       case BlockRead read -> checkServed(read.content(), read.from());
       case ReplicaStored stored ->
-          require(
+          property.require(
               !differsFromCommit(stored.block()),
               () ->
                   node
@@ -33,7 +38,7 @@ final class NoCorruptReplica extends ReplicaInvariant {
                       + stored.block().id()
                       + " with other content than was committed");
       case CorruptionFound found ->
-          require(
+          property.require(
               history.block(found.block()).isDamagedOn(cluster.indexOf(node)),
               () ->
                   node + " reported its intact replica of block " + found.block() + " as corrupt");
@@ -42,7 +47,7 @@ final class NoCorruptReplica extends ReplicaInvariant {
   }
 
   private void checkServed(Block content, NodeId server) {
-    require(
+    property.require(
         !differsFromCommit(content),
         () -> server + " served block " + content.id() + " with other content than was committed");
   }

@@ -1,66 +1,70 @@
 package dev.faultline.protocols.blocks.invariants;
 
-import dev.faultline.check.Invariant;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
 import dev.faultline.protocols.blocks.BlockFact.ExcessChosen;
 import dev.faultline.protocols.blocks.BlockFact.ReplicaServed;
 import dev.faultline.protocols.blocks.history.StoreHistory;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 
-/** Keeps one history for all invariants that need to know what the disks hold. */
-final class ReplicaChecker implements SharedChecker {
-  static final List<Class<? extends Fact>> FACTS =
-      Stream.<Class<? extends Fact>>concat(
-              StoreHistory.FACTS.stream(),
-              Stream.of(
-                  BlockAcknowledged.class,
-                  ExcessChosen.class,
-                  ReplicaServed.class,
-                  BlockRead.class))
-          .toList();
+/** Compares each fact with what the disks held just before it. */
+final class ReplicaChecker extends PropertyChecker {
+  final CheckedProperty durability =
+      declare(
+          "durability",
+          "An acknowledged block must survive the loss of all but one of its replicas, so the store may neither skip nor discard a replica that it needs.");
+  final CheckedProperty noCorruptReplica =
+      declare(
+          "no-corrupt-replica",
+          "Checksums must tell damaged replicas from intact ones, or readers get wrong data and re-replication spreads it.");
+  final CheckedProperty replicationConverges =
+      declare(
+              "replication-converges",
+              "Once faults end, every surviving block must return to its replication factor. Missing replicas risk a loss, and surplus ones fill disks.")
+          .checkedAtRest();
 
-  final BlockCluster cluster;
-  final StoreHistory history;
-  private final List<ReplicaInvariant> invariants = new ArrayList<>();
+  private final StoreHistory history;
+  private final Durability replicas;
+  private final NoCorruptReplica contents;
+  private final ReplicationConverges finalState;
 
   ReplicaChecker(BlockCluster cluster) {
-    this.cluster = cluster;
+    super(
+        Stream.<Class<? extends Fact>>concat(
+                StoreHistory.FACTS.stream(),
+                Stream.of(
+                    BlockAcknowledged.class,
+                    ExcessChosen.class,
+                    ReplicaServed.class,
+                    BlockRead.class))
+            .toList());
     this.history = new StoreHistory(cluster);
+    this.replicas = new Durability(durability, cluster, history);
+    this.contents = new NoCorruptReplica(noCorruptReplica, cluster, history);
+    this.finalState = new ReplicationConverges(cluster, history);
   }
 
-  Invariant add(ReplicaInvariant invariant) {
-    invariants.add(invariant);
-    return invariant;
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return FACTS;
+  private CheckedProperty declare(String name, String reason) {
+    return property("block-store/" + name, reason).mayBeIdle().claims(BlockClaims::of);
   }
 
   @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
-    if (history.isReplay(fact)) {
-      return false;
+  protected void check(Fact fact, NodeId node) {
+    if (!history.isReplay(fact)) {
+      replicas.check(fact, node);
+      contents.check(fact, node);
+      replicationConverges.evaluated();
+      history.apply(fact, node);
     }
-    boolean violated = false;
-    for (ReplicaInvariant invariant : invariants) {
-      violated |= invariant.isViolatedBy(fact, node);
-    }
-    history.apply(fact, node);
-    return violated;
   }
 
   @Override
-  public boolean isQuiescent() {
-    return invariants.stream().allMatch(ReplicaInvariant::isQuiescent);
+  protected void checkAtRest() {
+    finalState.firstProblem().ifPresent(replicationConverges::violated);
   }
 }

@@ -1,42 +1,21 @@
 package dev.faultline.protocols.blocks.invariants;
 
-import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.blocks.BlockCluster;
 import dev.faultline.protocols.blocks.history.BlockHistory;
-import dev.faultline.trace.Fact;
-import dev.faultline.values.NodeId;
-import java.util.List;
+import dev.faultline.protocols.blocks.history.StoreHistory;
 import java.util.Optional;
 
 /** Checks at rest that each block has its replicas, in enough racks, and no others. */
-final class ReplicationConverges extends ReplicaInvariant {
-  ReplicationConverges(ReplicaChecker checker) {
-    super(
-        "replication-converges",
-        "Once faults end, every surviving block must return to its replication factor. Missing replicas risk a loss, and surplus ones fill disks.",
-        checker);
+final class ReplicationConverges {
+  private final BlockCluster cluster;
+  private final StoreHistory history;
+
+  ReplicationConverges(BlockCluster cluster, StoreHistory history) {
+    this.cluster = cluster;
+    this.history = history;
   }
 
-  @Override
-  void check(Fact fact, NodeId node) {
-    countEvaluation();
-  }
-
-  @Override
-  public boolean judgesRest() {
-    return true;
-  }
-
-  @Override
-  boolean isQuiescent() {
-    return firstProblem().isEmpty();
-  }
-
-  @Override
-  public void atRest(Verdicts verdicts) {
-    firstProblem().ifPresent(problem -> verdicts.violated(List.of(), "%s", problem));
-  }
-
-  private Optional<String> firstProblem() {
+  Optional<String> firstProblem() {
     for (BlockHistory block : history.usedBlocks()) {
       Optional<String> problem = problemOf(block);
       if (problem.isPresent()) {

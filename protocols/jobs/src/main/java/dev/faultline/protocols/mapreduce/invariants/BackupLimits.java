@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.SlotLeftFree;
 import dev.faultline.protocols.mapreduce.MapReduceFact.StageSearched;
@@ -14,24 +15,22 @@ import dev.faultline.values.Durations;
 import org.jspecify.annotations.Nullable;
 
 /** Backups start when and where the policy of speculation calls for them. */
-final class BackupLimits extends MasterInvariant {
+final class BackupLimits implements MasterRule {
   private final SpeculationSettings settings;
+  private final MapReduceCluster cluster;
 
-  BackupLimits(MasterChecker checker) {
-    super(
-        checker,
-        "backup-limits",
-        "Backups compete with other attempts for slots, disks and the network. Beyond their limits they slow a job down.");
+  BackupLimits(MapReduceCluster cluster) {
+    this.cluster = cluster;
     this.settings = cluster.config().speculation();
   }
 
   @Override
-  boolean appliesTo(AttemptScheduled scheduled) {
+  public boolean appliesTo(AttemptScheduled scheduled) {
     return scheduled.backup();
   }
 
   @Override
-  @Nullable String objection(AttemptScheduled backup, TaskView task, MasterView master) {
+  public @Nullable String objection(AttemptScheduled backup, TaskView task, MasterView master) {
     Dependency dependency = task.stage.plan.dependency();
     if (!speculates(task.stage)) {
       return "speculation is off for its stage";
@@ -61,7 +60,7 @@ final class BackupLimits extends MasterInvariant {
   }
 
   @Override
-  @Nullable String violation(Fact decision, MasterView master) {
+  public @Nullable String violation(Fact decision, MasterView master) {
     if (decision instanceof StageSearched searched) {
       String error = new StragglerReference(settings, searched.search(), master).error();
       return error == null

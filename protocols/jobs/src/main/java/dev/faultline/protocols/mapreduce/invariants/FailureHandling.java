@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobFailed;
@@ -14,19 +15,15 @@ import dev.faultline.values.Durations;
 import org.jspecify.annotations.Nullable;
 
 /** A master gives up workers, attempts, outputs and the job only for cause, and then completely. */
-final class FailureHandling extends MasterInvariant {
+final class FailureHandling implements MasterRule {
   private final HadoopConfig hadoop;
 
-  FailureHandling(MasterChecker checker) {
-    super(
-        checker,
-        "failure-handling",
-        "Giving up too early discards good work or fails a healthy job. Keeping what is lost makes other tasks wait for it.");
+  FailureHandling(MapReduceCluster cluster) {
     this.hadoop = cluster.hadoop();
   }
 
   @Override
-  @Nullable String objection(AttemptScheduled scheduled, TaskView task, MasterView master) {
+  public @Nullable String objection(AttemptScheduled scheduled, TaskView task, MasterView master) {
     if (!master.registered.contains(scheduled.worker())) {
       return "that worker is not registered";
     }
@@ -43,7 +40,7 @@ final class FailureHandling extends MasterInvariant {
   }
 
   @Override
-  @Nullable String violation(Fact decision, MasterView master) {
+  public @Nullable String violation(Fact decision, MasterView master) {
     if (decision instanceof WorkerSilent silent) {
       return missedTimeout(silent, master);
     }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
+import dev.faultline.network.Locality;
+import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.TaskLocality;
 import dev.faultline.protocols.mapreduce.invariants.MasterView.TaskView;
@@ -8,23 +10,25 @@ import dev.faultline.protocols.mapreduce.job.Stage;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A slot goes to the nearest task, and a task leaves its input only after the locality wait. */
-final class LocalityFirst extends MasterInvariant {
+final class LocalityFirst implements MasterRule {
   /** Limits the search for a nearer task, which would otherwise be quadratic in large jobs. */
   private static final int MAX_COMPARED = 32;
 
-  LocalityFirst(MasterChecker checker) {
-    super(
-        checker,
-        "locality",
-        "A task that runs away from its input without need loads the network, which is the scarcest resource of a large job.");
+  private final MapReduceCluster cluster;
+  private final Function<NodeId, Locality> rackOf;
+
+  LocalityFirst(MapReduceCluster cluster, Function<NodeId, Locality> rackOf) {
+    this.cluster = cluster;
+    this.rackOf = rackOf;
   }
 
   @Override
-  @Nullable String objection(AttemptScheduled scheduled, TaskView task, MasterView master) {
+  public @Nullable String objection(AttemptScheduled scheduled, TaskView task, MasterView master) {
     TaskLocality actual = locality(task, scheduled.worker(), master);
     if (actual != scheduled.locality()) {
       return "its input is not at the distance that the master reports";
@@ -79,7 +83,7 @@ final class LocalityFirst extends MasterInvariant {
       return TaskLocality.NODE_LOCAL;
     }
     for (NodeId holder : holders) {
-      if (checker().rackOf(holder).equals(checker().rackOf(worker))) {
+      if (rackOf.apply(holder).equals(rackOf.apply(worker))) {
         return TaskLocality.RACK_LOCAL;
       }
     }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.mapreduce.invariants;
 import dev.faultline.check.Invariant;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lists the invariants of jobs. Those of the block store come on top. */
 public final class MapReduceInvariants {
@@ -10,16 +11,14 @@ public final class MapReduceInvariants {
 
   /** Creates them for one run. */
   public static List<Invariant> all(MapReduceCluster cluster) {
-    MasterChecker checker = new MasterChecker(cluster);
-    return List.of(
-        new CorrectOutput(cluster),
-        new CommittedOnce(),
-        new AtomicCommit(cluster.plan()),
-        new JobLifecycle(cluster.hadoop()),
-        new WorkerLimits(cluster),
-        checker.add(new SchedulingRules(checker)),
-        checker.add(new LocalityFirst(checker)),
-        checker.add(new BackupLimits(checker)),
-        checker.add(new FailureHandling(checker)));
+    return Stream.concat(
+            Stream.of(
+                new CorrectOutput(cluster),
+                new CommittedOnce(),
+                new AtomicCommit(cluster.plan()),
+                new JobLifecycle(cluster.hadoop()),
+                new WorkerLimits(cluster)),
+            new MasterChecker(cluster).invariants().stream())
+        .toList();
   }
 }

@@ -1,10 +1,9 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
-import dev.faultline.check.Invariant;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.Verdicts;
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.blocks.BlockFact;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
@@ -25,54 +24,69 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a view of each job master, and checks each of its decisions against the state before it.
  */
-final class MasterChecker implements SharedChecker {
+final class MasterChecker extends PropertyChecker {
+  private static final List<Class<? extends Fact>> OBSERVED =
+      List.of(
+          BlockFact.TopologyLoaded.class,
+          InputLocated.class,
+          TaskRecovered.class,
+          WorkerRegistered.class,
+          WorkerSilent.class,
+          WorkerLost.class,
+          SlotLeftFree.class,
+          StageSearched.class,
+          AttemptScheduled.class,
+          AttemptEnded.class,
+          FetchFailed.class,
+          OutputLost.class,
+          JobFailed.class);
+
+  private record Check(MasterRule rule, CheckedProperty property) {}
+
   private final MapReduceCluster cluster;
-  private final List<MasterInvariant> invariants = new ArrayList<>();
+  private final List<Check> checks = new ArrayList<>();
   private final Map<NodeId, MasterView> byHost = new LinkedHashMap<>();
   private List<Locality> workerLocations = List.of();
 
   MasterChecker(MapReduceCluster cluster) {
+    super(OBSERVED);
     this.cluster = cluster;
+    declare(
+        new SchedulingRules(cluster),
+        "scheduling",
+        "A task that runs needlessly or too early takes a slot from one that the job is waiting for, and waiting reduces can block all maps.");
+    declare(
+        new LocalityFirst(cluster, this::rackOf),
+        "locality",
+        "A task that runs away from its input without need loads the network, which is the scarcest resource of a large job.");
+    declare(
+        new BackupLimits(cluster),
+        "backup-limits",
+        "Backups compete with other attempts for slots, disks and the network. Beyond their limits they slow a job down.");
+    declare(
+        new FailureHandling(cluster),
+        "failure-handling",
+        "Giving up too early discards good work or fails a healthy job. Keeping what is lost makes other tasks wait for it.");
   }
 
-  Invariant add(MasterInvariant invariant) {
-    invariants.add(invariant);
-    return invariant;
+  private void declare(MasterRule rule, String name, String reason) {
+    checks.add(
+        new Check(
+            rule,
+            property("mapreduce/" + name, reason).mayBeIdle().claims(JobClaims.of(OBSERVED))));
   }
 
-  MapReduceCluster cluster() {
-    return cluster;
-  }
-
-  Locality rackOf(NodeId worker) {
+  private Locality rackOf(NodeId worker) {
     return workerLocations.get(cluster.storage().indexOf(worker));
   }
 
   @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        BlockFact.TopologyLoaded.class,
-        InputLocated.class,
-        TaskRecovered.class,
-        WorkerRegistered.class,
-        WorkerSilent.class,
-        WorkerLost.class,
-        SlotLeftFree.class,
-        StageSearched.class,
-        AttemptScheduled.class,
-        AttemptEnded.class,
-        FetchFailed.class,
-        OutputLost.class,
-        JobFailed.class);
-  }
-
-  @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
-    boolean violated = false;
+  protected void check(Fact fact, NodeId node) {
     if (fact instanceof BlockFact.TopologyLoaded topology) {
       workerLocations = topology.dataNodes();
     } else if (fact instanceof InputLocated located) {
@@ -85,16 +99,29 @@ final class MasterChecker implements SharedChecker {
       }
     } else {
       MasterView master = Objects.requireNonNull(byHost.get(node));
-      for (MasterInvariant invariant : invariants) {
-        violated |= invariant.isViolatedBy(fact, master);
+      for (Check check : checks) {
+        String violation = violation(check, fact, master);
+        if (violation != null) {
+          check.property().violated(violation);
+        }
       }
       master.apply(fact);
     }
-    return violated;
   }
 
-  @Override
-  public boolean isQuiescent() {
-    return true;
+  private static @Nullable String violation(Check check, Fact decision, MasterView master) {
+    if (decision instanceof AttemptScheduled scheduled && check.rule().appliesTo(scheduled)) {
+      check.property().evaluated();
+      String objection =
+          check.rule().objection(scheduled, master.task(scheduled.attempt()), master);
+      return objection == null
+          ? null
+          : scheduled.attempt()
+              + " was scheduled on "
+              + scheduled.worker()
+              + " although "
+              + objection;
+    }
+    return check.rule().violation(decision, master);
   }
 }

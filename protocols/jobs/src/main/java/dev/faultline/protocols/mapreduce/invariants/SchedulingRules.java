@@ -1,6 +1,7 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.protocols.mapreduce.AttemptOutcome;
+import dev.faultline.protocols.mapreduce.MapReduceCluster;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.SlotLeftFree;
@@ -14,16 +15,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Needed tasks get the free slots, failed ones first, and reduces keep to slow start and ramp-up.
  */
-final class SchedulingRules extends MasterInvariant {
-  SchedulingRules(MasterChecker checker) {
-    super(
-        checker,
-        "scheduling",
-        "A task that runs needlessly or too early takes a slot from one that the job is waiting for, and waiting reduces can block all maps.");
+final class SchedulingRules implements MasterRule {
+  /** Absorbs the rounding of a share times a count. */
+  private static final double EPSILON = 1e-9;
+
+  private final MapReduceCluster cluster;
+
+  SchedulingRules(MapReduceCluster cluster) {
+    this.cluster = cluster;
   }
 
   @Override
-  @Nullable String objection(AttemptScheduled scheduled, TaskView task, MasterView master) {
+  public @Nullable String objection(AttemptScheduled scheduled, TaskView task, MasterView master) {
     if (task.complete) {
       return "its task is complete";
     }
@@ -77,7 +80,7 @@ final class SchedulingRules extends MasterInvariant {
   }
 
   @Override
-  @Nullable String violation(Fact decision, MasterView master) {
+  public @Nullable String violation(Fact decision, MasterView master) {
     if (decision instanceof SlotLeftFree slot
         && master.stages.stream().anyMatch(stage -> couldUse(slot, stage, master))) {
       return "a slot of "

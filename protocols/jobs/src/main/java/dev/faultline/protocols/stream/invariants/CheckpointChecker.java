@@ -39,7 +39,7 @@ final class CheckpointChecker {
   }
 
   private final Setup setup;
-  private final Findings findings;
+  private final StreamInvariants invariants;
 
   /** The latest complete checkpoint and those after it. */
   private final SortedMap<Long, Cut> cuts = new TreeMap<>();
@@ -47,16 +47,16 @@ final class CheckpointChecker {
   private long latest;
   private @Nullable Sighting latestCompletion;
 
-  CheckpointChecker(Setup setup, Findings findings) {
+  CheckpointChecker(Setup setup, StreamInvariants invariants) {
     this.setup = setup;
-    this.findings = findings;
+    this.invariants = invariants;
   }
 
   private Cut cut(AttemptModel attempt, long checkpoint) {
     Cut cut = cuts.computeIfAbsent(checkpoint, id -> new Cut(attempt));
     if (!cut.attempt.equals(attempt)) {
-      findings.add(
-          Property.CONSISTENT_CHECKPOINTS, "two attempts took part in checkpoint " + checkpoint);
+      invariants.consistentCheckpoints.violated(
+          "two attempts took part in checkpoint " + checkpoint);
     }
     return cut;
   }
@@ -74,8 +74,7 @@ final class CheckpointChecker {
       if (setup.sourceOf(partition) == fact.source()) {
         cut.offsets[partition] = attempt.splits.get(partition).nextOffset;
         if (!fact.offsets().contains(new SourceOffset(partition, cut.offsets[partition]))) {
-          findings.add(
-              Property.CONSISTENT_CHECKPOINTS,
+          invariants.consistentCheckpoints.violated(
               "checkpoint "
                   + fact.checkpoint()
                   + " does not store offset "
@@ -104,11 +103,10 @@ final class CheckpointChecker {
   }
 
   void completed(long checkpoint, Sighting seen) {
-    findings.evaluated(Property.CONSISTENT_CHECKPOINTS);
+    invariants.consistentCheckpoints.evaluated();
     Cut cut = cuts.get(checkpoint);
     if (checkpoint < latest) {
-      findings.add(
-          Property.RESTORES_LATEST,
+      invariants.restoresLatest.violated(
           latestCompletion,
           "the job went back to checkpoint "
               + checkpoint
@@ -117,8 +115,7 @@ final class CheckpointChecker {
               + " was complete");
     } else if (cut == null
         || cut.sources.size() + cut.windows.size() + cut.sinks.size() < 3 * setup.parallelism()) {
-      findings.add(
-          Property.CONSISTENT_CHECKPOINTS,
+      invariants.consistentCheckpoints.violated(
           "checkpoint " + checkpoint + " counts as complete without the snapshots of all tasks");
     } else {
       cut.sources.forEach((source, barrier) ->
@@ -136,13 +133,11 @@ final class CheckpointChecker {
 
   private void checkChannel(long checkpoint, int beyondBarrier, Sighting barrier) {
     if (beyondBarrier > 0 && setup.flink().checkpointingMode() == CheckpointingMode.EXACTLY_ONCE) {
-      findings.add(
-          Property.CONSISTENT_CHECKPOINTS,
+      invariants.consistentCheckpoints.violated(
           barrier,
           "the state in checkpoint " + checkpoint + " includes records from after a barrier");
     } else if (beyondBarrier < 0 && !setup.flink().unaligned()) {
-      findings.add(
-          Property.CONSISTENT_CHECKPOINTS,
+      invariants.consistentCheckpoints.violated(
           barrier,
           "the state in checkpoint " + checkpoint + " lacks records from before a barrier");
     }
@@ -150,7 +145,7 @@ final class CheckpointChecker {
 
   /** Returns the state with which an attempt must start. */
   AttemptModel restore(JobStarted fact, Sighting seen) {
-    findings.evaluated(Property.RESTORES_LATEST);
+    invariants.restoresLatest.evaluated();
     // A checkpoint can survive a crash of the job manager before it is reported as complete.
     if (fact.checkpoint() != latest) {
       completed(fact.checkpoint(), seen);

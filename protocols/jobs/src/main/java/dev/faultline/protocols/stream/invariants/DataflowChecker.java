@@ -20,14 +20,14 @@ final class DataflowChecker {
 
   private final Setup setup;
   private final TopicHistory topics;
-  private final Findings findings;
+  private final StreamInvariants invariants;
   private final Windows windows;
   private final WindowedEventSet late;
 
-  DataflowChecker(Setup setup, TopicHistory topics, Findings findings) {
+  DataflowChecker(Setup setup, TopicHistory topics, StreamInvariants invariants) {
     this.setup = setup;
     this.topics = topics;
-    this.findings = findings;
+    this.invariants = invariants;
     this.windows = Windows.of(setup.config().window());
     this.late = new WindowedEventSet(setup);
   }
@@ -39,9 +39,8 @@ final class DataflowChecker {
       checkIsNextInLog(event, split.nextOffset);
     }
     if (fact.subtask() != setup.subtaskOf(event.key())) {
-      findings.add(
-          Property.RECORDS_IN_ORDER,
-          Findings.describe(event) + " went to a subtask that does not own its key");
+      invariants.recordsInOrder.violated(
+          StreamClaims.describe(event) + " went to a subtask that does not own its key");
     }
     attempt.channel(fact.source(), fact.subtask()).records.add(event);
     split.emittedAt = fact.nanoTime();
@@ -52,30 +51,30 @@ final class DataflowChecker {
 
   private void checkIsNextInLog(Event event, long next) {
     if (event.offset() != next) {
-      findings.add(
-          Property.RECORDS_IN_ORDER,
-          "a source emitted " + Findings.describe(event) + " instead of that at offset " + next);
+      invariants.recordsInOrder.violated(
+          "a source emitted "
+              + StreamClaims.describe(event)
+              + " instead of that at offset "
+              + next);
     } else if (next >= topics.endOffset(event.partition())
         || !event.equals(topics.event(event.partition(), next))) {
-      findings.add(
-          Property.RECORDS_IN_ORDER,
-          Findings.describe(event) + " differs from what Kafka has committed");
+      invariants.recordsInOrder.violated(
+          StreamClaims.describe(event) + " differs from what Kafka has committed");
     }
   }
 
   void processed(AttemptModel attempt, RecordProcessed fact) {
-    findings.evaluated(Property.RECORDS_IN_ORDER);
+    invariants.recordsInOrder.evaluated();
     Event event = fact.event();
     AttemptModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
     AttemptModel.Channel channel = subtask.inputs.get(fact.source());
     if (channel.processed == channel.records.size()
         || !channel.records.get(channel.processed).equals(event)) {
-      findings.add(
-          Property.RECORDS_IN_ORDER,
+      invariants.recordsInOrder.violated(
           "subtask "
               + fact.subtask()
               + " processed "
-              + Findings.describe(event)
+              + StreamClaims.describe(event)
               + ", which was not the next in its channel");
       return;
     }
@@ -92,9 +91,8 @@ final class DataflowChecker {
 
   void dropped(LateRecord fact) {
     if (!wasLate(fact.event(), fact.windowEnd())) {
-      findings.add(
-          Property.WINDOW_RESULTS,
-          Findings.describe(fact.event())
+      invariants.windowResults.violated(
+          StreamClaims.describe(fact.event())
               + " was dropped before the watermark had passed its window");
     }
   }
@@ -106,18 +104,17 @@ final class DataflowChecker {
   }
 
   void written(AttemptModel attempt, ResultWritten fact) {
-    findings.evaluated(Property.WINDOW_RESULTS);
+    invariants.windowResults.evaluated();
     WindowResult result = fact.result();
     KeyedWindow window = KeyedWindow.of(result);
     AttemptModel.Subtask subtask = attempt.subtasks.get(fact.subtask());
     List<Event> expected = subtask.windows.remove(window);
     if (result.end() - 1 > subtask.watermark) {
-      findings.add(Property.WINDOW_RESULTS, window + " fired before the watermark had passed it");
+      invariants.windowResults.violated(window + " fired before the watermark had passed it");
     } else if (expected.isEmpty() || result.start() != result.end() - windows.size()) {
-      findings.add(Property.WINDOW_RESULTS, window + " fired, but no such window was open");
+      invariants.windowResults.violated(window + " fired, but no such window was open");
     } else if (!expected.equals(result.events())) {
-      findings.add(
-          Property.WINDOW_RESULTS,
+      invariants.windowResults.violated(
           window
               + " has the wrong records: it got "
               + expected.size()
@@ -129,7 +126,7 @@ final class DataflowChecker {
   private void checkFired(AttemptModel.Subtask subtask) {
     KeyedWindow due = subtask.windows.due(subtask.watermark);
     if (due != null) {
-      findings.add(Property.WINDOW_RESULTS, due + " did not fire when the watermark passed it");
+      invariants.windowResults.violated(due + " did not fire when the watermark passed it");
     }
   }
 

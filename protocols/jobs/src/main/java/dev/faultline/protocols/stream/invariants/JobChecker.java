@@ -1,6 +1,5 @@
 package dev.faultline.protocols.stream.invariants;
 
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.EndTxnRefused;
@@ -48,7 +47,7 @@ import java.util.Set;
  */
 final class JobChecker implements TopicHistory.Listener {
   private final Setup setup;
-  private final Findings findings;
+  private final StreamInvariants invariants;
   private final JobStatus job;
   private final TopicHistory topics;
   private final TransactionLog transactions = new TransactionLog();
@@ -61,26 +60,26 @@ final class JobChecker implements TopicHistory.Listener {
   /** The tasks of a replaced attempt can still be running. */
   private final Map<Long, AttemptModel> attempts = new HashMap<>();
 
-  JobChecker(Setup setup, Findings findings) {
+  JobChecker(Setup setup, StreamInvariants invariants) {
     this.setup = setup;
-    this.findings = findings;
+    this.invariants = invariants;
     this.job = new JobStatus(setup);
     this.topics = new TopicHistory(setup.cluster(), this);
-    this.dataflow = new DataflowChecker(setup, topics, findings);
-    this.watermarks = new WatermarkChecker(setup, findings);
-    this.checkpoints = new CheckpointChecker(setup, findings);
-    this.sinks = new SinkChecker(setup, job, transactions, findings);
+    this.dataflow = new DataflowChecker(setup, topics, invariants);
+    this.watermarks = new WatermarkChecker(setup, invariants);
+    this.checkpoints = new CheckpointChecker(setup, invariants);
+    this.sinks = new SinkChecker(setup, job, transactions, invariants);
     this.output = new WindowedEventSet(setup);
   }
 
-  void on(Fact fact, NodeId node, Verdicts verdicts) {
+  void on(Fact fact, NodeId node) {
     switch (fact) {
       case Acknowledged acknowledged -> sinks.acknowledged(acknowledged.batch(), node);
       case KafkaFact kafka -> topics.on(kafka, node);
       case EndTxnRefused refusal
           when topics.isDeposed(refusal.partition(), refusal.coordinatorEpoch()) ->
           sinks.refusedByDeposedCoordinator(refusal.producer());
-      case SinkFact sink -> onSink(sink, node, verdicts);
+      case SinkFact sink -> onSink(sink, node);
       case RecordEmitted emitted -> dataflow.emitted(attempt(emitted.attempt()), emitted);
       case RecordProcessed processed -> dataflow.processed(attempt(processed.attempt()), processed);
       case LateRecord late -> dataflow.dropped(late);
@@ -94,27 +93,27 @@ final class JobChecker implements TopicHistory.Listener {
       case CheckpointTriggered triggered ->
           sinks.triggered(attempt(triggered.attempt()), triggered.checkpoint());
       case SourceSnapshot source -> {
-        checkpoints.snapshot(attempt(source.attempt()), source, verdicts.sighting());
+        checkpoints.snapshot(attempt(source.attempt()), source, invariants.sighting());
         sinks.triggerReceived(source);
       }
       case WindowSnapshot window -> checkpoints.snapshot(attempt(window.attempt()), window);
       case CheckpointCompleted completed ->
-          checkpoints.completed(completed.checkpoint(), verdicts.sighting());
+          checkpoints.completed(completed.checkpoint(), invariants.sighting());
       case JobStarted started -> {
         job.on(started, node);
-        attempts.put(started.attempt(), checkpoints.restore(started, verdicts.sighting()));
+        attempts.put(started.attempt(), checkpoints.restore(started, invariants.sighting()));
         sinks.restarted(checkpoints::committables);
       }
       default -> job.on(fact, node);
     }
   }
 
-  private void onSink(SinkFact fact, NodeId node, Verdicts verdicts) {
+  private void onSink(SinkFact fact, NodeId node) {
     switch (fact) {
       case SinkOpened opened -> sinks.opened(opened, node);
       case FencingRequested fencing -> sinks.fencing(fencing);
       case PreCommitted preCommit ->
-          sinks.preCommitted(attempt(preCommit.attempt()), preCommit, verdicts.sighting());
+          sinks.preCommitted(attempt(preCommit.attempt()), preCommit, invariants.sighting());
       case CommitStarted commit -> sinks.committing(commit.transaction());
       case CommitRefused refusal -> sinks.refused(refusal.transaction());
       case ResultWritten written -> {
@@ -140,8 +139,8 @@ final class JobChecker implements TopicHistory.Listener {
 
   @Override
   public void resultCommitted(WindowResult result) {
-    findings.evaluated(Property.NO_DUPLICATES);
-    findings.evaluated(Property.NO_LOSS);
+    invariants.noDuplicates.evaluated();
+    invariants.noLoss.evaluated();
     Event repeated = null;
     for (Event event : result.events()) {
       if (!output.add(event, result.end())) {
@@ -149,9 +148,8 @@ final class JobChecker implements TopicHistory.Listener {
       }
     }
     if (repeated != null) {
-      findings.add(
-          Property.NO_DUPLICATES,
-          Findings.describe(repeated) + " was committed twice in " + KeyedWindow.of(result));
+      invariants.noDuplicates.violated(
+          StreamClaims.describe(repeated) + " was committed twice in " + KeyedWindow.of(result));
     }
   }
 
@@ -227,7 +225,7 @@ final class JobChecker implements TopicHistory.Listener {
                 && !dataflow.wasLate(event, end)) {
               missing.accept(
                   "the output lacks "
-                      + Findings.describe(event)
+                      + StreamClaims.describe(event)
                       + " in "
                       + new KeyedWindow(end, event.key()));
             }

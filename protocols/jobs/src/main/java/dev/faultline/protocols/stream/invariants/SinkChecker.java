@@ -53,7 +53,7 @@ final class SinkChecker {
   private final Setup setup;
   private final JobStatus job;
   private final TransactionLog log;
-  private final Findings findings;
+  private final StreamInvariants invariants;
   private final Map<SinkId, Sink> sinks = new HashMap<>();
   private final Map<Slot, Sink> slots = new HashMap<>();
   private final Map<Committable, PreCommit> preCommits = new HashMap<>();
@@ -69,11 +69,11 @@ final class SinkChecker {
 
   private Map<String, ProducerEpoch> ongoingAtRestart = new LinkedHashMap<>();
 
-  SinkChecker(Setup setup, JobStatus job, TransactionLog log, Findings findings) {
+  SinkChecker(Setup setup, JobStatus job, TransactionLog log, StreamInvariants invariants) {
     this.setup = setup;
     this.job = job;
     this.log = log;
-    this.findings = findings;
+    this.invariants = invariants;
   }
 
   private Sink sink(long attempt, int subtask) {
@@ -92,18 +92,17 @@ final class SinkChecker {
     Sink sink = sink(fact.attempt(), fact.subtask());
     sink.currentId = fact.transactionalId();
     if (sink.preCommittedIds.contains(sink.currentId)) {
-      findings.add(
-          Property.TRANSACTION_RECOVERY,
+      invariants.transactionRecoveryViolated(
           "a sink fenced its own pre-committed transaction " + sink.currentId);
     } else if (subtaskOfId.computeIfAbsent(sink.currentId, id -> fact.subtask())
         != fact.subtask()) {
-      findings.add(
-          Property.TRANSACTION_RECOVERY, "two sinks use the transactional id " + sink.currentId);
+      invariants.transactionRecoveryViolated(
+          "two sinks use the transactional id " + sink.currentId);
     }
   }
 
   void opened(SinkOpened fact, NodeId node) {
-    findings.evaluated(Property.TRANSACTION_RECOVERY);
+    invariants.transactionRecovery.evaluated();
     slots.put(new Slot(node, fact.subtask()), sink(fact.attempt(), fact.subtask()));
     if (fact.attempt() != job.attempt()) {
       return;
@@ -113,8 +112,7 @@ final class SinkChecker {
           && !log.hasEnded(producer)
           && !lost.contains(producer)
           && !zombieIds.contains(id)) {
-        findings.add(
-            Property.TRANSACTION_RECOVERY,
+        invariants.transactionRecoveryViolated(
             "a restarted sink left transaction " + id + " of an earlier attempt open");
       }
     });
@@ -156,8 +154,7 @@ final class SinkChecker {
   /** A timeout excuses lost output only if it is the configured one. */
   void logged(TransactionMetadata transaction) {
     if (!transaction.timeout().equals(setup.config().connector().producer().transactionTimeout())) {
-      findings.add(
-          Property.TRANSACTION_RECOVERY,
+      invariants.transactionRecoveryViolated(
           "transaction "
               + transaction.transactionalId()
               + " has a timeout other than transaction.timeout.ms");
@@ -167,8 +164,7 @@ final class SinkChecker {
   /** Nor may the sink cause the timeout, by delaying its commit. */
   private void checkIsCommitting(Sink sink, Committable oldest) {
     if (oldest.checkpoint() <= sink.notified && !commitsStarted.contains(oldest)) {
-      findings.add(
-          Property.COMMIT_AFTER_CHECKPOINT,
+      invariants.commitAfterCheckpoint.violated(
           "a sink did not begin to commit "
               + oldest.transactionalId()
               + " when checkpoint "
@@ -178,11 +174,10 @@ final class SinkChecker {
   }
 
   void snapshot(SinkSnapshot fact) {
-    findings.evaluated(Property.FLUSH_BEFORE_CHECKPOINT);
+    invariants.flushBeforeCheckpoint.evaluated();
     Sink sink = sink(fact.attempt(), fact.subtask());
     if (sink.unacknowledged > 0) {
-      findings.add(
-          Property.FLUSH_BEFORE_CHECKPOINT,
+      invariants.flushBeforeCheckpoint.violated(
           "sink "
               + fact.subtask()
               + " finished its snapshot for checkpoint "
@@ -197,8 +192,7 @@ final class SinkChecker {
             .map(Committable::producer)
             .collect(Collectors.toSet())
             .containsAll(sink.unfinished)) {
-      findings.add(
-          Property.TRANSACTION_RECOVERY,
+      invariants.transactionRecoveryViolated(
           "checkpoint "
               + fact.checkpoint()
               + " lacks an uncommitted transaction of sink "
@@ -217,12 +211,11 @@ final class SinkChecker {
   }
 
   void committing(Committable transaction) {
-    findings.evaluated(Property.COMMIT_AFTER_CHECKPOINT);
+    invariants.commitAfterCheckpoint.evaluated();
     commitsStarted.add(transaction);
     PreCommit preCommit = preCommits.get(transaction);
     if (preCommit == null || preCommit.attempt().completedCheckpoint < transaction.checkpoint()) {
-      findings.add(
-          Property.COMMIT_AFTER_CHECKPOINT,
+      invariants.commitAfterCheckpoint.violated(
           preCommit == null ? null : preCommit.seen(),
           "a sink began to commit "
               + transaction.transactionalId()
@@ -239,8 +232,7 @@ final class SinkChecker {
 
   void refused(Committable transaction) {
     if (!log.hasEnded(transaction.producer()) && !staleRefusals.contains(transaction.producer())) {
-      findings.add(
-          Property.TRANSACTION_RECOVERY,
+      invariants.transactionRecoveryViolated(
           "a sink gave up on transaction "
               + transaction.transactionalId()
               + ", which Kafka had not aborted");

@@ -14,6 +14,7 @@ import dev.faultline.protocols.stream.StreamFact.StatusEmitted;
 import dev.faultline.protocols.stream.StreamFact.WatermarkAdvanced;
 import dev.faultline.protocols.stream.StreamFact.WatermarkEmitted;
 import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
+import dev.faultline.protocols.stream.connector.Event;
 import dev.faultline.protocols.stream.connector.SinkFact.CommitRefused;
 import dev.faultline.protocols.stream.connector.SinkFact.CommitStarted;
 import dev.faultline.protocols.stream.connector.SinkFact.PreCommitted;
@@ -21,28 +22,13 @@ import dev.faultline.protocols.stream.connector.SinkFact.ResultWritten;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkSnapshot;
 import dev.faultline.protocols.stream.history.KeyedWindow;
 import dev.faultline.trace.Fact;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Says what a fact asserts, for the explanation of a violation. */
 final class StreamClaims {
   private StreamClaims() {}
 
-  static Optional<Claim> of(Property property, Fact fact) {
-    return Optional.ofNullable(
-        switch (property) {
-          case CONSISTENT_CHECKPOINTS,
-              FLUSH_BEFORE_CHECKPOINT,
-              COMMIT_AFTER_CHECKPOINT,
-              TRANSACTION_RECOVERY ->
-              ofCheckpoint(fact);
-          case RESTORES_LATEST -> ofLatestCheckpoint(fact);
-          case RECORDS_IN_ORDER, WATERMARKS, WINDOW_RESULTS, NO_DUPLICATES, NO_LOSS, CATCHES_UP ->
-              ofData(fact);
-        });
-  }
-
-  private static @Nullable Claim ofCheckpoint(Fact fact) {
+  static @Nullable Claim ofCheckpoint(Fact fact) {
     return switch (fact) {
       case CheckpointTriggered triggered -> checkpoint(triggered.checkpoint(), false);
       case SourceSnapshot snapshot -> checkpoint(snapshot.checkpoint(), false);
@@ -61,7 +47,7 @@ final class StreamClaims {
     return new Claim("checkpoint " + id, isComplete ? "complete" : "in progress");
   }
 
-  private static @Nullable Claim ofLatestCheckpoint(Fact fact) {
+  static @Nullable Claim ofLatestCheckpoint(Fact fact) {
     return switch (fact) {
       case CheckpointCompleted completed ->
           new Claim("the latest checkpoint", "number " + completed.checkpoint());
@@ -71,12 +57,11 @@ final class StreamClaims {
     };
   }
 
-  private static @Nullable Claim ofData(Fact fact) {
+  static @Nullable Claim ofData(Fact fact) {
     return switch (fact) {
-      case RecordEmitted emitted -> new Claim(Findings.describe(emitted.event()), "emitted");
-      case RecordProcessed processed ->
-          new Claim(Findings.describe(processed.event()), "processed");
-      case LateRecord late -> new Claim(Findings.describe(late.event()), "late");
+      case RecordEmitted emitted -> new Claim(describe(emitted.event()), "emitted");
+      case RecordProcessed processed -> new Claim(describe(processed.event()), "processed");
+      case LateRecord late -> new Claim(describe(late.event()), "late");
       case WatermarkAdvanced advanced ->
           new Claim("the watermark of subtask " + advanced.subtask(), advanced.watermark() + " ms");
       case WatermarkEmitted emitted ->
@@ -88,5 +73,9 @@ final class StreamClaims {
       case Committed commit -> new Claim(commit.partition().name(), "committed");
       default -> null;
     };
+  }
+
+  static String describe(Event event) {
+    return "the record at offset " + event.offset() + " of input-" + event.partition();
   }
 }

@@ -2,11 +2,10 @@ package dev.faultline.protocols.stream.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.NamedInvariant;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.SharedInvariant;
-import dev.faultline.check.Verdicts;
+import dev.faultline.check.PropertyStatus;
 import dev.faultline.protocols.kafka.KafkaFact;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.stream.Setup;
 import dev.faultline.protocols.stream.StreamFact;
 import dev.faultline.protocols.stream.connector.SinkFact;
@@ -16,43 +15,109 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** The invariants of a job's data. They share one checker, and each reports its own findings. */
-public final class StreamInvariants implements SharedChecker {
-  private static final List<Class<? extends Fact>> OBSERVED =
-      List.of(
-          StreamFact.class,
-          SinkFact.class,
-          KafkaFact.class,
-          KafkaFact.EndTxnRefused.class,
-          Crashed.class);
+/** The invariants of a job's data, which share a {@link JobChecker}. */
+public final class StreamInvariants extends PropertyChecker {
+  private static final String REFUSED =
+      "Kafka refused to commit a transaction, whose results are lost";
 
-  private final Findings findings = new Findings();
+  final CheckedProperty recordsInOrder =
+      declare(
+          "records-in-order",
+          StreamClaims::ofData,
+          "A record that is skipped, repeated or reordered between Kafka and its window changes a result without any error.");
+  final CheckedProperty watermarks =
+      declare(
+          "watermarks",
+          StreamClaims::ofData,
+          "A watermark that runs ahead of an active partition closes windows early, so records that are on time are dropped as late.");
+  final CheckedProperty windowResults =
+      declare(
+          "window-results",
+          StreamClaims::ofData,
+          "A window must fire when the watermark passes it, with exactly the records that reached it in time, also after a restore.");
+  final CheckedProperty consistentCheckpoints =
+      declare(
+          "consistent-checkpoints",
+          StreamClaims::ofCheckpoint,
+          "A restart loses or repeats records unless the offsets and the state of all tasks in a checkpoint cover the same records.");
+  final CheckedProperty restoresLatest =
+      declare(
+          "restores-latest",
+          StreamClaims::ofLatestCheckpoint,
+          "Output is committed when a checkpoint completes, so a restart from an older checkpoint would write that output again.");
+  final CheckedProperty flushBeforeCheckpoint =
+      declare(
+          "flush-before-checkpoint",
+          StreamClaims::ofCheckpoint,
+          "A result from before a checkpoint is never computed again, so a crash loses it if Kafka has not acknowledged it.");
+  final CheckedProperty commitAfterCheckpoint =
+      declare(
+          "commit-after-checkpoint",
+          StreamClaims::ofCheckpoint,
+          "After a commit before its checkpoint, a restart repeats the results. A late commit delays them, and loses them if the transaction times out.");
+  final CheckedProperty transactionRecovery =
+      declare(
+          "transaction-recovery",
+          StreamClaims::ofCheckpoint,
+          "A sink must commit the transactions of its checkpoint and abort the later ones, or output is lost or blocks its readers.");
+  final CheckedProperty noDuplicates =
+      declare(
+          "no-duplicates",
+          StreamClaims::ofData,
+          "With exactly-once checkpoints and a transactional sink, readers rely on getting each record once in each of its windows.");
+  final CheckedProperty noLoss =
+      declare(
+          "no-loss",
+          StreamClaims::ofData,
+          "Each input record must be in the output for each of its closed windows, unless it came after the watermark.");
+  private final CheckedProperty catchesUp =
+      declare(
+          "catches-up",
+          StreamClaims::ofData,
+          "Once the faults have ended, a job must run again, process its backlog and commit its output without an operator's help.");
+
   private final JobChecker job;
+  private final Promises promises;
 
   private StreamInvariants(Setup setup) {
-    this.job = new JobChecker(setup, findings);
+    super(
+        List.of(
+            StreamFact.class,
+            SinkFact.class,
+            KafkaFact.class,
+            KafkaFact.EndTxnRefused.class,
+            Crashed.class));
+    this.job = new JobChecker(setup, this);
+    this.promises = new Promises(setup.config());
+    boolean isTransactional = setup.config().connector().isTransactional();
+    recordsInOrder.status(this::undecidedByKafkaLoss);
+    consistentCheckpoints.onlyIf(promises.hasCheckpoints());
+    restoresLatest.onlyIf(promises.hasCheckpoints());
+    flushBeforeCheckpoint.onlyIf(promises.hasCheckpoints() && promises.flushes());
+    commitAfterCheckpoint.onlyIf(isTransactional);
+    transactionRecovery.onlyIf(isTransactional).status(this::undecidedByKafkaLoss);
+    noDuplicates.onlyIf(promises.noDuplicates()).status(this::undecidedByKafkaLoss);
+    noLoss.onlyIf(promises.noLoss()).checkedAtRest().status(this::statusOfNoLoss);
+    catchesUp.checkedAtRest().status(() -> job.whyIncomplete().map(PropertyStatus.Undecided::new));
   }
 
   /** Creates the invariants for the properties that the settings promise. */
   public static List<Invariant> all(Setup setup) {
-    StreamInvariants shared = new StreamInvariants(setup);
-    Promises promises = new Promises(setup.config());
-    return Stream.of(Property.values())
-        .filter(property -> property.isPromised(promises))
-        .<Invariant>map(property -> shared.new Check(property))
-        .toList();
+    return new StreamInvariants(setup).invariants();
   }
 
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return OBSERVED;
+  private CheckedProperty declare(
+      String name, Function<Fact, @Nullable Claim> claims, String reason) {
+    return property("stream/" + name, reason)
+        .claims((fact, node) -> Optional.ofNullable(claims.apply(fact)));
   }
 
   /** The job has no consumer group and no transactional clients; the other facts are silent. */
   @Override
-  public List<Class<? extends Fact>> untraced() {
+  protected List<Class<? extends Fact>> untraced() {
     return List.of(
         KafkaFact.GroupFact.class,
         KafkaFact.EndTxnRefused.class,
@@ -69,96 +134,45 @@ public final class StreamInvariants implements SharedChecker {
   }
 
   @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
-    findings.clear();
-    job.on(fact, node, verdicts);
-    return !findings.isEmpty();
+  protected void check(Fact fact, NodeId node) {
+    job.on(fact, node);
+  }
+
+  /**
+   * Reports a violation unless Kafka has lost records, after which transactions' states are
+   * unknown.
+   */
+  void transactionRecoveryViolated(String message) {
+    if (job.kafkaLoss().isEmpty()) {
+      transactionRecovery.violated(message);
+    }
   }
 
   @Override
-  public boolean isQuiescent() {
+  protected boolean isQuiescent() {
     return job.kafkaLoss().isPresent() || job.backlog().isEmpty();
   }
 
-  private final class Check extends NamedInvariant implements SharedInvariant {
-    private final Property property;
-
-    Check(Property property) {
-      super(property.checkName(), property.reason, OBSERVED);
-      this.property = property;
-    }
-
-    @Override
-    public SharedChecker checker() {
-      return StreamInvariants.this;
-    }
-
-    @Override
-    public void on(Fact fact, NodeId node, Verdicts verdicts) {
-      // After a loss in Kafka, the state of transactions is no longer known.
-      if (property == Property.TRANSACTION_RECOVERY && job.kafkaLoss().isPresent()) {
-        return;
-      }
-      findings
-          .first(property)
-          .ifPresent(finding ->
-              verdicts.violated(
-                  Stream.concat(
-                          Stream.ofNullable(finding.earlier()), Stream.of(verdicts.sighting()))
-                      .toList(),
-                  "%s",
-                  finding.message()));
-    }
-
-    @Override
-    public boolean judgesRest() {
-      return property == Property.NO_LOSS || property == Property.CATCHES_UP;
-    }
-
-    @Override
-    public void atRest(Verdicts verdicts) {
-      Optional<String> problem = Optional.empty();
-      if (property == Property.CATCHES_UP) {
-        findings.evaluated(property);
-        problem = job.backlog();
-      } else if (property == Property.NO_LOSS && job.backlog().isEmpty()) {
-        problem = job.missingOutput();
-      }
-      if (job.kafkaLoss().isEmpty()) {
-        problem.ifPresent(message -> verdicts.violated(List.of(), "%s", message));
+  @Override
+  protected void checkAtRest() {
+    catchesUp.evaluated();
+    if (job.kafkaLoss().isEmpty()) {
+      Optional<String> backlog = job.backlog();
+      backlog.ifPresent(catchesUp::violated);
+      if (backlog.isEmpty() && promises.noLoss()) {
+        job.missingOutput().ifPresent(noLoss::violated);
       }
     }
+  }
 
-    @Override
-    public long evaluations() {
-      return findings.evaluations(property);
-    }
+  private Optional<PropertyStatus> undecidedByKafkaLoss() {
+    return job.kafkaLoss().map(PropertyStatus.Undecided::new);
+  }
 
-    @Override
-    public Optional<String> whyUndecided() {
-      return switch (property) {
-        case RECORDS_IN_ORDER, TRANSACTION_RECOVERY, NO_DUPLICATES -> job.kafkaLoss();
-        case CATCHES_UP -> job.whyIncomplete();
-        case NO_LOSS -> job.whyIncomplete().or(job::backlog);
-        default -> Optional.empty();
-      };
-    }
-
-    @Override
-    public Optional<String> whyNotEnforced() {
-      return waiver();
-    }
-
-    @Override
-    public Optional<String> waiver() {
-      return property == Property.NO_LOSS && job.hasRefusedOutput()
-          ? Optional.of("Kafka refused to commit a transaction, whose results are lost")
-          : Optional.empty();
-    }
-
-    @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
-      return StreamClaims.of(property, fact);
-    }
+  private Optional<PropertyStatus> statusOfNoLoss() {
+    Optional<String> incomplete = job.whyIncomplete().or(job::backlog);
+    return incomplete.isEmpty() && job.hasRefusedOutput()
+        ? Optional.of(new PropertyStatus.NotEnforced(REFUSED, REFUSED))
+        : incomplete.map(PropertyStatus.Undecided::new);
   }
 }

@@ -18,13 +18,13 @@ final class WatermarkChecker {
   private static final Duration AWAITED_IDLENESS = Duration.ofMinutes(1);
 
   private final Setup setup;
-  private final Findings findings;
+  private final StreamInvariants invariants;
   private final long outOfOrderness;
   private final long idlenessNanos;
 
-  WatermarkChecker(Setup setup, Findings findings) {
+  WatermarkChecker(Setup setup, StreamInvariants invariants) {
     this.setup = setup;
-    this.findings = findings;
+    this.invariants = invariants;
     this.outOfOrderness = setup.config().outOfOrderness().toMillis();
     this.idlenessNanos = setup.config().idleness().map(Duration::toNanos).orElse(Long.MAX_VALUE);
   }
@@ -93,7 +93,7 @@ final class WatermarkChecker {
 
   /** Checks a watermark that the model of its subtask does not have yet. */
   void advancing(AttemptModel attempt, WatermarkAdvanced fact) {
-    findings.evaluated(Property.WATERMARKS);
+    invariants.watermarks.evaluated();
     Subtask subtask = attempt.subtasks.get(fact.subtask());
     boolean allowed = true;
     boolean emitted = false;
@@ -157,6 +157,6 @@ final class WatermarkChecker {
   }
 
   private void violated(String message) {
-    findings.add(Property.WATERMARKS, message);
+    invariants.watermarks.violated(message);
   }
 }

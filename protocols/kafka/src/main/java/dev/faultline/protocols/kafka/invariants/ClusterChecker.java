@@ -1,6 +1,5 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.BrokerRegistered;
@@ -49,9 +48,9 @@ final class ClusterChecker {
   private final Set<NodeId> shutDownCleanly = new HashSet<>();
   private final Map<NodeId, Boolean> working = new HashMap<>();
 
-  ClusterChecker(Setup setup, Findings findings) {
+  ClusterChecker(Setup setup, KafkaInvariants invariants) {
     this.layout = setup.layout();
-    this.transactions = new TransactionChecker(setup.broker(), findings);
+    this.transactions = new TransactionChecker(setup.broker(), invariants);
     for (TopicPartition partition : layout.partitions()) {
       partitions.add(
           new PartitionChecker(
@@ -59,7 +58,7 @@ final class ClusterChecker {
               partition,
               recordsOf(layout.topic(partition)),
               transactions,
-              findings,
+              invariants,
               (record, at) ->
                   committed(group(layout.groupStoredIn(partition).name()), record, at)));
     }
@@ -73,9 +72,10 @@ final class ClusterChecker {
               group.output().map(this::partitionsOf).orElse(List.of()),
               group.output().map(this::recordsOf).orElseGet(RecordSet::new),
               transactions,
-              findings);
+              invariants);
       groups.put(
-          group.name(), new Group(new OwnershipChecker(group.name(), offsets, findings), progress));
+          group.name(),
+          new Group(new OwnershipChecker(group.name(), offsets, invariants), progress));
     }
   }
 
@@ -89,10 +89,10 @@ final class ClusterChecker {
     }
   }
 
-  void on(Fact fact, NodeId node, Verdicts verdicts) {
+  void on(Fact fact, NodeId node) {
     if (fact instanceof ReplicationFact replication) {
       PartitionChecker partition = partition(replication.partition());
-      partition.replication.on(replication, node, verdicts);
+      partition.replication.on(replication, node);
       if (fact instanceof BecameLeader leader
           && leader.epoch() > 0
           && layout.topic(leader.partition()).name().equals(ClusterPlan.TRANSACTIONS_TOPIC)) {
@@ -105,7 +105,7 @@ final class ClusterChecker {
       partition(ack.partition()).acknowledged(ack);
     } else if (fact instanceof GroupFact ofGroup) {
       Group group = group(ofGroup.group());
-      group.ownership().on(ofGroup, verdicts);
+      group.ownership().on(ofGroup);
       group.progress().on(ofGroup);
     } else if (fact instanceof SendFailed failure) {
       partition(failure.partition()).sendFailed(failure.producer());

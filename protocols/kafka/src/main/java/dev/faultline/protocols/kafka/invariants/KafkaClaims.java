@@ -19,13 +19,14 @@ import java.util.stream.Collectors;
 final class KafkaClaims {
   private KafkaClaims() {}
 
-  static Optional<Claim> of(Property property, Fact fact, NodeId node) {
-    if (!concernsReplicas(property)) {
-      // These concern what was committed, so two commits do not contradict each other.
-      return fact instanceof Committed commit
-          ? about(commit.partition(), "committed")
-          : Optional.empty();
-    }
+  /** For properties of what was committed, for which two commits do not contradict each other. */
+  static Optional<Claim> ofCommits(Fact fact, NodeId node) {
+    return fact instanceof Committed commit
+        ? about(commit.partition(), "committed")
+        : Optional.empty();
+  }
+
+  static Optional<Claim> ofReplicas(Fact fact, NodeId node) {
     return switch (fact) {
       case Committed commit -> upTo(commit.partition(), commit.end());
       case Truncated truncation -> upTo(truncation.partition(), truncation.end());
@@ -33,14 +34,6 @@ final class KafkaClaims {
       case BecameLeader leader -> about(leader.partition(), "the log of " + node);
       case PartitionChanged change -> about(change.partition(), trustedLog(change.state()));
       default -> Optional.empty();
-    };
-  }
-
-  private static boolean concernsReplicas(Property property) {
-    return switch (property) {
-      case ONE_LEADER_PER_EPOCH, CANDIDATE_COMPLETENESS, COMMITTED_IS_REPLICATED, CATCHES_UP ->
-          true;
-      default -> false;
     };
   }
 

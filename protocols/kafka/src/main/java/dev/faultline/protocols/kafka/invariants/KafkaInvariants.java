@@ -1,168 +1,181 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.NamedInvariant;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.SharedInvariant;
-import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
+import dev.faultline.check.PropertyStatus;
 import dev.faultline.protocols.kafka.KafkaFact;
+import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
+import dev.faultline.protocols.kafka.KafkaFact.Appended;
+import dev.faultline.protocols.kafka.KafkaFact.Assigned;
+import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
+import dev.faultline.protocols.kafka.KafkaFact.Committed;
+import dev.faultline.protocols.kafka.KafkaFact.Processed;
+import dev.faultline.protocols.kafka.KafkaFact.Resumed;
+import dev.faultline.protocols.kafka.KafkaFact.TransactionEnded;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
 import dev.faultline.protocols.kafka.Setup;
 import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The invariants of one run. They all need the same reconstruction of the logs, so they share one
- * checker, and each reports its own findings.
- */
-public final class KafkaInvariants implements SharedChecker {
+/** The invariants of one run, which all need the same reconstruction of the logs. */
+public final class KafkaInvariants extends PropertyChecker {
+  private final ClassTable<long[]> factCounts = new ClassTable<>(type -> new long[1]);
 
-  private static final List<Class<? extends Fact>> OBSERVED =
-      List.of(KafkaFact.class, Crashed.class, WorkPending.class);
+  final CheckedProperty oneLeaderPerEpoch =
+      declare(
+              "one-leader-per-epoch",
+              BecameLeader.class,
+              "Two leaders in one epoch write different records that followers cannot tell apart.")
+          .claims(KafkaClaims::ofReplicas);
+  final CheckedProperty logMatching =
+      declare(
+          "log-matching",
+          Appended.class,
+          "Replicas that agree on a record but not on those before it give consumers different logs.");
+  final CheckedProperty candidateCompleteness =
+      declare(
+              "candidate-completeness",
+              Committed.class,
+              "A replica that can be elected without a committed record loses it by becoming leader.")
+          .claims(KafkaClaims::ofReplicas);
+  final CheckedProperty committedIsReplicated =
+      declare(
+              "committed-is-replicated",
+              Committed.class,
+              "A record on fewer replicas or disks than the settings demand survives fewer failures than promised.")
+          .claims(KafkaClaims::ofReplicas);
+  final CheckedProperty acknowledgedIsCommitted =
+      declare(
+          "acknowledged-is-committed",
+          Acknowledged.class,
+          "With acks=all, a record that is acknowledged before it is committed can be lost in a failover.");
+  final CheckedProperty noDuplicates =
+      declare(
+          "no-duplicates",
+          Acknowledged.class,
+          "An idempotent producer must not write a record twice, however often it retries.");
+  final CheckedProperty partitionOrder =
+      declare(
+          "partition-order",
+          Acknowledged.class,
+          "Consumers rely on seeing the records of a producer in the order in which it sent them.");
+  final CheckedProperty atomicTransactions =
+      declare(
+          "atomic-transactions",
+          TransactionEnded.class,
+          "Consumers must see all records of a transaction that committed, and none of any other.");
+  final CheckedProperty noHangingTransaction =
+      declare(
+          "no-hanging-transaction",
+          TransactionEnded.class,
+          "A write that no marker will ever end blocks read_committed consumers for good.");
+  final CheckedProperty readsAreCommitted =
+      declare(
+          "reads-are-committed",
+          Processed.class,
+          "A consumer must not act on a record that can still be truncated or, with read_committed, aborted.");
+  final CheckedProperty oneOwnerPerGeneration =
+      declare(
+          "one-owner-per-generation",
+          Assigned.class,
+          "Two members that own one partition both process its records.");
+  final CheckedProperty atLeastOnce =
+      declare(
+          "at-least-once",
+          Processed.class,
+          "A group that moves past a record without processing it never returns to it.");
+  final CheckedProperty resumesAtCommittedOffset =
+      declare(
+          "resumes-at-committed-offset",
+          Resumed.class,
+          "A consumer that starts anywhere but at the committed offset repeats or skips records.");
+  final CheckedProperty catchesUp =
+      declare(
+              "catches-up",
+              Committed.class,
+              "Once faults have ended, every replica must be in sync again and every group whose polls fit its timeouts must reach the end of the log.")
+          .claims(KafkaClaims::ofReplicas)
+          .checkedAtRest();
 
   private final Setup setup;
-  private final Findings findings = new Findings();
-  private final ClassTable<long[]> factCounts = new ClassTable<>(type -> new long[1]);
   private @Nullable ClusterChecker cluster;
 
   private KafkaInvariants(Setup setup) {
+    super(List.of(KafkaFact.class, Crashed.class, WorkPending.class));
     this.setup = setup;
+    ProducerConfig producer = setup.config().producer();
+    List<GroupPlan> groups = setup.plan().groups();
+    boolean hasTransactions = setup.config().usesTransactions();
+    acknowledgedIsCommitted.onlyIf(producer.acks() == Acks.ALL).status(waiver(Waivers::ofRecords));
+    noDuplicates
+        .onlyIf(ConfiguredGuarantees.writesOnce(producer))
+        .status(waiver(Waivers::ofDuplicates));
+    partitionOrder.onlyIf(producer.isIdempotent()).status(waiver(Waivers::ofOrder));
+    atomicTransactions
+        .onlyIf(hasTransactions && setup.broker().bumpsEpochPerTransaction())
+        .status(waiver(Waivers::ofAtomicity));
+    noHangingTransaction.onlyIf(hasTransactions).status(waiver(Waivers::ofTransactionEnds));
+    readsAreCommitted.onlyIf(!groups.isEmpty()).status(waiver(Waivers::ofRecords));
+    oneOwnerPerGeneration.onlyIf(!groups.isEmpty()).status(waiver(Waivers::ofGroupState));
+    atLeastOnce
+        .onlyIf(groups.stream().anyMatch(group -> !group.async()))
+        .status(waiver(Waivers::ofProcessing));
+    resumesAtCommittedOffset.onlyIf(!groups.isEmpty()).status(waiver(Waivers::ofGroupState));
+    catchesUp.status(waiver(Waivers::ofCatchingUp));
   }
 
   /** Creates the invariants for the properties that the settings promise. */
   public static List<Invariant> of(Setup setup) {
-    KafkaInvariants shared = new KafkaInvariants(setup);
-    return Stream.of(Property.values())
-        .filter(shared::applies)
-        .<Invariant>map(property -> shared.new Check(property))
-        .toList();
+    return new KafkaInvariants(setup).invariants();
   }
 
-  private boolean applies(Property property) {
-    ProducerConfig producer = setup.config().producer();
-    List<GroupPlan> groups = setup.plan().groups();
-    boolean hasTransactions = setup.config().usesTransactions();
-    return switch (property) {
-      case ONE_LEADER_PER_EPOCH,
-          LOG_MATCHING,
-          CANDIDATE_COMPLETENESS,
-          COMMITTED_IS_REPLICATED,
-          CATCHES_UP ->
-          true;
-      case ACKNOWLEDGED_IS_COMMITTED -> producer.acks() == Acks.ALL;
-      case NO_DUPLICATES -> ConfiguredGuarantees.writesOnce(producer);
-      case PARTITION_ORDER -> producer.isIdempotent();
-      case ATOMIC_TRANSACTIONS -> hasTransactions && setup.broker().bumpsEpochPerTransaction();
-      case NO_HANGING_TRANSACTION -> hasTransactions;
-      case READS_ARE_COMMITTED, ONE_OWNER_PER_GENERATION, RESUMES_AT_COMMITTED_OFFSET ->
-          !groups.isEmpty();
-      case AT_LEAST_ONCE -> groups.stream().anyMatch(group -> !group.async());
-    };
+  /** Declares a property that a run has tested once for each fact of the class {@code subject}. */
+  private CheckedProperty declare(String name, Class<? extends KafkaFact> subject, String reason) {
+    return property("kafka/" + name, reason)
+        .countedBy(() -> factCounts.get(subject)[0])
+        .claims(KafkaClaims::ofCommits);
+  }
+
+  private Supplier<Optional<? extends PropertyStatus>> waiver(
+      Function<Waivers, Optional<String>> reason) {
+    return () ->
+        reason
+            .apply(new Waivers(setup, cluster(), wasCheckedAtRest()))
+            .map(PropertyStatus.Waived::new);
   }
 
   /** The checker is created on demand, because invariants are often created just to be listed. */
   private ClusterChecker cluster() {
     if (cluster == null) {
-      cluster = new ClusterChecker(setup, findings);
+      cluster = new ClusterChecker(setup, this);
     }
     return cluster;
   }
 
   @Override
-  public List<Class<? extends Fact>> observes() {
-    return OBSERVED;
-  }
-
-  @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
+  protected void check(Fact fact, NodeId node) {
     factCounts.get(fact.getClass())[0]++;
-    findings.all.clear();
-    cluster().on(fact, node, verdicts);
-    return !findings.all.isEmpty();
+    cluster().on(fact, node);
   }
 
   @Override
-  public boolean isQuiescent() {
-    return !cluster().hasPendingWork() && hasCaughtUp();
-  }
-
-  private boolean hasCaughtUp() {
-    findings.all.clear();
+  protected void checkAtRest() {
     cluster().checkCaughtUp();
-    return findings.all.isEmpty();
   }
 
-  private final class Check extends NamedInvariant implements SharedInvariant {
-
-    private final Property property;
-    private boolean sawQuiescence;
-
-    Check(Property property) {
-      super(property.checkName(), property.reason, OBSERVED);
-      this.property = property;
-    }
-
-    @Override
-    public SharedChecker checker() {
-      return KafkaInvariants.this;
-    }
-
-    @Override
-    public void on(Fact fact, NodeId node, Verdicts verdicts) {
-      findings
-          .first(property)
-          .ifPresent(
-              finding -> verdicts.violated(evidence(finding, verdicts), "%s", finding.message()));
-    }
-
-    private static List<Sighting> evidence(Findings.Finding finding, Verdicts verdicts) {
-      Sighting cause = Objects.requireNonNullElseGet(finding.cause(), verdicts::sighting);
-      return inOrder(
-          Stream.concat(finding.earlier().stream(), Stream.of(cause))
-              .distinct()
-              .toArray(Sighting[]::new));
-    }
-
-    @Override
-    public boolean judgesRest() {
-      return property == Property.CATCHES_UP;
-    }
-
-    @Override
-    public void atRest(Verdicts verdicts) {
-      sawQuiescence = true;
-      if (!hasCaughtUp()) {
-        findings
-            .first(property)
-            .ifPresent(finding -> verdicts.violated(List.of(), "%s", finding.message()));
-      }
-    }
-
-    @Override
-    public long evaluations() {
-      return factCounts.get(property.subject)[0];
-    }
-
-    @Override
-    public Optional<String> waiver() {
-      return new Waivers(setup, cluster(), sawQuiescence).of(property);
-    }
-
-    @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
-      return KafkaClaims.of(property, fact, node);
-    }
+  @Override
+  protected boolean isQuiescent() {
+    return !cluster().hasPendingWork() && super.isQuiescent();
   }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
 import dev.faultline.protocols.kafka.KafkaFact.GroupFact;
 import dev.faultline.protocols.kafka.KafkaFact.Resumed;
@@ -36,25 +35,25 @@ final class OwnershipChecker {
 
   private final String group;
   private final PartitionChecker offsets;
-  private final Findings findings;
+  private final KafkaInvariants invariants;
   private final Map<TopicPartition, Ownership> partitions = new LinkedHashMap<>();
   private final Map<Integer, Long> generationStarts = new HashMap<>();
   private int generation;
 
-  OwnershipChecker(String group, PartitionChecker offsets, Findings findings) {
+  OwnershipChecker(String group, PartitionChecker offsets, KafkaInvariants invariants) {
     this.group = group;
     this.offsets = offsets;
-    this.findings = findings;
+    this.invariants = invariants;
   }
 
-  void on(GroupFact fact, Verdicts verdicts) {
+  void on(GroupFact fact) {
     if (fact instanceof Assigned assignment) {
-      release(verdicts.sighting().node(), Set.copyOf(assignment.partitions()));
+      release(invariants.sighting().node(), Set.copyOf(assignment.partitions()));
       assignment
           .partitions()
-          .forEach(each -> assigned(each, assignment.generation(), verdicts.sighting()));
+          .forEach(each -> assigned(each, assignment.generation(), invariants.sighting()));
     } else if (fact instanceof Resumed resumed) {
-      resumed(resumed, verdicts.sighting().node());
+      resumed(resumed, invariants.sighting().node());
     }
   }
 
@@ -75,8 +74,7 @@ final class OwnershipChecker {
     state.ownedSince.merge(sighting.node(), generation, Math::min);
     Sighting other = state.owners.put(generation, sighting);
     if (other != null && !other.node().equals(sighting.node()) && offsets.isIntact()) {
-      findings.add(
-          Property.ONE_OWNER_PER_GENERATION,
+      invariants.oneOwnerPerGeneration.violated(
           other,
           other.node()
               + " and "
@@ -97,8 +95,7 @@ final class OwnershipChecker {
         resumed.offset() == state.committed
             || state.replacedIn.getOrDefault(resumed.offset(), -1) >= since;
     if (offsets.isIntact() && !isCurrent) {
-      findings.add(
-          Property.RESUMES_AT_COMMITTED_OFFSET,
+      invariants.resumesAtCommittedOffset.violated(
           owner
               + " resumed "
               + resumed.partition()
@@ -120,8 +117,7 @@ final class OwnershipChecker {
   void committed(CommittedOffset offset, long at) {
     Ownership state = of(offset.partition());
     if (at < generationStarts.getOrDefault(state.resumedIn, 0L)) {
-      findings.add(
-          Property.RESUMES_AT_COMMITTED_OFFSET,
+      invariants.resumesAtCommittedOffset.violated(
           "a new owner resumed "
               + offset.partition()
               + " while a transaction was about to commit its offset");
@@ -137,8 +133,7 @@ final class OwnershipChecker {
         .filter(partition -> !held.add(partition))
         .findFirst()
         .ifPresent(partition ->
-            findings.add(
-                Property.ONE_OWNER_PER_GENERATION,
+            invariants.oneOwnerPerGeneration.violated(
                 partition + " was assigned before its previous owner had released it"));
   }
 

@@ -33,7 +33,7 @@ final class PartitionChecker {
   final ReplicationChecker replication;
   final Set<RecordOrder.Arrival> excusedArrivals = EnumSet.noneOf(RecordOrder.Arrival.class);
 
-  private final Findings findings;
+  private final KafkaInvariants invariants;
   private final TransactionChecker transactions;
   private final BiConsumer<LogRecord, Long> onGroupRecord;
   private final boolean waitsForCommit;
@@ -53,13 +53,13 @@ final class PartitionChecker {
       TopicPartition partition,
       RecordSet topicRecords,
       TransactionChecker transactions,
-      Findings findings,
+      KafkaInvariants invariants,
       BiConsumer<LogRecord, Long> onGroupRecord) {
     this.partition = partition;
-    this.findings = findings;
+    this.invariants = invariants;
     this.transactions = transactions;
     this.onGroupRecord = onGroupRecord;
-    this.replication = new ReplicationChecker(setup, partition, findings, this::committed);
+    this.replication = new ReplicationChecker(setup, partition, invariants, this::committed);
     this.order = new RecordOrder(topicRecords);
     ProducerConfig producer = setup.config().producer();
     Optional<TopicPlan> topic = Optional.of(setup.layout().topic(partition));
@@ -86,8 +86,7 @@ final class PartitionChecker {
         && isIntact()
         && !(isCommitted(ack.end())
             && replication.tree.entryBefore(ack.end()).batch().equals(ack.batch()))) {
-      findings.add(
-          Property.ACKNOWLEDGED_IS_COMMITTED,
+      invariants.acknowledgedIsCommitted.violated(
           "the batch that was acknowledged is not committed before offset "
               + ack.end().offset()
               + " of "
@@ -125,8 +124,7 @@ final class PartitionChecker {
     if (entry.batch().marker() != null) {
       markerEpochs.merge(producer.id(), producer.epoch(), Math::max);
     } else if (producer.epoch() < markerEpochs.getOrDefault(producer.id(), 0)) {
-      findings.add(
-          Property.NO_HANGING_TRANSACTION,
+      invariants.noHangingTransaction.violated(
           "offset "
               + entry.baseOffset()
               + " of "
@@ -160,9 +158,9 @@ final class PartitionChecker {
     }
     String batch = "the batch at offset " + entry.baseOffset() + " of " + partition;
     if (!excused && arrival == RecordOrder.Arrival.DUPLICATE) {
-      findings.add(Property.NO_DUPLICATES, batch + " repeats an earlier record");
+      invariants.noDuplicates.violated(batch + " repeats an earlier record");
     } else if (!excused && !producer.isNone()) {
-      findings.add(Property.PARTITION_ORDER, batch + " follows a later record of its producer");
+      invariants.partitionOrder.violated(batch + " follows a later record of its producer");
     }
   }
 
@@ -193,8 +191,8 @@ final class PartitionChecker {
     if (transactions.mustEnd() && hasOpenTransaction()) {
       String message =
           "the transaction at offset " + open.firstOffset() + " of " + partition + " never ended";
-      findings.add(Property.NO_HANGING_TRANSACTION, message);
-      findings.add(Property.CATCHES_UP, message);
+      invariants.noHangingTransaction.violated(message);
+      invariants.catchesUp.violated(message);
     }
   }
 }

@@ -34,7 +34,7 @@ final class ProgressChecker {
 
   private final GroupPlan group;
   private final boolean readsCommitted;
-  private final Findings findings;
+  private final KafkaInvariants invariants;
   private final TransactionChecker transactions;
   private final PartitionChecker offsets;
   private final List<PartitionChecker> outputs;
@@ -48,10 +48,10 @@ final class ProgressChecker {
       List<PartitionChecker> outputs,
       RecordSet outputRecords,
       TransactionChecker transactions,
-      Findings findings) {
+      KafkaInvariants invariants) {
     this.group = group;
     this.readsCommitted = group.consumer().readsCommitted();
-    this.findings = findings;
+    this.invariants = invariants;
     this.transactions = transactions;
     this.offsets = offsets;
     this.outputs = outputs;
@@ -80,8 +80,7 @@ final class ProgressChecker {
         && !(log.isCommitted(records.end())
             && records.from() < log.readableEnd(readsCommitted)
             && progress.next(records.from()) == records.from())) {
-      findings.add(
-          Property.READS_ARE_COMMITTED,
+      invariants.readsAreCommitted.violated(
           group.name()
               + " read offset "
               + records.from()
@@ -102,8 +101,7 @@ final class ProgressChecker {
         && !group.async()
         && progress.log.isIntact()
         && progress.next(progress.processed) < offset) {
-      findings.add(
-          Property.AT_LEAST_ONCE,
+      invariants.atLeastOnce.violated(
           group.name()
               + verb
               + " offset "
@@ -136,9 +134,9 @@ final class ProgressChecker {
   private void reportUnfinished(String what, long offset, Progress progress) {
     String message =
         group.name() + " " + what + " offset " + offset + " of " + progress.log.partition;
-    findings.add(Property.CATCHES_UP, message);
+    invariants.catchesUp.violated(message);
     if (!group.async()) {
-      findings.add(Property.AT_LEAST_ONCE, message);
+      invariants.atLeastOnce.violated(message);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kafka.KafkaFact.Appended;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.Committed;
@@ -22,7 +21,7 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,7 @@ final class ReplicationChecker {
   private final TopicPartition partition;
   private final TopicPlan topic;
   private final boolean hasElr;
-  private final Findings findings;
+  private final KafkaInvariants invariants;
   private final Consumer<LogEntry> onCommitted;
   private final List<ReplicaState> replicas;
   private final Map<Integer, Sighting> leaders = new HashMap<>();
@@ -73,24 +72,27 @@ final class ReplicationChecker {
   private int latestLeaderEpoch;
 
   ReplicationChecker(
-      Setup setup, TopicPartition partition, Findings findings, Consumer<LogEntry> onCommitted) {
+      Setup setup,
+      TopicPartition partition,
+      KafkaInvariants invariants,
+      Consumer<LogEntry> onCommitted) {
     this.partition = partition;
     this.topic = setup.layout().topic(partition);
     this.hasElr = setup.broker().hasEligibleLeaderReplicas();
-    this.findings = findings;
+    this.invariants = invariants;
     this.onCommitted = onCommitted;
     this.replicas = setup.layout().replicas(partition).stream().map(ReplicaState::new).toList();
     this.state = setup.layout().initialImage().partition(partition);
   }
 
-  void on(ReplicationFact fact, NodeId node, Verdicts verdicts) {
+  void on(ReplicationFact fact, NodeId node) {
     switch (fact) {
       case Appended appended -> appended(replica(node), appended.entry());
       case Replicated replicated -> extend(replica(node), replicated.end());
-      case Committed commit -> committed(commit, verdicts.sighting());
-      case PartitionChanged change -> changed(change.state(), verdicts.sighting());
-      case BecameLeader leader -> elected(replica(node), leader.epoch(), verdicts.sighting());
-      case LogRecovered recovery -> recovered(replica(node), recovery, verdicts.sighting());
+      case Committed commit -> committed(commit, invariants.sighting());
+      case PartitionChanged change -> changed(change.state(), invariants.sighting());
+      case BecameLeader leader -> elected(replica(node), leader.epoch(), invariants.sighting());
+      case LogRecovered recovery -> recovered(replica(node), recovery, invariants.sighting());
       case SegmentsDeleted deletion ->
           logStartOffset = Math.max(logStartOffset, deletion.logStartOffset());
       case Truncated truncation -> {
@@ -114,16 +116,14 @@ final class ReplicationChecker {
     if (tree.add(entry)) {
       extend(leader, entry.end());
     } else {
-      findings.add(
-          Property.LOG_MATCHING,
+      invariants.logMatching.violated(
           partition + " has two different logs in epoch " + entry.leaderEpoch());
     }
   }
 
   private void extend(ReplicaState replica, LogPosition end) {
     if (!tree.contains(end, replica.end)) {
-      findings.add(
-          Property.LOG_MATCHING,
+      invariants.logMatching.violated(
           replica.broker
               + " extended its log of "
               + partition
@@ -143,8 +143,7 @@ final class ReplicationChecker {
     replica.lostRecords |= !tree.contains(recovery.end(), replica.end);
     replica.end = recovery.end();
     if (hadToFlush && isCommittedProtected() && !tree.contains(replica.end, committed)) {
-      findings.add(
-          Property.COMMITTED_IS_REPLICATED,
+      invariants.committedIsReplicated.violated(
           lastCommit,
           replica.broker + " lost committed records of " + partition + " that it had to flush");
     }
@@ -189,10 +188,8 @@ final class ReplicationChecker {
   private void elected(ReplicaState leader, int epoch, Sighting sighting) {
     Sighting other = leaders.put(epoch, sighting);
     if (other != null) {
-      findings.add(
-          Property.ONE_LEADER_PER_EPOCH,
-          other,
-          partition + " got a leader twice in epoch " + epoch);
+      invariants.oneLeaderPerEpoch.violated(
+          other, partition + " got a leader twice in epoch " + epoch);
     }
     if (!isCommittedProtected() && epoch >= uncleanEpoch && !tree.contains(leader.end, committed)) {
       hasLostCommitted = true;
@@ -217,10 +214,8 @@ final class ReplicationChecker {
       return;
     }
     if (!continues) {
-      findings.add(
-          Property.CANDIDATE_COMPLETENESS,
-          lastCommit,
-          "two different logs of " + partition + " were committed");
+      invariants.candidateCompleteness.violated(
+          lastCommit, "two different logs of " + partition + " were committed");
       return;
     }
     tree.forEach(committed.offset(), commit.end(), onCommitted);
@@ -236,8 +231,7 @@ final class ReplicationChecker {
       copies += replica.lostRecords || tree.contains(replica.end, committed) ? 1 : 0;
     }
     if (copies < topic.minInSync() && isCommittedProtected()) {
-      findings.add(
-          Property.COMMITTED_IS_REPLICATED,
+      invariants.committedIsReplicated.violated(
           partition
               + " was committed with "
               + copies
@@ -254,12 +248,15 @@ final class ReplicationChecker {
           && replica.registered
           && isCandidate(replica)
           && !(replica.lostRecords && isLastInIsr(replica))) {
-        findings.add(
-            Property.CANDIDATE_COMPLETENESS,
-            Stream.of(Optional.ofNullable(replica.leftIsr), Optional.ofNullable(lastCommit))
-                .flatMap(Optional::stream)
+        Sighting cause =
+            replica.lostRecords && replica.lastRecovery != null
+                ? replica.lastRecovery
+                : invariants.sighting();
+        invariants.candidateCompleteness.violated(
+            Stream.of(replica.leftIsr, lastCommit, cause)
+                .filter(Objects::nonNull)
+                .distinct()
                 .toList(),
-            replica.lostRecords ? replica.lastRecovery : null,
             replica.broker
                 + (state.isLedBy(replica.broker) ? " was elected for " : " can be elected for ")
                 + partition
@@ -292,8 +289,7 @@ final class ReplicationChecker {
           || state.leader().isEmpty()
           || !state.isr().contains(replica.broker)
           || !(topic.isInternal() || replica.end.equals(goal))) {
-        findings.add(
-            Property.CATCHES_UP,
+        invariants.catchesUp.violated(
             "the replica of "
                 + partition
                 + " on "

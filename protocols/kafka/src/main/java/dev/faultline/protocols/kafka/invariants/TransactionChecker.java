@@ -9,15 +9,15 @@ import java.util.Set;
 
 /** Checks that the producer and all partitions of a transaction agree on its outcome. */
 final class TransactionChecker {
-  private final Findings findings;
+  private final KafkaInvariants invariants;
   private final Set<ProducerEpoch> commitRequested = new HashSet<>();
   private final Map<ProducerEpoch, Boolean> committed = new HashMap<>();
   private boolean promised;
   private boolean mayHang;
 
   /** In transaction version 1 a delayed request can end the next transaction (KIP-890). */
-  TransactionChecker(BrokerConfig config, Findings findings) {
-    this.findings = findings;
+  TransactionChecker(BrokerConfig config, KafkaInvariants invariants) {
+    this.invariants = invariants;
     this.promised = config.bumpsEpochPerTransaction();
   }
 
@@ -48,12 +48,10 @@ final class TransactionChecker {
   void decided(ProducerEpoch transaction, boolean commit, Object where) {
     Boolean earlier = committed.put(transaction, commit);
     if (promised && commit && !commitRequested.contains(transaction)) {
-      findings.add(
-          Property.ATOMIC_TRANSACTIONS,
+      invariants.atomicTransactions.violated(
           where + " committed a transaction that its producer did not ask to commit");
     } else if (promised && earlier != null && earlier != commit) {
-      findings.add(
-          Property.ATOMIC_TRANSACTIONS,
+      invariants.atomicTransactions.violated(
           "a transaction "
               + (commit ? "committed" : "aborted")
               + " at "

@@ -6,45 +6,78 @@ import dev.faultline.protocols.kafka.config.GroupPlan;
 import dev.faultline.protocols.kafka.config.TopicPlan;
 import dev.faultline.protocols.kafka.history.RecordOrder;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Says why a run that did not violate a property has checked only a part of it. */
 record Waivers(Setup setup, ClusterChecker cluster, boolean sawQuiescence) {
 
-  Optional<String> of(Property property) {
-    return cluster
-        .partitionsWithLoss()
-        .filter(partition -> isWaivedByLossIn(setup.layout().topic(partition), property))
-        .findFirst()
-        .map(partition -> partition + " lost committed records")
-        .or(() -> withoutLoss(property));
+  Optional<String> ofRecords() {
+    return lossIn(topic -> !topic.isInternal());
   }
 
-  private Optional<String> withoutLoss(Property property) {
-    return switch (property) {
-      case NO_DUPLICATES ->
-          when(
-              cluster.hasExcused(RecordOrder.Arrival.DUPLICATE),
-              "the settings allowed a duplicate");
-      case PARTITION_ORDER ->
-          when(
-              cluster.hasExcused(RecordOrder.Arrival.REORDERED),
-              "the settings allowed a reordering");
-      case NO_HANGING_TRANSACTION ->
-          endedEarly()
-              .or(() ->
-                  when(
-                      !cluster.mustEndTransactions(),
-                      "a coordinator changed in transaction version 1"));
-      case AT_LEAST_ONCE, CATCHES_UP ->
-          slowPolls()
-              .or(this::endedEarly)
-              .or(() -> when(cluster.hasOpenTransaction(), "a transaction never ended"))
-              .or(() ->
-                  when(
-                      cluster.hasUncheckedOutputs(),
-                      "the settings do not promise a group's outputs"));
-      default -> Optional.empty();
-    };
+  Optional<String> ofDuplicates() {
+    return lossIn(this::affectsOutput)
+        .or(() ->
+            when(
+                cluster.hasExcused(RecordOrder.Arrival.DUPLICATE),
+                "the settings allowed a duplicate"));
+  }
+
+  Optional<String> ofOrder() {
+    return lossIn(this::affectsOutput)
+        .or(() ->
+            when(
+                cluster.hasExcused(RecordOrder.Arrival.REORDERED),
+                "the settings allowed a reordering"));
+  }
+
+  Optional<String> ofAtomicity() {
+    return lossIn(topic -> true);
+  }
+
+  Optional<String> ofTransactionEnds() {
+    return lossIn(topic -> true)
+        .or(this::endedEarly)
+        .or(() ->
+            when(!cluster.mustEndTransactions(), "a coordinator changed in transaction version 1"));
+  }
+
+  Optional<String> ofGroupState() {
+    return lossIn(Waivers::storesOffsets);
+  }
+
+  Optional<String> ofProcessing() {
+    return lossIn(topic -> affectsOutput(topic) || storesOffsets(topic)).or(this::mayNotFinish);
+  }
+
+  Optional<String> ofCatchingUp() {
+    return lossIn(this::affectsOutput).or(this::mayNotFinish);
+  }
+
+  /** Names a partition of these topics whose loss exempts some records or members. */
+  private Optional<String> lossIn(Predicate<TopicPlan> topics) {
+    return cluster
+        .partitionsWithLoss()
+        .filter(partition -> topics.test(setup.layout().topic(partition)))
+        .findFirst()
+        .map(partition -> partition + " lost committed records");
+  }
+
+  /** The output of an exactly-once pipeline also depends on the internal topics. */
+  private boolean affectsOutput(TopicPlan topic) {
+    return !topic.isInternal() || setup.plan().groups().stream().anyMatch(GroupPlan::exactlyOnce);
+  }
+
+  private static boolean storesOffsets(TopicPlan topic) {
+    return topic.name().equals(ClusterPlan.OFFSETS_TOPIC);
+  }
+
+  private Optional<String> mayNotFinish() {
+    return slowPolls()
+        .or(this::endedEarly)
+        .or(() -> when(cluster.hasOpenTransaction(), "a transaction never ended"))
+        .or(() ->
+            when(cluster.hasUncheckedOutputs(), "the settings do not promise a group's outputs"));
   }
 
   private Optional<String> slowPolls() {
@@ -60,20 +93,5 @@ record Waivers(Setup setup, ClusterChecker cluster, boolean sawQuiescence) {
 
   private static Optional<String> when(boolean applies, String reason) {
     return applies ? Optional.of(reason) : Optional.empty();
-  }
-
-  /** Returns whether a loss in this topic exempts some records or members from the property. */
-  private boolean isWaivedByLossIn(TopicPlan topic, Property property) {
-    boolean storesOffsets = topic.name().equals(ClusterPlan.OFFSETS_TOPIC);
-    boolean hasPipeline = setup.plan().groups().stream().anyMatch(GroupPlan::exactlyOnce);
-    return switch (property) {
-      case ONE_LEADER_PER_EPOCH, LOG_MATCHING, CANDIDATE_COMPLETENESS, COMMITTED_IS_REPLICATED ->
-          false;
-      case ACKNOWLEDGED_IS_COMMITTED, READS_ARE_COMMITTED -> !topic.isInternal();
-      case NO_DUPLICATES, PARTITION_ORDER, CATCHES_UP -> !topic.isInternal() || hasPipeline;
-      case ONE_OWNER_PER_GENERATION, RESUMES_AT_COMMITTED_OFFSET -> storesOffsets;
-      case AT_LEAST_ONCE -> !topic.isInternal() || storesOffsets || hasPipeline;
-      case ATOMIC_TRANSACTIONS, NO_HANGING_TRANSACTION -> true;
-    };
   }
 }

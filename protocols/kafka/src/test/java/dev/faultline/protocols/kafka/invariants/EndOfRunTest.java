@@ -17,10 +17,10 @@ class EndOfRunTest extends InvariantFixture {
   @Test
   void propertyIsNotEvaluatedByUnrelatedFacts() {
     script.write(batch(0)).acknowledge();
-    assertThat(result(Property.AT_LEAST_ONCE).evaluations()).isZero();
+    assertThat(result("at-least-once").evaluations()).isZero();
 
     script.process(0, 1);
-    assertThat(result(Property.AT_LEAST_ONCE).evaluations()).isOne();
+    assertThat(result("at-least-once").evaluations()).isOne();
   }
 
   @Test
@@ -44,7 +44,7 @@ class EndOfRunTest extends InvariantFixture {
     TopicPartition output = settings.withOutput().build().layout().partitions().get(2);
     ProducerEpoch source = new ProducerEpoch(P0.id(), 0);
     script.write(batch(0, 1)).process(0, 2).in(output).write(batch(source, 0));
-    assertThat(violationsAtRest()).containsExactly(Property.AT_LEAST_ONCE, Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly("at-least-once", "catches-up");
 
     script.write(batch(source, 1));
     assertThat(violationsAtRest()).isEmpty();
@@ -54,13 +54,13 @@ class EndOfRunTest extends InvariantFixture {
   void asynchronousGroupThatNeverFinishesDoesNotCatchUp() {
     settings.group("async", true);
     script.write(batch(0)).report(R1, new WorkPending(true));
-    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly("catches-up");
   }
 
   @Test
   void runThatEndsBeforeQuiescenceChecksOnlyInPart() {
     script.write(batch(0)).process(0, 1);
-    assertThat(result(Property.AT_LEAST_ONCE).why())
+    assertThat(result("at-least-once").why())
         .contains("waived because the run ended before quiescence");
   }
 
@@ -68,7 +68,7 @@ class EndOfRunTest extends InvariantFixture {
   void outputsAreNotCheckedWithAcksOne() {
     settings.withOutput().producer("acks", Acks.LEADER);
     script.write(batch(0)).process(0, 1);
-    assertThat(waiverAtRest(Property.AT_LEAST_ONCE))
+    assertThat(waiverAtRest("at-least-once"))
         .contains("waived because the settings do not promise a group's outputs");
   }
 

@@ -36,7 +36,7 @@ class GroupInvariantsTest extends InvariantFixture {
   @Test
   void readAboveTheHighWatermark() {
     script.append(batch(0)).process(0, 1);
-    assertThat(violations()).containsExactly(Property.READS_ARE_COMMITTED);
+    assertThat(violations()).containsExactly("reads-are-committed");
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class GroupInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     settings.consumer("isolation.level", IsolationLevel.READ_COMMITTED);
-    assertThat(violations()).containsExactly(Property.READS_ARE_COMMITTED);
+    assertThat(violations()).containsExactly("reads-are-committed");
   }
 
   @Test
@@ -56,7 +56,7 @@ class GroupInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     script.assign(R1, 2);
-    assertThat(violations()).containsExactly(Property.ONE_OWNER_PER_GENERATION);
+    assertThat(violations()).containsExactly("one-owner-per-generation");
   }
 
   @Test
@@ -65,21 +65,21 @@ class GroupInvariantsTest extends InvariantFixture {
     script.in(OFFSETS).isr(B3, B1).in(P0).assign(R1, 1).commitOffset(0);
     script.in(OFFSETS).isr(B2).takeOver().in(P0).assign(R2, 1);
     assertThat(violations()).isEmpty();
-    assertThat(result(Property.ONE_OWNER_PER_GENERATION).why())
+    assertThat(result("one-owner-per-generation").why())
         .contains("waived because __consumer_offsets-0 lost committed records");
-    assertThat(result(Property.LOG_MATCHING).why()).isEmpty();
+    assertThat(result("log-matching").why()).isEmpty();
   }
 
   @Test
   void skippedRecord() {
     script.write(batch(0), batch(1)).process(1, 2);
-    assertThat(violations()).containsExactly(Property.AT_LEAST_ONCE);
+    assertThat(violations()).containsExactly("at-least-once");
   }
 
   @Test
   void earlyCommitIsExcusedByAsynchronousProcessing() {
     script.write(batch(0, 1)).process(0, 1).commitOffset(2);
-    assertThat(violations()).containsExactly(Property.AT_LEAST_ONCE);
+    assertThat(violations()).containsExactly("at-least-once");
 
     settings.group("async", true);
     assertThat(violations()).isEmpty();
@@ -98,7 +98,7 @@ class GroupInvariantsTest extends InvariantFixture {
   @Test
   void resetWithoutDeletionExcusesNoSkip() {
     script.write(batch(0), batch(1)).report(R1, new PositionReset(GROUP, P0, 0, 1)).process(1, 2);
-    assertThat(violations()).containsExactly(Property.AT_LEAST_ONCE);
+    assertThat(violations()).containsExactly("at-least-once");
   }
 
   @Test
@@ -107,17 +107,17 @@ class GroupInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     script.report(R2, new Resumed(GROUP, P0, 2));
-    assertThat(violations()).containsExactly(Property.RESUMES_AT_COMMITTED_OFFSET);
+    assertThat(violations()).containsExactly("resumes-at-committed-offset");
   }
 
   @Test
   void backlogIsExcusedIfAPollOutlastsItsInterval() {
     script.write(batch(0, 1)).process(0, 1);
-    assertThat(violationsAtRest()).containsExactly(Property.AT_LEAST_ONCE, Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly("at-least-once", "catches-up");
 
     settings.group("processing", new Distribution.Constant(Duration.ofSeconds(1)));
     assertThat(violationsAtRest()).isEmpty();
-    assertThat(result(Property.AT_LEAST_ONCE).why())
+    assertThat(result("at-least-once").why())
         .contains("waived because a full poll may outlast a timeout");
   }
 
@@ -134,7 +134,7 @@ class GroupInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     script.report(R2, new Resumed(GROUP, P0, stale));
-    assertThat(violations()).containsExactly(Property.RESUMES_AT_COMMITTED_OFFSET);
+    assertThat(violations()).containsExactly("resumes-at-committed-offset");
   }
 
   @ParameterizedTest
@@ -144,7 +144,7 @@ class GroupInvariantsTest extends InvariantFixture {
     script.in(OFFSETS).write(RecordBatch.internal(PRODUCER, List.of(new CommittedOffset(P0, 1))));
     storeGeneration(2).assign(R2, 2).report(R2, new Resumed(GROUP, P0, 0));
     script.in(OFFSETS).write(marker(commit));
-    assertThat(violations().contains(Property.RESUMES_AT_COMMITTED_OFFSET)).isEqualTo(commit);
+    assertThat(violations().contains("resumes-at-committed-offset")).isEqualTo(commit);
   }
 
   @Test
@@ -155,14 +155,14 @@ class GroupInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     storeGeneration(2, revoking, joining.advancedTo(2, List.of(P0)));
-    assertThat(violations()).containsExactly(Property.ONE_OWNER_PER_GENERATION);
+    assertThat(violations()).containsExactly("one-owner-per-generation");
   }
 
   @Test
   void restartedOwnerMayNotResumeAtAnOffsetThatItsPredecessorReplaced() {
     storeGeneration(1).assign(R1, 1).write(batch(0, 1)).process(0, 2).commitOffset(2).crash(R1);
     storeGeneration(2).assign(R1, 2).report(R1, new Resumed(GROUP, P0, 0));
-    assertThat(violations()).containsExactly(Property.RESUMES_AT_COMMITTED_OFFSET);
+    assertThat(violations()).containsExactly("resumes-at-committed-offset");
   }
 
   private FactScript storeGeneration(int generation, GroupMember... members) {

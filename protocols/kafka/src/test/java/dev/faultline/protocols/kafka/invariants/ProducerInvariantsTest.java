@@ -26,7 +26,7 @@ class ProducerInvariantsTest extends InvariantFixture {
   @Test
   void earlyAcknowledgementIsExcusedByAcksOne() {
     script.append(batch(0)).acknowledge();
-    assertThat(violations()).containsExactly(Property.ACKNOWLEDGED_IS_COMMITTED);
+    assertThat(violations()).containsExactly("acknowledged-is-committed");
 
     settings.producer("acks", Acks.LEADER);
     assertThat(violations()).isEmpty();
@@ -35,19 +35,19 @@ class ProducerInvariantsTest extends InvariantFixture {
   @Test
   void acknowledgementOfAnotherBatch() {
     script.write(batch(0)).report(C1, new Acknowledged(P0, position(0, 1), batch(1)));
-    assertThat(violations()).containsExactly(Property.ACKNOWLEDGED_IS_COMMITTED);
+    assertThat(violations()).containsExactly("acknowledged-is-committed");
   }
 
   @Test
   void duplicateIsExcusedOnlyByRetriesWithoutIdempotence() {
     script.write(batch(0), batch(0));
-    assertThat(violations()).containsExactly(Property.NO_DUPLICATES);
+    assertThat(violations()).containsExactly("no-duplicates");
 
     settings.producer("enable.idempotence", false);
     assertThat(violations()).isEmpty();
 
     settings.producer("retries", 0);
-    assertThat(violations()).containsExactly(Property.NO_DUPLICATES);
+    assertThat(violations()).containsExactly("no-duplicates");
   }
 
   @Test
@@ -62,13 +62,13 @@ class ProducerInvariantsTest extends InvariantFixture {
   @Test
   void failedSendExcusesNoDuplicateInItsOwnEpoch() {
     script.write(batch(0)).report(C1, new SendFailed(P0, PRODUCER)).write(batch(0));
-    assertThat(violations()).containsExactly(Property.NO_DUPLICATES);
+    assertThat(violations()).containsExactly("no-duplicates");
   }
 
   @Test
   void reorderingIsExcusedWithoutIdempotence() {
     script.write(batch(1), batch(0));
-    assertThat(violations()).containsExactly(Property.PARTITION_ORDER);
+    assertThat(violations()).containsExactly("partition-order");
 
     settings.producer("enable.idempotence", false);
     assertThat(violations()).isEmpty();
@@ -80,7 +80,7 @@ class ProducerInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     script.in(P1).write(transactional(1), marker(false));
-    assertThat(violations()).containsExactly(Property.ATOMIC_TRANSACTIONS);
+    assertThat(violations()).containsExactly("atomic-transactions");
 
     settings.broker("transaction.version", 1);
     assertThat(violations()).isEmpty();
@@ -89,7 +89,7 @@ class ProducerInvariantsTest extends InvariantFixture {
   @Test
   void commitThatNobodyRequested() {
     begin().write(marker(true));
-    assertThat(violations()).containsExactly(Property.ATOMIC_TRANSACTIONS);
+    assertThat(violations()).containsExactly("atomic-transactions");
   }
 
   @Test
@@ -98,22 +98,20 @@ class ProducerInvariantsTest extends InvariantFixture {
         .report(C1, new CommitRequested(PRODUCER))
         .report(C1, new TransactionEnded(PRODUCER, TransactionOutcome.COMMITTED))
         .write(marker(false));
-    assertThat(violations()).containsExactly(Property.ATOMIC_TRANSACTIONS);
+    assertThat(violations()).containsExactly("atomic-transactions");
   }
 
   @Test
   void writeAfterItsMarker() {
     begin().write(marker(false), transactional(1));
-    assertThat(violations()).containsExactly(Property.NO_HANGING_TRANSACTION);
+    assertThat(violations()).containsExactly("no-hanging-transaction");
   }
 
   @Test
   void transactionMustEnd() {
     begin().process(0, 1);
-    assertThat(waiverAtRest(Property.AT_LEAST_ONCE))
-        .contains("waived because a transaction never ended");
-    assertThat(violationsAtRest())
-        .containsExactly(Property.NO_HANGING_TRANSACTION, Property.CATCHES_UP);
+    assertThat(waiverAtRest("at-least-once")).contains("waived because a transaction never ended");
+    assertThat(violationsAtRest()).containsExactly("no-hanging-transaction", "catches-up");
 
     script.write(marker(false));
     assertThat(violationsAtRest()).isEmpty();
@@ -123,29 +121,27 @@ class ProducerInvariantsTest extends InvariantFixture {
   void versionOneTransactionMayHangOnlyAfterACoordinatorChange() {
     settings.broker("transaction.version", 1);
     begin().process(0, 1);
-    assertThat(violationsAtRest())
-        .containsExactly(Property.NO_HANGING_TRANSACTION, Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly("no-hanging-transaction", "catches-up");
 
     script.report(B2, new BecameLeader(settings.build().layout().partitions().getLast(), 1));
     assertThat(violationsAtRest()).isEmpty();
 
     settings.broker("transaction.version", 2);
-    assertThat(violationsAtRest())
-        .containsExactly(Property.NO_HANGING_TRANSACTION, Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly("no-hanging-transaction", "catches-up");
   }
 
   @Test
   void versionOneExcusesNoDuplicateOfAProducer() {
     settings.broker("transaction.version", 1);
     begin().write(transactional(0), marker(true));
-    assertThat(violations()).containsExactly(Property.NO_DUPLICATES);
+    assertThat(violations()).containsExactly("no-duplicates");
   }
 
   @Test
   void acksZeroWritesNoDuplicate() {
     settings.producer("acks", Acks.NONE);
     script.write(batch(0), batch(0));
-    assertThat(violations()).containsExactly(Property.NO_DUPLICATES);
+    assertThat(violations()).containsExactly("no-duplicates");
   }
 
   private FactScript begin() {

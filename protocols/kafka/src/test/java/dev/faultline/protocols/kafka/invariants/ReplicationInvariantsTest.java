@@ -28,31 +28,31 @@ class ReplicationInvariantsTest extends InvariantFixture {
   @Test
   void twoLeadersInOneEpoch() {
     script.report(B2, new BecameLeader(P0, 0));
-    assertThat(violations()).containsExactly(Property.ONE_LEADER_PER_EPOCH);
+    assertThat(violations()).containsExactly("one-leader-per-epoch");
   }
 
   @Test
   void twoRecordsAtOneOffsetOfAnEpoch() {
     script.append(batch(0)).losePower(B1).append(batch(1));
-    assertThat(violations()).containsExactly(Property.LOG_MATCHING);
+    assertThat(violations()).containsExactly("log-matching");
   }
 
   @Test
   void followerExtendsADivergentLog() {
     script.append(batch(0)).isr(B2, B3).takeOver().write(batch(1), batch(2)).replicate(B1);
-    assertThat(violations()).containsExactly(Property.LOG_MATCHING);
+    assertThat(violations()).containsExactly("log-matching");
   }
 
   @Test
   void commitWithoutAnInSyncReplica() {
     script.append(batch(0)).replicate(B2).commit();
-    assertThat(violations()).containsExactly(Property.CANDIDATE_COMPLETENESS);
+    assertThat(violations()).containsExactly("candidate-completeness");
   }
 
   @Test
   void inSyncReplicaTruncatesACommittedRecord() {
     script.write(batch(0)).report(B2, new Truncated(P0, LogPosition.START));
-    assertThat(violations()).containsExactly(Property.CANDIDATE_COMPLETENESS);
+    assertThat(violations()).containsExactly("candidate-completeness");
   }
 
   @Test
@@ -61,13 +61,13 @@ class ReplicationInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     script.register(B2);
-    assertThat(violations()).containsExactly(Property.CANDIDATE_COMPLETENESS);
+    assertThat(violations()).containsExactly("candidate-completeness");
   }
 
   @Test
   void outOfSyncLeaderNeedsUncleanElection() {
     script.isr(B1, B2).write(batch(0)).isr(B3).takeOver();
-    assertThat(violations()).containsExactly(Property.CANDIDATE_COMPLETENESS);
+    assertThat(violations()).containsExactly("candidate-completeness");
 
     settings.broker("unclean.leader.election.enable", true);
     assertThat(violations()).isEmpty();
@@ -79,20 +79,20 @@ class ReplicationInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     settings.broker("min.insync.replicas", 3);
-    assertThat(violations()).containsExactly(Property.CANDIDATE_COMPLETENESS);
+    assertThat(violations()).containsExactly("candidate-completeness");
   }
 
   @Test
   void cleanShutdownExcusesNoLoss() {
     script.write(batch(0)).report(B2, new ShutDownCleanly()).crash(B2);
     script.losePower(B1).isr().register(B1).isr(B1).takeOver();
-    assertThat(violations()).containsExactly(Property.CANDIDATE_COMPLETENESS);
+    assertThat(violations()).containsExactly("candidate-completeness");
   }
 
   @Test
   void lastInSyncReplicaMayLoseRecordsOnlyWithoutElr() {
     script.write(batch(0)).isr(B1).losePower(B1).register(B1);
-    assertThat(violations()).containsExactly(Property.CANDIDATE_COMPLETENESS);
+    assertThat(violations()).containsExactly("candidate-completeness");
 
     settings.broker("eligible.leader.replicas.version", 0);
     assertThat(violations()).isEmpty();
@@ -101,7 +101,7 @@ class ReplicationInvariantsTest extends InvariantFixture {
   @Test
   void commitNeedsTheMinimumNumberOfCopies() {
     script.isr(B1).write(batch(0));
-    assertThat(violations()).containsExactly(Property.COMMITTED_IS_REPLICATED);
+    assertThat(violations()).containsExactly("committed-is-replicated");
 
     settings.broker("min.insync.replicas", 1);
     assertThat(violations()).isEmpty();
@@ -113,19 +113,19 @@ class ReplicationInvariantsTest extends InvariantFixture {
     assertThat(violations()).isEmpty();
 
     settings.broker("log.flush.interval.messages", 1L);
-    assertThat(violations()).containsExactly(Property.COMMITTED_IS_REPLICATED);
+    assertThat(violations()).containsExactly("committed-is-replicated");
   }
 
   @Test
   void replicaNeverRejoinsTheIsr() {
     script.isr(B1, B2);
     assertThat(violations()).isEmpty();
-    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly("catches-up");
   }
 
   @Test
   void recordIsNeverCommitted() {
     script.append(batch(0));
-    assertThat(violationsAtRest()).containsExactly(Property.CATCHES_UP);
+    assertThat(violationsAtRest()).containsExactly("catches-up");
   }
 }

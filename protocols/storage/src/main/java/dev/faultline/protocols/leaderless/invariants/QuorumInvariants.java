@@ -1,13 +1,11 @@
 package dev.faultline.protocols.leaderless.invariants;
 
-import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.NamedInvariant;
-import dev.faultline.check.SharedChecker;
-import dev.faultline.check.SharedInvariant;
+import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.leaderless.AuditFact;
 import dev.faultline.protocols.leaderless.QuorumFact;
 import dev.faultline.protocols.leaderless.QuorumMessage.ChunkAck;
@@ -23,31 +21,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The invariants of one run, which share an {@link Auditor}. An anomaly is a violation if it has no
  * excuse, or if the scenario requires its absence.
  */
-public final class QuorumInvariants implements SharedChecker, Findings {
-  private static final List<Class<? extends Fact>> OBSERVED =
-      List.of(QuorumFact.class, AuditFact.class, Crashed.class);
-
-  private final Map<Property, Check> checks = new EnumMap<>(Property.class);
+public final class QuorumInvariants extends PropertyChecker implements Findings {
+  private final Map<Property, Promise> promises = new EnumMap<>(Property.class);
   private final Auditor auditor;
-  private boolean violated;
-  private boolean finished;
 
   private QuorumInvariants(QuorumConfig config) {
+    super(List.of(QuorumFact.class, AuditFact.class, Crashed.class));
     for (Property property : Property.values()) {
-      checks.put(property, new Check(property, property.isRequiredBy(config)));
+      promises.put(property, new Promise(property, property.isRequiredBy(config)));
     }
     auditor = new Auditor(config, this);
   }
 
   public static List<Invariant> of(QuorumConfig config) {
-    List<Invariant> all = new ArrayList<>(new QuorumInvariants(config).checks.values());
+    List<Invariant> all = new ArrayList<>(new QuorumInvariants(config).invariants());
     if (config.server().syncsBeforeAck()) {
       all.add(
           new SyncBeforeAckInvariant(
@@ -57,145 +50,83 @@ public final class QuorumInvariants implements SharedChecker, Findings {
   }
 
   @Override
-  public List<Class<? extends Fact>> observes() {
-    return OBSERVED;
+  protected void check(Fact fact, NodeId node) {
+    auditor.on(sighting());
   }
 
   @Override
-  public boolean check(Fact fact, NodeId node, Verdicts verdicts) {
-    violated = false;
-
-    auditor.on(verdicts.sighting());
-    return violated;
-  }
-
-  @Override
-  public boolean isQuiescent() {
+  protected boolean isQuiescent() {
     return auditor.isQuiescent();
   }
 
   @Override
+  protected void checkAtRest() {
+    auditor.finish();
+  }
+
+  @Override
   public void tested(Property property, boolean promised) {
-    Check check = Objects.requireNonNull(checks.get(property));
-    if (promised || check.required) {
-      check.evaluations++;
+    Promise promise = Objects.requireNonNull(promises.get(property));
+    if (promised || promise.required) {
+      promise.checked.evaluated();
     } else {
-      check.skipped = true;
+      promise.skipped = true;
     }
   }
 
   @Override
   public void found(Property property, Excuse excuse, @Nullable Sighting earlier, String message) {
-    Check check = Objects.requireNonNull(checks.get(property));
-    if (excuse == Excuse.NONE || check.required) {
-      violated = true;
-      if (check.unreported == null) {
-        check.unreported =
-            new Breach(
-                earlier,
-                excuse == Excuse.NONE || excuse == Excuse.NOT_PROMISED
-                    ? message
-                    : message + ": " + excuse.words);
-      }
-    } else if (excuse != Excuse.NOT_PROMISED || check.waiver.isEmpty()) {
-      check.waiver = Optional.of(excuse.words);
+    Promise promise = Objects.requireNonNull(promises.get(property));
+    if (excuse == Excuse.NONE || promise.required) {
+      promise.checked.violated(
+          earlier,
+          excuse == Excuse.NONE || excuse == Excuse.NOT_PROMISED
+              ? message
+              : message + ": " + excuse.words);
+    } else if (excuse != Excuse.NOT_PROMISED || promise.excuse == Excuse.NONE) {
+      promise.excuse = excuse;
     }
   }
 
-  private record Breach(@Nullable Sighting earlier, String message) {}
-
-  private final class Check extends NamedInvariant implements SharedInvariant {
-    private final Property property;
+  /** A property, and how far the settings promised it in this run. */
+  private final class Promise {
+    private final CheckedProperty checked;
     private final boolean required;
-    private long evaluations;
 
     /** Whether a case was not tested because the settings do not promise it. */
     private boolean skipped;
 
-    private Optional<String> waiver = Optional.empty();
-    private @Nullable Breach unreported;
+    private Excuse excuse = Excuse.NONE;
 
-    Check(Property property, boolean required) {
-      super(property.checkName(), property.reason, OBSERVED);
-      this.property = property;
+    Promise(Property property, boolean required) {
       this.required = required;
-    }
-
-    @Override
-    public SharedChecker checker() {
-      return QuorumInvariants.this;
-    }
-
-    @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
-      return KeyClaims.of(fact);
-    }
-
-    @Override
-    public void on(Fact fact, NodeId node, Verdicts verdicts) {
-      report(verdicts, Stream.of(verdicts.sighting()));
-    }
-
-    @Override
-    public void atRest(Verdicts verdicts) {
-      if (!finished) {
-        finished = true;
-        auditor.finish();
+      this.checked =
+          property(property.checkName(), property.reason)
+              .claims((fact, node) -> KeyClaims.of(fact))
+              .status(() -> status(property));
+      if (property.kind == Property.Kind.CAUSE) {
+        checked.rootCause();
+      } else if (property.kind == Property.Kind.AT_REST) {
+        checked.checkedAtRest();
       }
-      report(verdicts, Stream.empty());
-    }
-
-    private void report(Verdicts verdicts, Stream<Sighting> current) {
-      if (unreported != null) {
-        verdicts.violated(
-            Stream.concat(Stream.ofNullable(unreported.earlier()), current).distinct().toList(),
-            "%s",
-            unreported.message());
-        unreported = null;
+      if (required) {
+        checked.required();
+      } else if (property != Property.CONSISTENCY_LEVEL_MET) {
+        checked.mayBeIdle(); // The settings may promise it for no request of the run.
       }
     }
 
-    @Override
-    public boolean judgesRest() {
-      return property.kind == Property.Kind.AT_REST;
-    }
-
-    @Override
-    public boolean seesCause() {
-      return property.kind == Property.Kind.CAUSE;
-    }
-
-    /**
-     * A property that the settings promise for no request of the run is left out of the results.
-     */
-    @Override
-    public boolean mayBeIdle() {
-      return !required && property != Property.CONSISTENCY_LEVEL_MET;
-    }
-
-    @Override
-    public long evaluations() {
-      return evaluations;
-    }
-
-    @Override
-    public Optional<String> waiver() {
-      return waiver;
-    }
-
-    @Override
-    public boolean isRequired() {
-      return required;
-    }
-
-    @Override
-    public Optional<String> whyNotEnforced() {
-      Optional<String> why =
-          skipped && evaluations == 0
-              ? Optional.of("the settings do not promise it")
-              : waiver.map(excuse -> "it did not hold, but " + excuse);
-      return why.map(
-          reason -> reason + "; to demand it, set system.config.require: [" + property.key() + "]");
+    private Optional<PropertyStatus> status(Property property) {
+      boolean neverPromised = skipped && checked.evaluations() == 0;
+      if (!neverPromised && excuse == Excuse.NONE) {
+        return Optional.empty();
+      }
+      String reason =
+          neverPromised ? "the settings do not promise it" : "it did not hold, but " + excuse.words;
+      return Optional.of(
+          new PropertyStatus.NotEnforced(
+              reason + "; to demand it, set system.config.require: [" + property.key() + "]",
+              excuse.words));
     }
   }
 }

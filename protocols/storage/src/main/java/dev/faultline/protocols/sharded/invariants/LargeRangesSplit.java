@@ -1,6 +1,7 @@
 package dev.faultline.protocols.sharded.invariants;
 
-import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
 import dev.faultline.protocols.sharded.ShardAudit.ShardContents;
 import dev.faultline.protocols.sharded.ShardAudit.WriteApplied;
@@ -21,7 +22,13 @@ import java.util.Set;
  * Checks that at rest no range of several rows exceeds the split size. After a replica's crash a
  * range is exempt until its next write, since its log may have no leader until then.
  */
-final class LargeRangesSplit extends QuiescenceInvariant {
+final class LargeRangesSplit extends PropertyChecker {
+  final CheckedProperty property =
+      property(
+              "sharded-store/large-ranges-split",
+              "A range that never splits takes ever longer to move, and its load cannot be spread.")
+          .checkedAtRest();
+
   private final DataSize limit;
   private final long valueBytes;
   private final ReferenceTable reference;
@@ -31,17 +38,15 @@ final class LargeRangesSplit extends QuiescenceInvariant {
   private final ShardMap candidates = new ShardMap(List.of());
 
   LargeRangesSplit(ShardedCluster cluster, DataSize limit) {
-    super(
-        "sharded-store/large-ranges-split",
-        "A range that never splits takes ever longer to move, and its load cannot be spread.",
-        List.of(ServerStarted.class, ShardContents.class, WriteApplied.class, Crashed.class));
+    super(List.of(ServerStarted.class, ShardContents.class, WriteApplied.class, Crashed.class));
     this.limit = limit;
     this.valueBytes = cluster.valueBytes();
     this.reference = new ReferenceTable(cluster);
   }
 
   @Override
-  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+  protected void check(Fact fact, NodeId node) {
+    property.evaluated();
     switch (fact) {
       case ServerStarted started when writes.isEmpty() -> started.shards().forEach(this::begin);
       case ShardContents contents -> begin(contents.shard());
@@ -66,24 +71,13 @@ final class LargeRangesSplit extends QuiescenceInvariant {
   }
 
   @Override
-  public boolean isQuiescent() {
+  protected void checkAtRest() {
     for (Shard shard : candidates.shards()) {
       if (mustSplit(shard)) {
-        return false;
+        property.violated(shard + " is larger than " + limit + " and has not split");
+        return;
       }
       candidates.remove(shard);
-    }
-    return true;
-  }
-
-  @Override
-  public void atRest(Verdicts verdicts) {
-    if (!isQuiescent()) {
-      verdicts.violated(
-          List.of(),
-          "%s is larger than %s and has not split",
-          candidates.shards().getFirst(),
-          limit);
     }
   }
 

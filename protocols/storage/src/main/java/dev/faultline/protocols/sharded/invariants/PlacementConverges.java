@@ -1,8 +1,9 @@
 package dev.faultline.protocols.sharded.invariants;
 
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Verdicts;
 import dev.faultline.network.Locality;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.sharded.ShardAudit.PlacementRequested;
 import dev.faultline.protocols.sharded.ShardAudit.RoutesUpdated;
 import dev.faultline.protocols.sharded.ShardAudit.ServerStarted;
@@ -28,7 +29,13 @@ import java.util.TreeMap;
  * Checks that at rest every change has ended, removed nodes hold no shard, and the shards are
  * balanced, unless a scheduled move came after the last reason to rebalance.
  */
-final class PlacementConverges extends QuiescenceInvariant {
+final class PlacementConverges extends PropertyChecker {
+  final CheckedProperty property =
+      property(
+              "sharded-store/placement-converges",
+              "A change that never ends can leave keys unavailable, or on a server that is to be retired.")
+          .checkedAtRest();
+
   private final ShardedConfig config;
   private final ShardMap routes = new ShardMap(List.of());
   private final SortedMap<Long, Sighting> unfinished = new TreeMap<>();
@@ -40,8 +47,6 @@ final class PlacementConverges extends QuiescenceInvariant {
 
   PlacementConverges(ShardedCluster cluster) {
     super(
-        "sharded-store/placement-converges",
-        "A change that never ends can leave keys unavailable, or on a server that is to be retired.",
         List.of(
             ServerStarted.class,
             MoveStarted.class,
@@ -54,7 +59,8 @@ final class PlacementConverges extends QuiescenceInvariant {
   }
 
   @Override
-  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+  protected void check(Fact fact, NodeId node) {
+    property.evaluated();
     switch (fact) {
       case ServerStarted started -> {
         if (localities.isEmpty()) {
@@ -63,11 +69,11 @@ final class PlacementConverges extends QuiescenceInvariant {
         localities.put(node, started.locality());
       }
       case MoveStarted start when start.move() > lastChange -> {
-        begin(start.move(), verdicts);
+        begin(start.move());
         mustBalance &= !mayBeScheduled(start);
       }
       case ReshapeStarted start when start.change() > lastChange -> {
-        begin(start.change(), verdicts);
+        begin(start.change());
         mustBalance = true;
       }
       case MoveFinished end -> unfinished.remove(end.move());
@@ -86,9 +92,9 @@ final class PlacementConverges extends QuiescenceInvariant {
     }
   }
 
-  private void begin(long change, Verdicts verdicts) {
+  private void begin(long change) {
     lastChange = change;
-    unfinished.put(change, verdicts.sighting());
+    unfinished.put(change, sighting());
   }
 
   private boolean mayBeScheduled(MoveStarted move) {
@@ -97,20 +103,19 @@ final class PlacementConverges extends QuiescenceInvariant {
   }
 
   @Override
-  public boolean isQuiescent() {
+  protected boolean isQuiescent() {
     return unfinished.isEmpty();
   }
 
   /** The directory begins the next change as it ends one, so no balancing is left to wait for. */
   @Override
-  public void atRest(Verdicts verdicts) {
+  protected void checkAtRest() {
     if (isQuiescent()) {
-      misplacement().ifPresent(problem -> verdicts.violated(List.of(), "%s", problem));
+      misplacement().ifPresent(property::violated);
     } else {
-      verdicts.violated(
-          List.of(unfinished.firstEntry().getValue()),
-          "change %d has not finished",
-          unfinished.firstKey());
+      property.violated(
+          unfinished.firstEntry().getValue(),
+          "change " + unfinished.firstKey() + " has not finished");
     }
   }
 

@@ -21,7 +21,7 @@ public final class ShardInvariants {
             new SameRule(new CommitBeforeAck(), true),
             new SameRule(new DeleteLast(), true),
             new SameRule(new ThrottleHolds(cluster.config().moves()), true),
-            new PlacementConverges(cluster),
+            new PlacementConverges(cluster).property.invariant(),
             new ReplicaLogsAreSafe(replicas -> cluster.log(replicas).system().invariants()));
     Stream<Invariant> splits =
         cluster
@@ -29,7 +29,7 @@ public final class ShardInvariants {
             .splitSize()
             .filter(size -> cluster.config().partitioning().isOrdered())
             .stream()
-            .map(size -> new LargeRangesSplit(cluster, size));
+            .map(size -> new LargeRangesSplit(cluster, size).property.invariant());
     return Stream.concat(always, splits).toList();
   }
 }

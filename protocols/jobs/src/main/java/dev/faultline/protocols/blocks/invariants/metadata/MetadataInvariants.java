@@ -15,7 +15,7 @@ public final class MetadataInvariants {
 
   /** It can make a run wait for the hard limit of a lease, so it is not among {@link #all}. */
   public static Invariant leasesEnd(BlockCluster cluster) {
-    return new LeasesEnd(new ReferenceFiles(cluster));
+    return new LeasesEnd(new ReferenceFiles(cluster)).leasesEnd.invariant();
   }
 
   public static List<Invariant> all(BlockCluster cluster) {
