@@ -23,6 +23,10 @@
       <artifactId>protocols-services</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>protocols</artifactId>
       <scope>test</scope>

@@ -17,7 +17,6 @@ import dev.faultline.cli.command.inspect.ShowCommand;
 import dev.faultline.cli.command.inspect.TraceCommand;
 import dev.faultline.cli.command.inspect.ValidateCommand;
 import dev.faultline.cli.command.reference.CompletionCommand;
-import dev.faultline.cli.command.reference.ImportCommand;
 import dev.faultline.cli.command.reference.NewCommand;
 import dev.faultline.cli.command.reference.SchemaCommand;
 import dev.faultline.cli.command.run.CompareCommand;
@@ -109,8 +108,7 @@ public final class Faultline {
             new ExplainCommand(environment),
             new TraceCommand(environment),
             new DebugCommand(environment),
-            new NewCommand(environment),
-            ImportCommand.withSubcommands(environment))
+            new NewCommand(environment))
         .forEach(root::addSubcommand);
     for (FamilyCommand family : Families.providers(FamilyCommand.class)) {
       root.addSubcommand(family.create(environment));

@@ -3,10 +3,10 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.faultline.cli.importer.traces.ObservedCallGraph;
-import dev.faultline.cli.importer.traces.ObservedCallGraph.Call;
-import dev.faultline.cli.importer.traces.ObservedCallGraph.Endpoint;
-import dev.faultline.cli.importer.traces.TraceReader;
+import dev.faultline.family.services.importer.traces.ObservedCallGraph;
+import dev.faultline.family.services.importer.traces.ObservedCallGraph.Call;
+import dev.faultline.family.services.importer.traces.ObservedCallGraph.Endpoint;
+import dev.faultline.family.services.importer.traces.TraceReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -38,9 +37,8 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
   ScenarioWithResult reduce(ScenarioWithResult failing) {
     Scenario defaults = new ScenarioWriter(runner.protocols()).defaults(failing.scenario());
     if (FamilyShrinker.of(failing.scenario(), runner.protocols())
-            .filter(FamilyShrinker::keepsLoad)
-            .isPresent()
-        || ContainerSystemDetector.isIn(failing.scenario(), runner.protocols())) {
+        .filter(FamilyShrinker::keepsLoad)
+        .isPresent()) {
       return reduce(failing, ReduceLoadPass.faultPasses(new ScenarioCostFunction(defaults)));
     }
     return listed(failing)

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.scenario.ProgramScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioWriter;
@@ -64,7 +63,9 @@ public final class MinimalText {
     text.append('\n');
     if (minimal.keepsLoad()) {
       comment(
-          ContainerSystemDetector.isIn(minimal.scenario(), protocols)
+          FamilyShrinker.of(minimal.scenario(), protocols)
+                  .filter(FamilyShrinker::keepsLoad)
+                  .isPresent()
               ? "Only the faults and the duration were shrunk; the system and its load stay."
               : "No short list of operations was found that fails, so the workload stays.",
           0);

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.run.ContainerSystemDetector;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.execution.Progress;
@@ -233,13 +232,11 @@ public final class Shrinker {
   }
 
   /**
-   * Permits the candidates that keep to the fault budget as far as the failing scenario does. An
-   * {@link ContainerSystemDetector} or a program must stay as it is instead.
+   * Permits the candidates that keep to the fault budget as far as the failing scenario does. The
+   * system of a {@link FamilyShrinker} must stay as it is instead.
    */
   private Predicate<Scenario> permitted(Scenario failing) {
-    if (FamilyShrinker.of(failing, protocols).isPresent()
-        || ContainerSystemDetector.isIn(failing, protocols)
-        || ProgramScenarios.includes(failing)) {
+    if (FamilyShrinker.of(failing, protocols).isPresent() || ProgramScenarios.includes(failing)) {
       return scenario -> scenario.system().equals(failing.system());
     }
     return withoutNewMisfits(failing).and(VariantTolerance.forShrinking(failing, protocols));

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param longOperations whether an operation takes dozens of round trips in sequence, so that few
  *     would finish on the slowest networks or within the usual timeout
  */
-record DefaultFuzzRanges(double timeScaleNanos, boolean highContention, boolean longOperations) {
+public record DefaultFuzzRanges(
+    double timeScaleNanos, boolean highContention, boolean longOperations) {
   /** The time scale for a configuration without timeouts. */
   private static final Duration DEFAULT_TIME_SCALE = Duration.ofMillis(100);
 
@@ -57,7 +58,7 @@ record DefaultFuzzRanges(double timeScaleNanos, boolean highContention, boolean 
   static final Possible<Boolean> HOLES = new OneOf<>(List.of(false, true));
   static final Possible<Drift> DRIFT = new Between<>(Drift.NONE, Drift.parse("10%"));
 
-  DefaultFuzzRanges(double timeScaleNanos) {
+  public DefaultFuzzRanges(double timeScaleNanos) {
     this(timeScaleNanos, false, false);
   }
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Draws random network, disk and clock settings for a fuzzed scenario. */
-record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
+public record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   /** The probability of a network that never loses, duplicates or corrupts messages. */
   private static final double RELIABLE_PROBABILITY = 0.3;
 
@@ -29,7 +29,7 @@ record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   /** The ratio of the 99th percentile of latency to its median, under high contention. */
   private static final int LONG_TAIL = 100;
 
-  NetworkSection network(List<NodeId> nodes, SeededRandom random) {
+  public NetworkSection network(List<NodeId> nodes, SeededRandom random) {
     boolean reliable = random.at("faultless").chance(RELIABLE_PROBABILITY);
     Optional<TcpSettings> tcp = tcp(random.at("tcp"));
     return new NetworkSection(
@@ -145,7 +145,7 @@ record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
         Optional.empty());
   }
 
-  DiskSettings disk(SeededRandom random) {
+  public DiskSettings disk(SeededRandom random) {
     Duration sync = ValueRangeSampler.draw(fuzz.sync().orElseGet(usual::sync), random.at("sync"));
     return new DiskSettings(
         DistributionGenerator.around(sync, random.at("shape")),
@@ -154,7 +154,7 @@ record EnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
         true);
   }
 
-  ClockSettings clocks(SeededRandom random) {
+  public ClockSettings clocks(SeededRandom random) {
     return new ClockSettings(
         ValueRangeSampler.draw(fuzz.drift().orElse(DefaultFuzzRanges.DRIFT), random.at("drift")),
         ValueRangeSampler.draw(fuzz.offset().orElseGet(usual::offset), random.at("offset")));

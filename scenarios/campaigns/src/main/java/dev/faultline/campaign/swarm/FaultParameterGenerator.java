@@ -19,7 +19,7 @@ import java.util.List;
  * @param reported whether the fault starts on a trigger, so that the server that set off the
  *     trigger can be its target
  */
-record FaultParameterGenerator(
+public record FaultParameterGenerator(
     Scene scene, EnvironmentGenerator world, DefaultFuzzRanges usual, boolean reported)
     implements FaultParameterSource {
   private static final double GROUP_PROBABILITY = 0.5;

@@ -32,7 +32,7 @@ public record PinnedScenarioSections(
     Optional<FamilyGenerator> generator =
         Stream.concat(
                 Families.providers(FamilyGenerator.class).stream(),
-                Stream.of(new ProgramsGenerator(), new ServicesGenerator()))
+                Stream.of(new ProgramsGenerator()))
             .filter(family -> family.appliesTo(base, protocols))
             .findFirst();
     PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);

@@ -43,7 +43,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Generates the random scenario for one seed, section by section. */
-final class ScenarioGenerator {
+public final class ScenarioGenerator {
   /** The probability that clients of a lock-like service work for about as long as a lease. */
   private static final double LONG_WORK_PROBABILITY = 0.25;
 
@@ -276,7 +276,7 @@ final class ScenarioGenerator {
     }
   }
 
-  static Scene scene(ScenarioDraft draft, Deployment<?> deployment) {
+  public static Scene scene(ScenarioDraft draft, Deployment<?> deployment) {
     Vocabulary vocabulary = Vocabulary.of(deployment);
     List<NodeId> clients =
         Roster.numbered("c", draft.workload.map(WorkloadSettings::clients).orElse(0));
@@ -375,7 +375,7 @@ final class ScenarioGenerator {
   }
 
   /** Returns the kinds of fault that {@code fuzz} allows and the system tolerates. */
-  static List<FaultKind> possibleKinds(
+  public static List<FaultKind> possibleKinds(
       FuzzSection fuzz, Deployment<?> deployment, boolean upgradable) {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> fuzz.faults().map(listed -> listed.contains(kind.word())).orElse(true))

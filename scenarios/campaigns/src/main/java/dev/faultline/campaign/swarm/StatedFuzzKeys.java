@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The settings of one section of a scenario whose values the {@code fuzz} section states. */
-record StatedFuzzKeys(List<String> names) {
+public record StatedFuzzKeys(List<String> names) {
 
-  static StatedFuzzKeys of(FuzzSection fuzz, Kept section) {
+  public static StatedFuzzKeys of(FuzzSection fuzz, Kept section) {
     List<String> candidates =
         switch (section) {
           case SYSTEM -> List.of("nodes", "config", "serviceTime");
@@ -34,7 +34,7 @@ record StatedFuzzKeys(List<String> names) {
    * Returns the written section with the drawn values of these settings. If they conflict with its
    * other settings, as duplication does with TCP, returns the drawn section, which has them too.
    */
-  <R extends Record> R copy(R drawn, R written) {
+  public <R extends Record> R copy(R drawn, R written) {
     RecordShape shape = RecordShape.of(written.getClass());
     Optional<Object> mixed = Optional.of(written);
     for (String name : names) {

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  *
  * @param isSuitable a further condition on drawn settings that {@code fuzz.config} does not list
  */
-record SystemConfigGenerator(
+public record SystemConfigGenerator(
     Protocols protocols, FuzzSection fuzz, Predicate<SystemSection> isSuitable) {
   private static final int ATTEMPTS = 8;
 
@@ -47,7 +47,7 @@ record SystemConfigGenerator(
   /** The probability that a seed draws settings which the scenario omits. */
   private static final double FILL_PROBABILITY = 0.7;
 
-  SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
+  public SystemConfigGenerator(Protocols protocols, FuzzSection fuzz) {
     this(protocols, fuzz, system -> true);
   }
 
@@ -100,7 +100,7 @@ record SystemConfigGenerator(
   }
 
   /** Draws only what the {@code fuzz} section states, and keeps the rest as written. */
-  SystemSection drawStated(SystemSection base, boolean keepsNodes, SeededRandom random) {
+  public SystemSection drawStated(SystemSection base, boolean keepsNodes, SeededRandom random) {
     SystemSection drawn =
         keepsNodes || fuzz.nodes().isEmpty() ? base : withNodes(base, random.at("nodes"));
     for (Map.Entry<Integer, Object> setting :

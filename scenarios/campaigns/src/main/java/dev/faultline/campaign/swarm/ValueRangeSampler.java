@@ -10,7 +10,7 @@ import java.math.MathContext;
 import java.time.Duration;
 
 /** Draws a value from a list or a range of possible values. */
-final class ValueRangeSampler {
+public final class ValueRangeSampler {
   /** Two significant digits are easy to read, and finer differences find no more bugs. */
   private static final MathContext DIGITS = new MathContext(2);
 
@@ -22,7 +22,7 @@ final class ValueRangeSampler {
 
   private ValueRangeSampler() {}
 
-  static <T> T draw(Possible<T> possible, SeededRandom random) {
+  public static <T> T draw(Possible<T> possible, SeededRandom random) {
     return switch (possible) {
       case OneOf<T> oneOf -> random.pick(oneOf.values());
       case Between<T>(T least, T most) -> between(least, most, random);
@@ -67,7 +67,7 @@ final class ValueRangeSampler {
   }
 
   /** Returns a duration rounded to two significant digits, and at least one nanosecond. */
-  static Duration duration(double nanos) {
+  public static Duration duration(double nanos) {
     return Duration.ofNanos(Math.max(1, (long) rounded(nanos)));
   }
 }

@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Draws the workload. It is always open-loop, so a fast system does not lengthen the run. */
-record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
+public record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   private static final List<Integer> WEIGHTS = List.of(0, 1, 1, 4);
 
   private static final List<Double> KEYS_PER_OPERATION = List.of(0.2, 0.5, 1.0, 4.0);
@@ -41,7 +41,8 @@ record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
    * @param duration how long clients issue operations
    * @param base the scenario whose operation mix limits which kinds of operation may be drawn
    */
-  WorkloadSettings draw(Service service, Scenario base, Duration duration, SeededRandom random) {
+  public WorkloadSettings draw(
+      Service service, Scenario base, Duration duration, SeededRandom random) {
     Rate rate = ValueRangeSampler.draw(fuzz.rate().orElseGet(usual::rate), random.at("rate"));
     double operations = duration.toNanos() / rate.meanNanos();
     return new WorkloadSettings(

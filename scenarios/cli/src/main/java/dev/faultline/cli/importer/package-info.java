@@ -1,7 +1,0 @@
-/** Writes a scenario from Kubernetes manifests and traces. */
-@API(status = API.Status.INTERNAL)
-@NullMarked
-package dev.faultline.cli.importer;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

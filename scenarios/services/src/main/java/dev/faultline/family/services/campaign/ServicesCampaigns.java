@@ -1,0 +1,46 @@
+package dev.faultline.family.services.campaign;
+
+import dev.faultline.campaign.shrink.FamilyShrinker;
+import dev.faultline.campaign.swarm.FamilyGenerator;
+import dev.faultline.campaign.swarm.PinnedScenarioSections;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Orchestration;
+
+/**
+ * Campaigns for a system that runs containers. It is the user's own architecture, so fuzzing and
+ * shrinking keep it and its load: a failure of any other would say nothing about it.
+ */
+public final class ServicesCampaigns implements FamilyGenerator, FamilyShrinker {
+
+  @Override
+  public boolean appliesTo(Scenario scenario, Protocols protocols) {
+    return Orchestration.of(protocols.deploy(scenario.system())).isPresent();
+  }
+
+  @Override
+  public boolean keepsLoad() {
+    return true;
+  }
+
+  /** Keeps each section for which {@code fuzz} has no key. */
+  @Override
+  public PinnedScenarioSections pin(PinnedScenarioSections listed) {
+    PinnedScenarioSections pinned =
+        listed.andUnlessVaried(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS);
+    return listed.base().workload().isPresent() ? pinned.andUnlessVaried(Kept.WORKLOAD) : pinned;
+  }
+
+  @Override
+  public Scenario generate(
+      Protocols protocols,
+      boolean beyondBudget,
+      PinnedScenarioSections pinned,
+      SeededRandom random,
+      long seed) {
+    return new OrchestratedScenarioGenerator(protocols, beyondBudget, pinned, random)
+        .scenario(seed);
+  }
+}

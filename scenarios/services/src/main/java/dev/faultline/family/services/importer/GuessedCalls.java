@@ -1,0 +1,137 @@
+package dev.faultline.family.services.importer;
+
+import dev.faultline.scenario.tree.InputException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Writes the endpoints of services for which only the configured addresses are known. */
+final class GuessedCalls {
+
+  /** A ConfigMap that all services share would otherwise multiply the calls at every level. */
+  private static final int MAX_CALLS_PER_REQUEST = 100;
+
+  private static final double MAX_RATE = 20;
+  private static final double MAX_UTILIZATION = 0.3;
+
+  /** The number of calls that a request causes, for each finished service, callees first. */
+  private final Map<ServiceDraft, Integer> calls = new LinkedHashMap<>();
+
+  private final Set<ServiceDraft> visited = new LinkedHashSet<>();
+
+  private GuessedCalls() {}
+
+  static Traffic write(List<ServiceDraft> services) {
+    GuessedCalls graph = new GuessedCalls();
+    List<ServiceDraft> running = services.stream().filter(service -> service.replicas > 0).toList();
+    // A caller without a Service, such as a worker, is where the requests to its callees start.
+    List<ServiceDraft> connected =
+        running.stream()
+            .filter(service -> !service.hostNames.isEmpty() || !service.callees.isEmpty())
+            .toList();
+    List<ServiceDraft> candidates = connected.isEmpty() ? running : connected;
+    List<ServiceDraft> exposed = candidates.stream().filter(service -> service.isExposed).toList();
+    // Starting at the entries makes the calls that point back towards them the ones to drop.
+    Stream.of(exposed, uncalled(candidates), services).flatMap(List::stream).forEach(graph::visit);
+    List<ServiceDraft> entries = exposed.isEmpty() ? uncalled(candidates) : exposed;
+    if (entries.isEmpty()) {
+      throw new InputException(services.getFirst().place, "every workload has 0 replicas");
+    }
+    Map<ServiceDraft, Double> visits = graph.visits(entries);
+    services.forEach(service -> endpoints(service, visits.containsKey(service)));
+    Map<String, Double> routes = new LinkedHashMap<>();
+    entries.forEach(entry -> routes.put(entry.name + "/default", 1.0));
+    return new Traffic(
+        routes,
+        "guess: equal shares for the services that "
+            + (exposed.isEmpty() ? "no other service calls" : "are exposed outside the cluster"),
+        rate(visits),
+        "guess: a light load",
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static List<ServiceDraft> uncalled(List<ServiceDraft> services) {
+    return services.stream()
+        .filter(
+            service -> services.stream().noneMatch(caller -> caller.callees.containsKey(service)))
+        .toList();
+  }
+
+  private void visit(ServiceDraft service) {
+    if (!visited.add(service)) {
+      return;
+    }
+    int total = 0;
+    List<String> cyclic = new ArrayList<>();
+    List<String> excess = new ArrayList<>();
+    for (ServiceDraft callee : List.copyOf(service.callees.keySet())) {
+      boolean isFirstCaller = !visited.contains(callee);
+      visit(callee);
+      Integer below = calls.get(callee);
+      if (below != null && (isFirstCaller || total + below < MAX_CALLS_PER_REQUEST)) {
+        total += 1 + below;
+      } else {
+        (below == null ? cyclic : excess).add(callee.name);
+        service.callees.remove(callee);
+      }
+    }
+    if (!cyclic.isEmpty()) {
+      service.ignored("calls that would close a cycle: " + String.join(", ", cyclic));
+    }
+    if (!excess.isEmpty()) {
+      service.ignored(
+          "calls beyond "
+              + MAX_CALLS_PER_REQUEST
+              + " for one request: "
+              + String.join(", ", excess));
+    }
+    calls.put(service, total);
+  }
+
+  /** Endpoints that no request reaches are comments, because a run would warn of them. */
+  private static void endpoints(ServiceDraft service, boolean isReached) {
+    List<String> lines =
+        new ArrayList<>(
+            List.of("endpoints:", "  default:", "    cpu: 1ms # guess: manifests give no times"));
+    if (!service.callees.isEmpty()) {
+      lines.add("    calls:");
+    }
+    service.callees.forEach((callee, key) ->
+        lines.add("      - " + callee.name + " " + ServiceDraft.comment("guess: named in " + key)));
+    if (!isReached) {
+      service.lines.add("# No route leads here, so this service gets no requests.");
+      lines.replaceAll("# "::concat);
+    }
+    service.lines.addAll(lines);
+  }
+
+  /** Returns the mean number of calls that each service gets for one request. */
+  private Map<ServiceDraft, Double> visits(List<ServiceDraft> entries) {
+    Map<ServiceDraft, Double> visits = new LinkedHashMap<>();
+    entries.forEach(entry -> visits.put(entry, 1.0 / entries.size()));
+    for (ServiceDraft service : List.copyOf(calls.keySet()).reversed()) {
+      Double own = visits.get(service);
+      if (own != null) {
+        service.callees.keySet().forEach(callee -> visits.merge(callee, own, Double::sum));
+      }
+    }
+    return visits;
+  }
+
+  /** Returns a rate that keeps every service well below its CPU, at 1 ms for each request. */
+  private static double rate(Map<ServiceDraft, Double> visits) {
+    double rate = MAX_RATE;
+    for (Map.Entry<ServiceDraft, Double> own : visits.entrySet()) {
+      ServiceDraft service = own.getKey();
+      long millicores = service.cpuLimit > 0 ? service.cpuLimit : 1000;
+      rate = Math.min(rate, MAX_UTILIZATION * millicores * service.replicas / own.getValue());
+    }
+    return rate;
+  }
+}

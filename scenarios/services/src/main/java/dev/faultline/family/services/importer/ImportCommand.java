@@ -1,0 +1,158 @@
+package dev.faultline.family.services.importer;
+
+import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FamilyCommand;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.family.services.importer.traces.TraceReader;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.tree.InputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code import} command: writes a scenario from Kubernetes manifests or traces. */
+@Command(
+    name = "import",
+    description = "Writes a scenario from Kubernetes manifests or traces.",
+    footer = {
+      "",
+      "Examples:",
+      "  faultline import kubernetes deploy/ -o shop.yaml",
+      "  faultline import traces traces.json --kubernetes deploy/"
+    })
+public final class ImportCommand implements FamilyCommand, Callable<Integer> {
+
+  private static final int MAX_WARNINGS = 10;
+
+  @Override
+  public CommandLine create(CliEnvironment environment) {
+    return new CommandLine(new ImportCommand())
+        .addSubcommand(new Kubernetes(environment))
+        .addSubcommand(new Traces(environment));
+  }
+
+  @Override
+  public Integer call() {
+    throw new ScenarioException("expected what to import: kubernetes or traces");
+  }
+
+  @Command(
+      name = "kubernetes",
+      description = "Writes a scenario from Kubernetes manifests.",
+      footer = {
+        "",
+        "Example:",
+        "  helm template shop ./chart | faultline import kubernetes - -o shop.yaml"
+      })
+  static final class Kubernetes implements Callable<Integer> {
+    private final CliEnvironment environment;
+
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "FILE|DIR",
+        description = "manifests, at most 16 MiB in total; - for standard input")
+    private List<String> manifests = List.of();
+
+    @Option(
+        names = "--traces",
+        paramLabel = "FILE",
+        description =
+            "OTLP or Jaeger JSON that gives the calls and their times, at most "
+                + TraceReader.MAX_MEBIBYTES
+                + " MiB")
+    private @Nullable Path traces;
+
+    @Mixin private Output output = new Output();
+
+    Kubernetes(CliEnvironment environment) {
+      this.environment = environment;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+      return output.write(environment, manifests, Optional.ofNullable(traces));
+    }
+  }
+
+  @Command(
+      name = "traces",
+      description = "Writes a scenario from traces.",
+      footer = {"", "Example:", "  faultline import traces traces.json -o shop.yaml"})
+  static final class Traces implements Callable<Integer> {
+    private final CliEnvironment environment;
+
+    @Parameters(
+        paramLabel = "FILE",
+        description =
+            "traces as OTLP or Jaeger JSON, at most " + TraceReader.MAX_MEBIBYTES + " MiB")
+    private @Nullable Path traces;
+
+    @Option(
+        names = "--kubernetes",
+        paramLabel = "FILE|DIR",
+        description = "manifests that give replicas, probes, resources and strategies")
+    private List<String> manifests = new ArrayList<>();
+
+    @Mixin private Output output = new Output();
+
+    Traces(CliEnvironment environment) {
+      this.environment = environment;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+      return output.write(environment, manifests, Optional.ofNullable(traces));
+    }
+  }
+
+  static final class Output {
+    @Option(
+        names = {"-o", "--output"},
+        paramLabel = "FILE",
+        description = "a new file for the scenario (default: standard output)")
+    private @Nullable Path file;
+
+    int write(CliEnvironment environment, List<String> manifests, Optional<Path> traces)
+        throws IOException {
+      if (file != null && Files.exists(file)) {
+        throw new ScenarioException(file + " is already there; nothing was written");
+      }
+      ScenarioImporter.Imported imported;
+      try {
+        imported = ScenarioImporter.scenario(manifests, traces, environment.in());
+      } catch (InputException invalid) {
+        throw new ScenarioException(invalid.line());
+      }
+      List<String> warnings = imported.warnings();
+      warnings.stream().limit(MAX_WARNINGS).forEach(environment::warn);
+      if (warnings.size() > MAX_WARNINGS) {
+        environment.warn((warnings.size() - MAX_WARNINGS) + " more are comments in the scenario");
+      }
+      if (file == null) {
+        environment.print(imported.text());
+        return ExitCode.AS_EXPECTED;
+      }
+      AtomicFileWriter.write(file, imported.text());
+      Rows rows = new Rows(environment.ink());
+      environment.print(
+          rows.whole("wrote", file.toString())
+              .whole(
+                  "run it", environment.command() + " run " + ShellCommand.quoted(file.toString()))
+              .toString());
+      return ExitCode.AS_EXPECTED;
+    }
+  }
+}

@@ -1,0 +1,216 @@
+package dev.faultline.family.services.importer;
+
+import dev.faultline.protocols.services.config.ServicesConfig;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Joins workloads with the Services, autoscalers and disruption budgets that refer to them. */
+final class KubernetesImport {
+
+  static final Set<String> IMPORTED =
+      Set.of(
+          "Deployment", "StatefulSet", "Service", "HorizontalPodAutoscaler", "PodDisruptionBudget");
+
+  /** Kinds without an effect on timing, placement or failures, and kinds that a cluster derives. */
+  private static final Set<String> IRRELEVANT =
+      Set.of(
+          "ConfigMap",
+          "Secret",
+          "Namespace",
+          "ServiceAccount",
+          "Role",
+          "RoleBinding",
+          "ClusterRole",
+          "ClusterRoleBinding",
+          "CustomResourceDefinition",
+          "Endpoints",
+          "Lease",
+          "EndpointSlice",
+          "Event");
+
+  /** Annotations of a Service or an Ingress that change routing, timeouts or retries. */
+  private static final Pattern ROUTING =
+      Pattern.compile("topology-|ingress\\.|load-balancer|backend-config");
+
+  private final List<Manifest> objects;
+  private final Map<String, List<Manifest>> byKind;
+  private final Map<Manifest, ServiceDraft> workloads = new LinkedHashMap<>();
+  private final Map<Manifest, List<ServiceDraft>> backends = new LinkedHashMap<>();
+  private final Set<Manifest> used = new LinkedHashSet<>();
+
+  KubernetesImport(List<Manifest> objects) {
+    this.objects = objects;
+    this.byKind = objects.stream().collect(Collectors.groupingBy(Manifest::kind));
+  }
+
+  /**
+   * Returns a service for each workload, and adds the objects that it omits to {@code ignored}.
+   *
+   * @param guessesCalls whether the calls are taken from the manifests, for want of traces
+   */
+  List<ServiceDraft> services(ServiceNames names, boolean guessesCalls, List<String> ignored) {
+    for (Manifest workload : objects) {
+      if (!workload.kind().matches("Deployment|StatefulSet")) {
+        continue;
+      }
+      if (workload.name().isEmpty() || workloads.size() == ServicesConfig.MAX_SERVICES) {
+        throw workload
+            .root()
+            .invalid(
+                workload.name().isEmpty()
+                    ? "metadata.name: expected a name"
+                    : "expected at most " + ServicesConfig.MAX_SERVICES + " workloads");
+      }
+      workloads.put(workload, translate(workload, names.claim(workload.name())));
+    }
+    ofKind("Service").forEach(this::connect);
+    Stream.of("Ingress", "HTTPRoute", "GRPCRoute")
+        .flatMap(kind -> ofKind(kind).stream())
+        .forEach(this::expose);
+    Addresses addresses = new Addresses(backends, ofKind("ConfigMap"));
+    workloads.forEach((workload, service) -> {
+      Set<String> notes = addresses.findCallees(workload, service);
+      if (guessesCalls) {
+        notes.forEach(service::ignored);
+      }
+      workload.spec().ignored().forEach(service::ignored);
+    });
+    for (Manifest object : objects) {
+      if (used.contains(object)) {
+        object.spec().ignored().forEach(path -> ignored.add(object + ": " + path));
+        object.annotations().keySet().stream()
+            .filter(ROUTING.asPredicate())
+            .forEach(key -> ignored.add(object + ": the annotation " + key));
+      } else if (!workloads.containsKey(object)
+          && !IRRELEVANT.contains(object.kind())
+          && !isDerived(object)) {
+        ignored.add(object.toString());
+      }
+    }
+    return List.copyOf(workloads.values());
+  }
+
+  /** Returns whether the cluster itself has created an object. */
+  private static boolean isDerived(Manifest object) {
+    return object.toString().equals("Service default/kubernetes")
+        || (Set.of("Pod", "ReplicaSet", "ControllerRevision").contains(object.kind())
+            && object.root().get("metadata", "ownerReferences").isPresent());
+  }
+
+  private List<Manifest> ofKind(String kind) {
+    return byKind.getOrDefault(kind, List.of());
+  }
+
+  private ServiceDraft translate(Manifest workload, String name) {
+    ServiceDraft service = new ServiceDraft(name, workload.root().place());
+    service.replicas = workload.spec().get("replicas").integer().orElse(1);
+    new PodSettings(workload, service).translate();
+    ReplicaSettings replicas = new ReplicaSettings(workload, service);
+    replicas.strategy();
+    ofKind("HorizontalPodAutoscaler").stream()
+        .filter(replicas::isScaledBy)
+        .findFirst()
+        .ifPresent(autoscaler -> {
+          replicas.autoscaler(autoscaler);
+          used.add(autoscaler);
+        });
+    ofKind("PodDisruptionBudget").stream()
+        .filter(budget ->
+            budget.isIn(workload.namespace())
+                && workload.isSelectedBy(budget.spec().get("selector")))
+        .findFirst()
+        .filter(replicas::budget)
+        .ifPresent(budget -> {
+          if (!used.add(budget)) {
+            service.guess(budget + " covers several workloads; here each has its own");
+          }
+        });
+    if (hasInjectedProxy(workload)) {
+      service.ignored("the proxy that a service mesh injects");
+    }
+    service.maxReplicas = Math.max(service.maxReplicas, service.replicas);
+    service.lines.addFirst("replicas: " + service.replicas);
+    service.lines.addFirst(
+        ServiceDraft.comment(
+            (name.equals(workload.name()) ? "from " : "renamed from ") + workload));
+    return service;
+  }
+
+  /** The pod's own setting overrides that of its namespace. */
+  private boolean hasInjectedProxy(Manifest workload) {
+    List<Map<String, String>> settings =
+        new ArrayList<>(List.of(workload.podLabels(), workload.podAnnotations()));
+    for (Manifest namespace : ofKind("Namespace")) {
+      if (workload.isIn(namespace.name())) {
+        settings.add(namespace.root().get("metadata", "labels").texts());
+        settings.add(namespace.annotations());
+      }
+    }
+    return settings.stream()
+        .flatMap(keys ->
+            Stream.of(
+                    "sidecar.istio.io/inject",
+                    "istio-injection",
+                    "istio.io/rev",
+                    "linkerd.io/inject")
+                .map(key -> keys.getOrDefault(key, "")))
+        .filter(value -> !value.isEmpty())
+        .findFirst()
+        .filter(value -> !value.matches("false|disabled"))
+        .isPresent();
+  }
+
+  private void connect(Manifest service) {
+    Map<String, String> selector = service.spec().get("selector").texts();
+    List<ServiceDraft> selected = new ArrayList<>();
+    workloads.forEach((workload, draft) -> {
+      if (!selector.isEmpty()
+          && draft.replicas > 0
+          && workload.isIn(service.namespace())
+          && workload.podLabels().entrySet().containsAll(selector.entrySet())) {
+        selected.add(draft);
+        draft.hostNames.add(service.name());
+        draft.isExposed |= service.spec().get("type").text().matches("LoadBalancer|NodePort");
+        used.add(service);
+      }
+    });
+    if (service.spec().get("clusterIP").text().equals("None")) {
+      service.spec().get("clusterIP").ignore();
+    }
+    backends.put(service, selected);
+  }
+
+  /** Marks the backends of an Ingress, or of a route of the Gateway API, as entries. */
+  private void expose(Manifest route) {
+    Field spec = route.spec();
+    List<Field> targets = new ArrayList<>(List.of(spec.get("defaultBackend", "service")));
+    for (Field rule : spec.get("rules").items()) {
+      for (Field path : rule.get("http", "paths").items()) {
+        targets.add(path.get("backend", "service"));
+        path.use();
+      }
+      targets.addAll(rule.get("backendRefs").items());
+      Stream.of("host", "matches").forEach(key -> rule.get(key).use());
+    }
+    Stream.of("ingressClassName", "tls", "parentRefs", "hostnames")
+        .forEach(key -> spec.get(key).use());
+    for (Field target : targets) {
+      target.use();
+      String name = target.get("name").text();
+      String namespace = target.get("namespace").as(text -> text).orElse(route.namespace());
+      backends.forEach((service, selected) -> {
+        if (service.name().equals(name) && service.isIn(namespace) && !selected.isEmpty()) {
+          selected.forEach(draft -> draft.isExposed = true);
+          used.add(route);
+        }
+      });
+    }
+  }
+}

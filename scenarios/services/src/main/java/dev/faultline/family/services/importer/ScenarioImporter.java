@@ -1,0 +1,100 @@
+package dev.faultline.family.services.importer;
+
+import dev.faultline.family.services.importer.traces.ObservedCallGraph;
+import dev.faultline.family.services.importer.traces.TraceReader;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Place;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Turns Kubernetes manifests, traces or both into the text of a valid scenario. */
+public final class ScenarioImporter {
+
+  private static final Pattern PLACE = Pattern.compile("^imported(?::([0-9]+):[0-9]+)?: ");
+
+  /** The size of the largest file that can be run; an imported text is ASCII. */
+  private static final int MAX_LENGTH = 1 << 20;
+
+  private ScenarioImporter() {}
+
+  /**
+   * An imported scenario.
+   *
+   * @param warnings one line each, starting with its place; the text has them as comments
+   */
+  public record Imported(String text, List<String> warnings) {}
+
+  /**
+   * Returns the scenario.
+   *
+   * @param manifests files, folders, or {@code -} for {@code in}; may be empty if there are traces
+   * @throws InputException if the input is invalid or describes what cannot be simulated
+   */
+  public static Imported scenario(List<String> manifests, Optional<Path> traces, InputStream in)
+      throws IOException {
+    List<String> ignored = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    ServiceNames names = new ServiceNames();
+    List<ServiceDraft> services =
+        new ArrayList<>(
+            new KubernetesImport(ManifestFiles.read(manifests, in, ignored, warnings))
+                .services(names, traces.isEmpty(), ignored));
+    if (services.isEmpty() && !manifests.isEmpty()) {
+      throw new InputException(
+          Place.whole(
+              manifests.stream()
+                  .map(source -> source.equals("-") ? "standard input" : source)
+                  .collect(Collectors.joining(", "))),
+          "found no Deployment and no StatefulSet");
+    }
+    Traffic traffic;
+    if (traces.isPresent()) {
+      ObservedCallGraph graph = TraceReader.read(traces.get());
+      warnings.addAll(graph.warnings());
+      traffic = TracedCalls.write(graph, Place.whole(traces.get().toString()), services, names);
+    } else {
+      traffic = GuessedCalls.write(services);
+    }
+    List<String> remarks = new ArrayList<>();
+    warnings.forEach(warning -> remarks.add("warning: " + warning));
+    ignored.forEach(what -> remarks.add("ignored: " + what));
+    List<String> lines = ScenarioText.lines(services, traffic, remarks);
+    String text = String.join("\n", lines) + "\n";
+    if (text.length() > MAX_LENGTH) {
+      throw new InputException(
+          Place.whole(services.getLast().place.origin()),
+          "the scenario would exceed the limit of 1 MiB; import a part of the system");
+    }
+    try {
+      new ScenarioLoader(Protocols.installed()).parse(text, "imported", List.of());
+    } catch (ScenarioException invalid) {
+      throw atSource(String.valueOf(invalid.getMessage()), lines, services);
+    }
+    services.forEach(service -> warnings.addAll(service.warnings));
+    return new Imported(text, warnings);
+  }
+
+  /** Moves an error from the text, which the user has not seen, to the workload behind it. */
+  private static InputException atSource(
+      String message, List<String> lines, List<ServiceDraft> services) {
+    Matcher place = PLACE.matcher(message);
+    int line = place.find() && place.group(1) != null ? Integer.parseInt(place.group(1)) : 0;
+    Place source = Place.whole(services.getFirst().place.origin());
+    for (ServiceDraft service : services) {
+      if (lines.indexOf(ScenarioText.heading(service)) < line) {
+        source = service.place;
+      }
+    }
+    return new InputException(source, "cannot be simulated: " + place.replaceFirst(""));
+  }
+}

@@ -1,0 +1,216 @@
+package dev.faultline.family.services.importer.traces;
+
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_CALLS;
+import static dev.faultline.protocols.services.config.ServicesConfig.MAX_DEPTH;
+
+import dev.faultline.family.services.importer.traces.ObservedCallGraph.Call;
+import dev.faultline.family.services.importer.traces.ObservedCallGraph.Endpoint;
+import dev.faultline.family.services.importer.traces.Request.Address;
+import dev.faultline.family.services.importer.traces.Request.Attempt;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Place;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Summarizes requests by endpoint, and cuts the calls that a scenario cannot express. */
+final class CallGraphEstimator {
+
+  /** The factor by which failed requests may be slower than the others without a warning. */
+  private static final int SLOW_FAILURE = 2;
+
+  private final SortedMap<Address, List<Request>> requests = new TreeMap<>();
+  private final SortedMap<String, SortedMap<String, Endpoint>> services = new TreeMap<>();
+  private final long roundTripNanos;
+  private final Warnings warnings;
+  private final Set<Address> path = new HashSet<>();
+  private final Map<Address, Extent> extents = new HashMap<>();
+
+  /**
+   * What a request to a finished endpoint can cause.
+   *
+   * @param calls at most
+   * @param fewestCalls at most, if every call is repeated only as often as its mean requires
+   */
+  private record Extent(int depth, double calls, double fewestCalls) {
+    static final Extent NONE = new Extent(0, 0, 0);
+  }
+
+  private CallGraphEstimator(RequestAssembler assembled, Warnings warnings) {
+    this.roundTripNanos = assembled.roundTrip().orElse(Duration.ZERO).toNanos();
+    this.warnings = warnings;
+    for (Request request : assembled.all()) {
+      requests.computeIfAbsent(request.address(), key -> new ArrayList<>()).add(request);
+    }
+  }
+
+  /** Returns the endpoints of each service. */
+  static SortedMap<String, SortedMap<String, Endpoint>> estimate(
+      RequestAssembler assembled, List<Call> routes, Place file, Warnings warnings) {
+    CallGraphEstimator graph = new CallGraphEstimator(assembled, warnings);
+    // From the entries first, so that a cycle is cut at the call that leads back.
+    routes.forEach(route -> graph.visit(route.address()));
+    graph.requests.forEach((address, samples) -> {
+      if (!graph.extents.containsKey(address)) {
+        warnings.add(
+            samples.getFirst().span().place(),
+            address + " is left out: only failed requests or calls that are left out reach it");
+      }
+    });
+    if (graph.extents.values().stream().anyMatch(extent -> extent.calls() > MAX_CALLS)) {
+      warnings.add(
+          file,
+          "a request could cause more than "
+              + MAX_CALLS
+              + " calls, so repeated calls keep only their mean number");
+      graph
+          .services
+          .values()
+          .forEach(endpoints -> endpoints.replaceAll((name, each) -> withFewestCalls(each)));
+    }
+    return graph.services;
+  }
+
+  private Extent visit(Address address) {
+    Extent known = extents.get(address);
+    if (known != null) {
+      return known;
+    }
+    List<Request> samples = Objects.requireNonNull(requests.get(address));
+    Place place = samples.getFirst().span().place();
+    path.add(address);
+    Extent extent = Extent.NONE;
+    List<List<Call>> steps = new ArrayList<>();
+    Retries retries = new Retries(samples.stream().map(Request::attempts).toList());
+    retries.doubts(address.toString()).forEach(doubt -> warnings.add(place, doubt));
+    for (List<Call> step : StepEstimator.steps(samples, retries, warnings)) {
+      List<Call> kept = new ArrayList<>();
+      for (Call call : step) {
+        String cut = "the call from " + address + " to " + call.address() + " is left out: ";
+        if (path.contains(call.address())) {
+          warnings.add(place, cut + "it is recursive");
+        } else if (path.size() + extents.getOrDefault(call.address(), Extent.NONE).depth()
+            >= MAX_DEPTH) {
+          warnings.add(place, cut + "calls nest too deeply");
+        } else {
+          Extent below = visit(call.address());
+          extent =
+              new Extent(
+                  Math.max(extent.depth(), 1 + below.depth()),
+                  extent.calls() + call.times() * (1 + below.calls()),
+                  extent.fewestCalls() + fewest(call).times() * (1 + below.fewestCalls()));
+          kept.add(call);
+        }
+      }
+      if (!kept.isEmpty()) {
+        steps.add(List.copyOf(kept));
+      }
+    }
+    if (extent.fewestCalls() > MAX_CALLS) {
+      throw new InputException(
+          place,
+          "one request to "
+              + address
+              + " could cause more than "
+              + MAX_CALLS
+              + " calls; import the traces of fewer operations");
+    }
+    path.remove(address);
+    extents.put(address, extent);
+    services
+        .computeIfAbsent(address.service(), service -> new TreeMap<>())
+        .put(address.endpoint(), endpoint(samples, retries, steps));
+    return extent;
+  }
+
+  private Endpoint endpoint(List<Request> samples, Retries retries, List<List<Call>> steps) {
+    Map<Address, Call> required = new HashMap<>();
+    steps.stream()
+        .flatMap(List::stream)
+        .filter(call -> !call.isOptional())
+        .forEach(call -> required.put(call.address(), call));
+    Predicate<Attempt> isReproduced =
+        attempt -> {
+          Call call = required.get(attempt.callee());
+          return attempt.failed()
+              && call != null
+              && (!attempt.timedOut() || call.timeout().isPresent());
+        };
+    List<Request> errors =
+        samples.stream()
+            .filter(request ->
+                request.failed()
+                    && retries.calls(request.attempts()).stream().noneMatch(isReproduced))
+            .toList();
+    List<Request> clean = samples.stream().filter(Request::isClean).toList();
+    long timeouts = samples.stream().filter(Request::timedOut).count();
+    if (timeouts > 0 && 100 * timeouts < samples.size()) {
+      warnings.add(
+          samples.getFirst().span().place(),
+          "less than 1% of the requests to "
+              + samples.getFirst().address()
+              + " time out, which its wait may be too coarse to reproduce");
+    }
+    if (meanNanos(errors) > SLOW_FAILURE * meanNanos(clean)) {
+      warnings.add(
+          errors.getFirst().span().place(),
+          "failed requests to "
+              + errors.getFirst().address()
+              + " take "
+              + Math.round(meanNanos(errors) / 1e6)
+              + "ms on average, but its errors fail at once; if they are timeouts, set wait and timeout");
+    }
+    return new Endpoint(
+        (clean.isEmpty() ? samples : clean).stream().map(this::selfNanos).sorted().toList(),
+        (double) errors.size() / samples.size(),
+        samples.size(),
+        List.copyOf(steps),
+        samples.stream().anyMatch(request -> request.span().callsOnePrimary()),
+        timeouts > 0);
+  }
+
+  private static double meanNanos(List<Request> requests) {
+    return requests.stream().mapToDouble(request -> request.span().nanos()).average().orElse(0);
+  }
+
+  /** A client span includes the network, which the simulation adds again. */
+  private long selfNanos(Request request) {
+    boolean isClient = request.span().kind() == RecordedSpan.Kind.CLIENT;
+    return Math.max(
+        0, request.selfNanos() + request.missingNanos() - (isClient ? roundTripNanos : 0));
+  }
+
+  private static Endpoint withFewestCalls(Endpoint endpoint) {
+    return new Endpoint(
+        endpoint.selfNanos(),
+        endpoint.errorShare(),
+        endpoint.samples(),
+        endpoint.steps().stream()
+            .map(step -> step.stream().map(CallGraphEstimator::fewest).toList())
+            .toList(),
+        endpoint.isDatabase(),
+        endpoint.hasTimeouts());
+  }
+
+  private static Call fewest(Call call) {
+    double mean = call.times() * call.probability();
+    int times = (int) Math.ceil(mean);
+    return new Call(
+        call.service(),
+        call.endpoint(),
+        times,
+        mean / times,
+        call.isConcurrent(),
+        call.isOptional(),
+        call.attempts(),
+        call.timeout());
+  }
+}

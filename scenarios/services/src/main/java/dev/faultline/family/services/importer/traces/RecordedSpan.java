@@ -1,0 +1,135 @@
+package dev.faultline.family.services.importer.traces;
+
+import dev.faultline.scenario.tree.Place;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A span of a file, in either format. Times are nanoseconds.
+ *
+ * @param parent empty for a root
+ * @param hasErrorStatus see {@link #failed}
+ * @param attributes with the scope, the status message and the trace state under Jaeger's keys
+ */
+record RecordedSpan(
+    Place place,
+    String trace,
+    String id,
+    String parent,
+    Kind kind,
+    String service,
+    String name,
+    long start,
+    long end,
+    boolean hasErrorStatus,
+    Map<String, String> attributes) {
+
+  /** Errors for the client that are answers for the server, in the semantic conventions. */
+  private static final Pattern HTTP_ANSWER = Pattern.compile("(?!408|429)4[0-9][0-9]");
+
+  private static final Pattern GRPC_ANSWER = Pattern.compile("3|5|6|7|9|11|16");
+  private static final Pattern ONE_PRIMARY =
+      Pattern.compile("postgres(ql)?|mariadb|mongodb|oracle.*|.*sql(_server)?");
+
+  /** OpenTelemetry's rejection threshold: the leading hexadecimal digits of a fraction. */
+  private static final Pattern THRESHOLD =
+      Pattern.compile("\\bot=(?:[^,]{0,256};)?th:([0-9a-f]{1,14})");
+
+  enum Kind {
+    INTERNAL,
+    SERVER,
+    CLIENT,
+    CONSUMER
+  }
+
+  /** Returns an id in a form that can be compared; empty for the id of zeros, which means none. */
+  static String id(String text) {
+    return text.matches("[0-9a-fA-F]+")
+        ? text.toLowerCase(Locale.ROOT).replaceFirst("^0+", "")
+        : text;
+  }
+
+  /** Returns the first of these attributes that has a value. */
+  Optional<String> attribute(String... keys) {
+    return Stream.of(keys)
+        .map(key -> attributes.getOrDefault(key, ""))
+        .filter(value -> !value.isEmpty())
+        .findFirst();
+  }
+
+  Optional<String> databaseSystem() {
+    return attribute("db.system.name", "db.system", "db.type");
+  }
+
+  long nanos() {
+    return end - start;
+  }
+
+  /** Returns whether it failed; an answer such as "not found" is no failure. */
+  boolean failed() {
+    return hasErrorStatus
+        && attribute("http.response.status_code", "http.status_code")
+            .filter(HTTP_ANSWER.asMatchPredicate())
+            .isEmpty()
+        && attribute("rpc.grpc.status_code").filter(GRPC_ANSWER.asMatchPredicate()).isEmpty();
+  }
+
+  /** Returns whether its status is DEADLINE_EXCEEDED, Request Timeout or Gateway Timeout. */
+  boolean exceededDeadline() {
+    return "4".equals(attributes.get("rpc.grpc.status_code"))
+        || attribute("http.response.status_code", "http.status_code").orElse("").matches("408|504");
+  }
+
+  /** Returns which attempt of a call it says that it is, from 1. */
+  int attemptNumber() {
+    return attribute(
+            "http.request.resend_count",
+            "http.resend_count",
+            "grpc.previous-rpc-attempts",
+            "previous-rpc-attempts")
+        .filter(count -> kind != Kind.SERVER && count.matches("[0-9]{1,6}"))
+        .map(count -> Integer.parseInt(count) + 1)
+        .orElse(1);
+  }
+
+  boolean isCancelled() {
+    return "1".equals(attributes.get("rpc.grpc.status_code"))
+        || "cancelled".equals(attributes.get("otel.status_description"));
+  }
+
+  boolean isHealthCheck() {
+    return name.contains("grpc.health.v1.Health/")
+        || attribute("user_agent.original", "http.user_agent").orElse("").startsWith("kube-probe/");
+  }
+
+  /** Returns whether Faultline exported it. */
+  boolean isSimulated() {
+    return "faultline".equals(attributes.get("otel.scope.name"));
+  }
+
+  /** Returns whether it queries a kind of database that usually has one primary. */
+  boolean callsOnePrimary() {
+    return kind == Kind.CLIENT
+        && databaseSystem().filter(ONE_PRIMARY.asMatchPredicate()).isPresent();
+  }
+
+  /** Returns the inverse of the sampling probability that it states, or else 1. */
+  double weight() {
+    Matcher threshold = THRESHOLD.matcher(attributes.getOrDefault("w3c.tracestate", ""));
+    if (threshold.find()) {
+      long whole = 1L << (4 * threshold.group(1).length());
+      return (double) whole / (whole - Long.parseLong(threshold.group(1), 16));
+    }
+    return attribute("sampler.param")
+        .filter(share -> "probabilistic".equals(attributes.get("sampler.type")))
+        .filter(share -> share.matches("[0-9]{1,3}(\\.[0-9]{1,30})?([eE]-[0-9]{1,2})?"))
+        .map(Double::valueOf)
+        .filter(share -> share > 0 && share <= 1)
+        .map(share -> 1 / share)
+        .orElse(1.0);
+  }
+}

@@ -1,0 +1,74 @@
+package dev.faultline.family.services.importer.traces;
+
+import dev.faultline.family.services.importer.traces.RecordedSpan.Kind;
+import dev.faultline.scenario.tree.InputException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Links spans to their parents. Each root is the start of work that nobody in the file awaits. */
+final class SpanForest {
+  private static final int MAX_DEPTH = 400;
+
+  private final Map<SpanId, RecordedSpan> byId = new LinkedHashMap<>();
+  private final Map<SpanId, List<RecordedSpan>> children = new HashMap<>();
+  private final List<RecordedSpan> roots = new ArrayList<>();
+
+  private record SpanId(String trace, String span) {}
+
+  SpanForest(List<RecordedSpan> spans, Warnings warnings) {
+    Set<String> rootedTraces = new HashSet<>();
+    for (RecordedSpan span : spans) {
+      if (byId.putIfAbsent(new SpanId(span.trace(), span.id()), span) != null) {
+        warnings.add(span.place(), "a span has the id of an earlier one, and is left out");
+      } else if (span.parent().isEmpty()) {
+        rootedTraces.add(span.trace());
+      }
+    }
+    for (RecordedSpan span : byId.values()) {
+      requireRoot(span);
+      SpanId parent = new SpanId(span.trace(), span.parent());
+      if (span.parent().isEmpty()) {
+        roots.add(span);
+      } else if (span.kind() == Kind.CONSUMER) {
+        warnings.add(
+            span.place(), "a consumer of messages is not awaited, so its span counts as a root");
+        roots.add(span);
+      } else if (byId.containsKey(parent)) {
+        children.computeIfAbsent(parent, id -> new ArrayList<>()).add(span);
+      } else if (rootedTraces.contains(span.trace())) {
+        // As a root, it would count one request twice and send users to an inner service.
+        warnings.add(
+            span.place(),
+            "the parent of a span is missing, so the span and its children are left out");
+      } else {
+        warnings.add(span.place(), "the parent of a span is missing, so the span counts as a root");
+        roots.add(span);
+      }
+    }
+  }
+
+  List<RecordedSpan> roots() {
+    return roots;
+  }
+
+  List<RecordedSpan> children(RecordedSpan span) {
+    return children.getOrDefault(new SpanId(span.trace(), span.id()), List.of());
+  }
+
+  private void requireRoot(RecordedSpan span) {
+    RecordedSpan above = span;
+    for (int depth = 0; above != null && !above.parent().isEmpty(); depth++) {
+      if (depth == MAX_DEPTH) {
+        throw new InputException(
+            span.place(),
+            "the parents of this span form a cycle, or more than " + MAX_DEPTH + " levels");
+      }
+      above = byId.get(new SpanId(span.trace(), above.parent()));
+    }
+  }
+}

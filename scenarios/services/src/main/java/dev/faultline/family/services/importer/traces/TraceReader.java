@@ -1,0 +1,137 @@
+package dev.faultline.family.services.importer.traces;
+
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.family.services.importer.traces.ObservedCallGraph.Call;
+import dev.faultline.family.services.importer.traces.Request.Address;
+import dev.faultline.family.services.importer.traces.RequestAssembler.Arrival;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Place;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads OTLP JSON, JSON Lines of it, and the JSON of Jaeger's query service. */
+public final class TraceReader {
+  /** The size limit of a file, which takes about ten times its size in memory. */
+  public static final int MAX_MEBIBYTES = 32;
+
+  /** Fewer requests show no rate: two that are a millisecond apart are not 1000 per second. */
+  private static final int MIN_ARRIVALS = 20;
+
+  private TraceReader() {}
+
+  /**
+   * Returns the call graph that the traces of a file show.
+   *
+   * @throws InputException if the file is unreadable, malformed, too large or without requests
+   */
+  public static ObservedCallGraph read(Path file) {
+    Place place = Place.whole(file.toString());
+    List<RecordedSpan> spans = spans(contents(file, place), place);
+    if (spans.isEmpty()) {
+      throw new InputException(
+          place, "no spans; expected OTLP JSON with resourceSpans, or Jaeger JSON with data");
+    }
+    Warnings warnings = new Warnings();
+    RequestAssembler requests = new RequestAssembler(spans, warnings);
+    if (requests.arrivals().isEmpty()) {
+      throw new InputException(place, "no request in these traces reaches a service");
+    }
+    boolean isSelection = spans.stream().anyMatch(RecordedSpan::isSimulated);
+    if (isSelection) {
+      warnings.add(
+          place,
+          "the traces of a run favour failed and slow requests, so errors and times are overstated");
+    }
+    List<Call> routes = routes(requests.arrivals());
+    return new ObservedCallGraph(
+        CallGraphEstimator.estimate(requests, routes, place, warnings),
+        routes,
+        isSelection ? OptionalDouble.empty() : perSecond(requests.arrivals()),
+        requests.roundTrip(),
+        warnings.lines());
+  }
+
+  private static List<Call> routes(List<Arrival> arrivals) {
+    SortedMap<Address, List<Arrival>> byCallee = new TreeMap<>();
+    for (Arrival arrival : arrivals) {
+      byCallee.computeIfAbsent(arrival.call().callee(), callee -> new ArrayList<>()).add(arrival);
+    }
+    double total = weight(arrivals);
+    List<Call> routes = new ArrayList<>();
+    byCallee.forEach((callee, own) -> {
+      int attempts = Retries.attemptLimit(own.stream().map(Arrival::call).toList());
+      routes.add(
+          new Call(
+              callee.service(),
+              callee.endpoint(),
+              1,
+              weight(own) / total,
+              false,
+              false,
+              attempts,
+              Optional.empty()));
+    });
+    return routes;
+  }
+
+  private static OptionalDouble perSecond(List<Arrival> arrivals) {
+    LongSummaryStatistics starts =
+        arrivals.stream().mapToLong(arrival -> arrival.call().start()).summaryStatistics();
+    if (arrivals.size() < MIN_ARRIVALS || starts.getMax() == starts.getMin()) {
+      return OptionalDouble.empty();
+    }
+    double sampled = (arrivals.size() - 1) * 1e9 / (starts.getMax() - starts.getMin());
+    return OptionalDouble.of(sampled * weight(arrivals) / arrivals.size());
+  }
+
+  private static double weight(List<Arrival> arrivals) {
+    return arrivals.stream().mapToDouble(Arrival::weight).sum();
+  }
+
+  private static byte[] contents(Path file, Place place) {
+    int limit = MAX_MEBIBYTES << 20;
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(limit + 1);
+      if (bytes.length > limit) {
+        throw new InputException(
+            place, "larger than " + MAX_MEBIBYTES + " MiB; export fewer traces");
+      }
+      return bytes;
+    } catch (IOException e) {
+      throw new InputException(place, "cannot read it: " + FileErrors.reason(e));
+    }
+  }
+
+  private static List<RecordedSpan> spans(byte[] bytes, Place file) {
+    List<RecordedSpan> spans = new ArrayList<>();
+    JsonValue.forEachDocument(
+        bytes,
+        file,
+        document -> {
+          // Jaeger's API v3 wraps it in a result; Tempo wraps it in a trace, or says batches.
+          JsonValue otlp =
+              document.has("result") || document.has("trace")
+                  ? document.get("result", "trace")
+                  : document;
+          if (otlp.has("resourceSpans") || otlp.has("batches")) {
+            for (JsonValue resource : otlp.get("resourceSpans", "batches").items()) {
+              spans.addAll(OtlpSpans.of(resource));
+            }
+          } else if (document.has("data")) {
+            document.get("data").items().forEach(trace -> spans.addAll(JaegerSpans.of(trace)));
+          } else if (document.has("processes")) {
+            spans.addAll(JaegerSpans.of(document));
+          }
+        });
+    return spans;
+  }
+}
