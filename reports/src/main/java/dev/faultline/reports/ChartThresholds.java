@@ -24,9 +24,16 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
    *
    * @param check the name of its check
    * @param value a fraction in [0, 1], or nanoseconds
-   * @param label for example {@code p99 limit 300 ms}
+   * @param quantile such as {@code p99}; empty for availability
+   * @param limit for example {@code limit 300 ms}
+   * @param scope for example {@code " during faults"}; empty for the whole run
    */
-  public record Line(String check, double value, String label) {}
+  public record Line(String check, double value, String quantile, String limit, String scope) {
+    /** Returns, for example, {@code p99 limit 300 ms}. */
+    public String label() {
+      return (quantile.isEmpty() ? "" : quantile + " ") + limit + scope;
+    }
+  }
 
   public ChartThresholds {
     availability = List.copyOf(availability);
@@ -42,12 +49,11 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
         double share = least.atLeast().value();
         String kind = least.of().map(name -> " for " + name).orElse("");
         String label = "limit " + NinesScale.label(share) + kind;
-        availability.add(new Line(check.name(), share, label + scope(check)));
+        availability.add(new Line(check.name(), share, "", label, scope(check)));
       } else if (gate instanceof LatencyThreshold most) {
         double nanos = most.threshold().limit();
-        String label =
-            most.quantile().key() + " limit " + NumberFormats.scaledDuration((long) nanos);
-        latency.add(new Line(check.name(), nanos, label + scope(check)));
+        String label = "limit " + NumberFormats.scaledDuration((long) nanos);
+        latency.add(new Line(check.name(), nanos, most.quantile().key(), label, scope(check)));
       }
     }
     return new ChartThresholds(availability, latency);
@@ -117,8 +123,8 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
   record CheckedLimit(Line line, Verdict verdict, Optional<WorstSloGateMeasurement> figure) {
     /** Describes the worst value: {@code p99 526 ms in the worst 10 s, limit 250 ms missed}. */
     Optional<String> ofWorstSpan() {
-      String limit = line.label().replaceFirst(".*?(limit .*) (in any .*|during faults)", "$1");
-      return figure.map(it -> it.inWords() + ", " + limit + " " + word(verdict));
+
+      return figure.map(it -> it.inWords() + ", " + line.limit() + " " + word(verdict));
     }
 
     String inWords() {

@@ -92,7 +92,7 @@ final class ComparisonChart {
 
   private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, ChartThresholds all) {
     List<ChartThresholds.Line> limits =
-        all.latency().stream().filter(line -> line.label().startsWith(quantile + " ")).toList();
+        all.latency().stream().filter(line -> line.quantile().equals(quantile)).toList();
     LatencyScale range = range(nanos).including(limits);
     XYPlot plot =
         plot(

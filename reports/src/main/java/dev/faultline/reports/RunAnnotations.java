@@ -184,8 +184,7 @@ record RunAnnotations(
 
   private Span span(FaultSpan fault) {
     // A crash is labelled "crash n4", a partition only "n1 | n2 n3".
-    String label = names.in(fault.label());
-    String name = label.startsWith(fault.kind()) ? label : fault.kind() + " " + label;
+    String name = names.in(fault.title());
     return fault.skipped().isEmpty()
         ? span(SpanType.FAULT, fault.kind(), name, fault.from(), fault.to())
         : span(

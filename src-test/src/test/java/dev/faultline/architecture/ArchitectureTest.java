@@ -9,8 +9,10 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.faultline.campaign.Shape;
 import dev.faultline.node.Node;
 import dev.faultline.outside.NondeterminismDetector;
+import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.trace.Fact;
 import org.junit.jupiter.api.Test;
 
@@ -106,6 +108,16 @@ class ArchitectureTest {
   @Test
   void onlyDeprecatedCodeUsesCompatTypes() {
     Rules.onlyDeprecatedCodeUsesCompatTypes().check(CLASSES);
+  }
+
+  /** {@link Shape} derives the default signature; {@link FaultKind} reads the key of a fault. */
+  @Test
+  void messagesAndLabelsAreNotParsed() {
+    Rules.textIsNotParsed()
+        .check(
+            CLASSES.that(
+                DescribedPredicate.not(
+                    equivalentTo(Shape.class).or(equivalentTo(FaultKind.class)))));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -11,6 +12,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -18,6 +21,8 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The architecture as rules. Each can be pointed at a fixture, to see it catch something. */
 final class Rules {
@@ -182,5 +187,45 @@ final class Rules {
         .orShould()
         .callMethod(Throwable.class, "printStackTrace")
         .allowEmptyShould(true);
+  }
+
+  /**
+   * Messages and labels may be reworded, and {@code EffectKind} answers questions about faults. The
+   * rule finds a line that both reads such a text and inspects a string.
+   */
+  static ArchRule textIsNotParsed() {
+    Set<String> texts =
+        Set.of(
+            "Violation.message",
+            "Violation.claim",
+            "Violation.headline",
+            "FaultSpan.label",
+            "FaultSpan.title",
+            "FaultSpan.kind",
+            "Effect.kind");
+    Pattern inspection =
+        Pattern.compile(
+            "String\\.(equals|hashCode|contains|startsWith|endsWith|indexOf|matches|split)|Pattern\\.matcher");
+    return codeUnits()
+        .should(
+            new ArchCondition<JavaCodeUnit>("not parse messages, labels or kinds of faults") {
+              @Override
+              public void check(JavaCodeUnit code, ConditionEvents events) {
+                Set<Integer> inspecting =
+                    code.getMethodCallsFromSelf().stream()
+                        .filter(call -> inspection.matcher(target(call)).matches())
+                        .map(JavaMethodCall::getLineNumber)
+                        .collect(Collectors.toSet());
+                code.getMethodCallsFromSelf().stream()
+                    .filter(call ->
+                        texts.contains(target(call)) && inspecting.contains(call.getLineNumber()))
+                    .forEach(call ->
+                        events.add(SimpleConditionEvent.violated(call, call.getDescription())));
+              }
+            });
+  }
+
+  private static String target(JavaMethodCall call) {
+    return call.getTargetOwner().getSimpleName() + "." + call.getName();
   }
 }

@@ -55,6 +55,13 @@ class RulesTest {
   }
 
   @Test
+  void parsingAMessageOrComparingAKindIsCaught() {
+    assertThat(violations(Rules.textIsNotParsed(), "text"))
+        .hasSize(2)
+        .noneSatisfy(line -> assertThat(line).contains("printsBoth"));
+  }
+
+  @Test
   void cycleIsCaught() {
     assertThat(violations(Rules.noCycles(FIXTURE + ".cycle"), "cycle")).hasSize(1);
     assertThat(violations(Rules.noCycles(FIXTURE + ".world"), "world")).isEmpty();

@@ -6,6 +6,7 @@ import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Violation;
 import dev.faultline.consistency.Staleness;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
@@ -280,7 +281,7 @@ final class RunData {
 
   /** Returns when each node of a {@code stop} fault exited; it keeps working until then. */
   private List<Long> exits(FaultSpan fault) {
-    if (!fault.kind().equals("stop")) {
+    if (fault.effectKind() != EffectKind.STOP) {
       return List.of();
     }
     List<Recording.Stop> stops = Restarts.before(recording, fault);

@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Violation;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -39,7 +40,7 @@ record ExceptionStory(Account account, Violation violation) {
     relevant.describe(builder);
     return new Story(
         Story.Opening.EXCEPTION,
-        ViolationHeadline.of(violation.message()),
+        MessageTimes.abbreviated(violation.message()),
         isDeterminismViolation() ? REASON_FOR_DETERMINISM : REASON,
         violation.stack().orElse(""),
         builder.steps(),

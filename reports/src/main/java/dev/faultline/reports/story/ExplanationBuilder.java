@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.metrics.Availability;
@@ -61,7 +62,7 @@ public class ExplanationBuilder {
     }
     // Without evidence, as from a user's own check, the cause is unknown.
     return listingFaults(
-        account, ViolationHeadline.of(broken.message()), account.reason(broken.check()));
+        account, MessageTimes.abbreviated(broken.message()), account.reason(broken.check()));
   }
 
   /** Returns whether a program failed by itself, in which case any stacks are the program's. */

@@ -1,7 +1,9 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -57,7 +59,7 @@ final class FactConflictStory {
     List<Story.Step> steps = steps(about, unsynced, relevant);
     return new Story(
         Story.Opening.FACTS,
-        ViolationHeadline.of(violation.message()),
+        MessageTimes.abbreviated(violation.message()),
         account.reason(violation.check()),
         "",
         steps,
@@ -122,7 +124,7 @@ final class FactConflictStory {
         });
     relevant.describe(
         builder, fault -> causes.contains(fault) ? Priority.CAUSE : priority(fault, about));
-    if (relevant.faults().stream().noneMatch(fault -> fault.kind().equals("duplicate"))) {
+    if (relevant.faults().stream().noneMatch(fault -> fault.effectKind() == EffectKind.DUPLICATE)) {
       MessageFaultDescriber.duplicateDeliveries(recording, step -> chain.contains(step.event()))
           .forEach(
               again -> builder.add(again.time(), again.event(), again.text(), Priority.SUBJECT));
@@ -149,13 +151,13 @@ final class FactConflictStory {
             .filter(step -> !step.isFault() && fault.nodes().contains(step.node()))
             .map(Step::time)
             .toList();
-    return fault.kind().equals("pause")
+    return fault.effectKind() == EffectKind.PAUSE
         && times.stream().anyMatch(time -> time <= fault.from())
         && times.stream().anyMatch(time -> time >= fault.to());
   }
 
   private Priority priority(FaultSpan fault, List<Reported> about) {
-    if (fault.kind().equals("traitor")) {
+    if (fault.effectKind() == EffectKind.TRAITOR) {
       return Priority.CAUSE;
     }
     return Restarts.areNeededAfter(fault) && isFollowedByActivity(fault, about)

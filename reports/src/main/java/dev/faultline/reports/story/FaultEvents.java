@@ -16,7 +16,7 @@ public final class FaultEvents {
         return 0;
       }
       if (step.kind() == EventKind.FAULT
-          && step.type().equals(fault.kind())
+          && fault.isOfType(step.type())
           && (step.peer() == null || fault.nodes().contains(step.peer()))) {
         return step.event();
       }

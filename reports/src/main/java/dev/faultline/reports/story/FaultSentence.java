@@ -1,11 +1,15 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultLabels;
+import dev.faultline.fault.FaultScope;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.Lie;
 import dev.faultline.recording.Recording.Stop;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Share;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -15,30 +19,29 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
   String text() {
     String names = NodeListText.joined(fault.nodes()) + domains();
     String length = " for " + Durations.format(fault.to() - fault.from());
-    return switch (fault.kind()) {
-      case "partition" -> partition(names);
-      case "crash" -> names + verb(" crashes", " crash") + lostWrites() + restart();
-      case "kill" -> names + verb(" is killed", " are killed") + restart();
-      case "stop" -> names + verb(" is asked to stop", " are asked to stop") + exit() + restart();
-      case "wipe" ->
+    return switch (fault.effectKind()) {
+      case PARTITION -> partition(NodeListText.joined(fault.nodes()));
+      case CRASH -> names + verb(" crashes", " crash") + lostWrites() + restart();
+      case KILL -> names + verb(" is killed", " are killed") + restart();
+      case STOP -> names + verb(" is asked to stop", " are asked to stop") + exit() + restart();
+      case WIPE ->
           names + verb(" crashes and loses its disk", " crash and lose their disks") + restart();
-      case "pause" -> names + verb(" pauses", " pause") + length;
-      case "traitor" -> names + verb(" becomes a traitor", " become traitors") + lies();
-      case "upgrade" -> names + verb(" is upgraded", " are upgraded");
-      default -> (fault.isOrder() ? "Admin command: " : "A fault: ") + fault.label();
+      case PAUSE -> names + verb(" pauses", " pause") + length;
+      case TRAITOR -> names + verb(" becomes a traitor", " become traitors") + lies();
+      case UPGRADE -> names + verb(" is upgraded", " are upgraded");
+      case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN ->
+          "Admin command: " + fault.label();
+      case CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, SLOW, DISK, CLOCK, ERRORS, OTHER ->
+          "A fault: " + fault.label();
     };
   }
 
   /** Names the zones or other domains that a fault of a system of services hits as a whole. */
   private String domains() {
-    String prefix = fault.kind() + " ";
-    if (account.result().readings().callGraph().isEmpty()
-        || fault.nodes().isEmpty()
-        || !fault.label().startsWith(prefix)) {
-      return "";
-    }
-    String target = fault.label().substring(prefix.length());
-    return target.startsWith(fault.nodes().getFirst().name()) ? "" : " (" + target + ")";
+    List<String> domains = fault.scope().domains();
+    return domains.isEmpty() || account.result().readings().callGraph().isEmpty()
+        ? ""
+        : " (" + String.join(" ", domains) + ")";
   }
 
   private String verb(String one, String many) {
@@ -46,18 +49,17 @@ record FaultSentence(Account account, FaultSpan fault, long until) {
   }
 
   private String partition(String names) {
-    String label = fault.label();
-    String clients = label.contains(" (") ? label.substring(label.indexOf(" (")) : "";
-    if (label.startsWith("isolate ")) {
-      String others = clients.contains("connected") ? "all other servers" : "all others";
-      return "The network cuts " + names + " off from " + others + clients;
-    }
-    if (label.endsWith(" | others" + clients)) {
-      return "The network cuts " + names + " off from the others" + clients;
-    }
-    return label.startsWith("cut ")
-        ? "The network cuts" + label.substring("cut".length())
-        : "The network splits: " + label;
+    FaultScope scope = fault.scope();
+    String others = scope.connected().isEmpty() ? "all others" : "all other servers";
+    return switch (account.effect(fault).orElse(null)) {
+      case Effect.Partition(Cut.Isolate cut) ->
+          "The network cuts " + names + " off from " + others + scope.note();
+      case Effect.Partition(Cut.Split cut) ->
+          "The network cuts " + names + " off from the others" + scope.note();
+      case Effect.Partition(Cut.OneWay cut) -> "The network cuts " + FaultLabels.links(cut);
+      case Effect.Partition(Cut.Links cut) -> "The network cuts " + FaultLabels.links(cut);
+      case null, default -> "The network splits: " + fault.label();
+    };
   }
 
   private String lies() {

@@ -24,12 +24,12 @@ record MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, 
 
   /** Returns the messages that a fault of this kind affected, in time order. */
   List<AffectedMessage> of(FaultSpan fault) {
-    return switch (fault.kind()) {
-      case "drop" -> orRetransmitted(lost("dropped", " is lost"), fault);
-      case "corrupt" ->
+    return switch (fault.effectKind()) {
+      case DROP -> orRetransmitted(lost("dropped", " is lost"), fault);
+      case CORRUPT ->
           orRetransmitted(lost("corrupt", " arrives damaged and is thrown away"), fault);
-      case "duplicate" -> duplicateDeliveries(recording, this::isInScope);
-      case "delay" -> late(wait -> wait.why().equals(Tape.DELAYED), " late, after ");
+      case DUPLICATE -> duplicateDeliveries(recording, this::isInScope);
+      case DELAY -> late(wait -> wait.why().equals(Tape.DELAYED), " late, after ");
       default -> List.of();
     };
   }

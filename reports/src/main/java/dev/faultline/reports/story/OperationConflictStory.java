@@ -2,6 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.check.Anomaly;
 import dev.faultline.check.HistoryReport;
+import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Model;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
@@ -130,7 +131,7 @@ final class OperationConflictStory {
   private Story assemble(List<Story.Step> steps, Picture picture) {
     return new Story(
         Story.Opening.OPERATIONS,
-        ViolationHeadline.of(violation.headline()),
+        MessageTimes.abbreviated(violation.headline()),
         report.map(HistoryReport::model).map(Guarantees::of).orElse(REASON),
         "",
         steps,

@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.Availability;
@@ -97,7 +98,7 @@ final class OverloadStory {
   private Story story(String reason) {
     return new Story(
         Story.Opening.LOAD,
-        ViolationHeadline.rounded(violation.message()),
+        MessageTimes.rounded(violation.message()),
         reason,
         "",
         builder.steps(),

@@ -1,6 +1,7 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.Recording.Wait;
@@ -56,7 +57,8 @@ final class RelevantFaults {
         account.faults().stream()
             .filter(fault -> fault.from() <= to)
             // A wiped disk is relevant however long ago it happened.
-            .filter(fault -> account.minimal() || fault.to() >= from || fault.kind().equals("wipe"))
+            .filter(fault ->
+                account.minimal() || fault.to() >= from || fault.effectKind() == EffectKind.WIPE)
             .toList();
     this.faults =
         meanwhile.stream()
@@ -69,19 +71,33 @@ final class RelevantFaults {
   }
 
   private boolean isRelevant(FaultSpan fault, List<FaultSpan> meanwhile) {
-    return switch (fault.kind()) {
-      case "partition" -> hasLost(fault, Set.of("cut")) || hasStalled(fault);
-      case "network" ->
+    return switch (fault.effectKind()) {
+      case PARTITION -> hasLost(fault, Set.of("cut")) || hasStalled(fault);
+      case NETWORK ->
           hasLost(fault, Set.of("lost", "corrupt")) || hasSlowed(fault) || hasStalled(fault);
-      case "drop", "corrupt", "duplicate", "delay" ->
+      case DROP, CORRUPT, DUPLICATE, DELAY ->
           isFirstOfItsKind(fault, meanwhile) && !affected(fault).isEmpty();
-      case "clog" -> hasHeld(fault);
+      case CLOG -> hasHeld(fault);
       // A lie can reach the nodes of the explanation through loyal ones.
-      case "traitor" -> true;
-      case "wipe" -> affectsStoryNode(fault);
-      case "crash", "kill", "stop" ->
+      case TRAITOR -> true;
+      case WIPE -> affectsStoryNode(fault);
+      case CRASH, KILL, STOP ->
           affectsStoryNode(fault) && (fault.from() >= since || hasLostWrites(fault));
-      default -> affectsStoryNode(fault) && (fault.from() >= from || hasLastingEffect(fault));
+      case PAUSE,
+          SLOW,
+          DISK,
+          CLOCK,
+          UPGRADE,
+          ADD,
+          REMOVE,
+          REPLACE,
+          MEMBERS,
+          TRANSFER,
+          ROLLOUT,
+          DRAIN,
+          ERRORS,
+          OTHER ->
+          affectsStoryNode(fault) && (fault.from() >= from || hasLastingEffect(fault));
     };
   }
 
@@ -91,7 +107,7 @@ final class RelevantFaults {
    */
   private static boolean isFirstOfItsKind(FaultSpan fault, List<FaultSpan> meanwhile) {
     return meanwhile.stream()
-        .filter(other -> other.kind().equals(fault.kind()))
+        .filter(other -> other.effectKind() == fault.effectKind())
         .findFirst()
         .equals(Optional.of(fault));
   }

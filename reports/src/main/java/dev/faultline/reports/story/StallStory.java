@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.check.MessageTimes;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Availability;
@@ -159,7 +160,7 @@ final class StallStory {
     events.removeIf(event -> recording.step(event).isEmpty());
     return new Story(
         Story.Opening.OUTAGE,
-        ViolationHeadline.of(violation.message()),
+        MessageTimes.abbreviated(violation.message()),
         slowest.isPresent() ? LATENCY_REASON : STALL_REASON,
         "",
         builder.steps(),

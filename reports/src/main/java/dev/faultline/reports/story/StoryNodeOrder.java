@@ -41,7 +41,7 @@ final class StoryNodeOrder {
   /** Returns the diagram's rows, with the servers on each side of the first partition adjacent. */
   List<NodeId> lanes(List<FaultSpan> faults) {
     faults.stream()
-        .filter(fault -> fault.takesNodesDown() || fault.kind().equals("pause"))
+        .filter(fault -> fault.effectKind().haltsNodes())
         .filter(fault -> account.minimal() || fault.nodes().stream().noneMatch(nodes::contains))
         .forEach(fault -> nodes.addAll(fault.nodes()));
     List<List<NodeId>> sides =

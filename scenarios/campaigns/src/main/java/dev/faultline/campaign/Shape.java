@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * A failure signature: what violations with the same cause have in common. It consists of the
  * check, the message without run-specific values, and the kinds of the conflicting facts. For an
  * exception it has the type and the location. For a stall it has the activity that continues
- * without progress.
+ * without progress. A check can state a text to use instead of its message, see {@link
+ * dev.faultline.check.ViolationMessage}.
  *
  * @param check the name of the violated check
  * @param text the rest of the signature, in one line
@@ -48,8 +49,9 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
     return new Shape(
         violation.check(),
         violation
-            .stack()
-            .flatMap(Shape::ofStack)
+            .signature()
+            .map(stated -> normalized(stated, violation))
+            .or(() -> violation.stack().flatMap(Shape::ofStack))
             .or(() -> ofAnomaly(violation))
             .orElseGet(() -> ofFacts(violation)),
         violation.standstill());
@@ -83,7 +85,12 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
   }
 
   private static String ofFacts(Violation violation) {
-    String words = VARIABLE_WORD.matcher(violation.claim()).replaceAll("#");
+    return normalized(violation.claim(), violation);
+  }
+
+  /** Removes what varies between runs from a text, and appends the kinds of conflicting facts. */
+  private static String normalized(String text, Violation violation) {
+    String words = VARIABLE_WORD.matcher(text).replaceAll("#");
     words = NON_LINEARIZABLE.matcher(LISTS.matcher(words).replaceAll("#")).replaceAll("$1");
     String message =
         Arrays.stream(CLAUSES.split(words)).distinct().collect(Collectors.joining(", "));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Arrays;
@@ -15,6 +16,39 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ShapeTest {
+
+  @Test
+  void aStatedSignatureKeepsTheFileNameOfARewordedMessage() {
+    Violation former = violation("a/rule", "n1 went by two quorums for k7", new Voted(1));
+    Violation reworded =
+        former.withMessage(
+            ViolationMessage.withSignature(
+                "%s went by two quorums for %s", "%s used disjoint quorums for %s", "n2", "k8"));
+
+    assertThat(reworded.message()).isEqualTo("n2 used disjoint quorums for k8");
+    assertThat(Shape.of(reworded.foundInRecovery()).fileName())
+        .isEqualTo(Shape.of(former).fileName());
+  }
+
+  @Test
+  void detailsAreNoPartOfTheSignature() {
+    Violation plain = violation("a/rule", "n1 is wrong");
+    Violation detailed =
+        plain.withMessage(ViolationMessage.of("n1 is wrong").withDetails(": see key a"));
+
+    assertThat(detailed.message()).isEqualTo("n1 is wrong: see key a");
+    assertThat(Shape.of(detailed)).isEqualTo(Shape.of(plain));
+  }
+
+  @Test
+  void aViolationThatReusesEvidenceHasItsOwnSignature() {
+    Violation signed =
+        violation("a/rule", "").withMessage(ViolationMessage.withSignature("stated", "text"));
+    Violation other = new Violation("a/rule", "other", 0, 0, signed.evidence(), Optional.empty());
+
+    assertThat(Shape.of(other).text()).isEqualTo("other");
+  }
+
   private record Voted(long term) implements Fact {}
 
   private record Led(long term) implements Fact {}

@@ -6,8 +6,8 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -250,21 +250,32 @@ public class InvariantRunner implements Verdicts {
   @Override
   @SuppressWarnings("AnnotateFormatMethod") // the core has no dependency on Error Prone
   public void violated(List<Sighting> evidence, String format, Object... args) {
-    InvariantState state = current;
-    if (state == null) {
+    if (countViolation()) {
+      keep(evidence, ViolationMessage.of(format, args));
+    }
+  }
+
+  @Override
+  public void violated(List<Sighting> evidence, ViolationMessage message) {
+    if (countViolation()) {
+      keep(evidence, message);
+    }
+  }
+
+  /** Counts a violation of the current invariant, and returns whether it is one of those kept. */
+  private boolean countViolation() {
+    if (current == null) {
       throw new IllegalStateException("no fact is being checked");
     }
-    if (state.violations++ < KEPT_PER_INVARIANT) {
-      violations.add(
-          new Violation(
-              state.invariant.name(),
-              String.format(Locale.ROOT, format, args) + suffix,
-              time,
-              event,
-              evidence.stream().map(InvariantRunner::onItsMachine).toList(),
-              Optional.empty(),
-              quiescent));
-    }
+    return current.violations++ < KEPT_PER_INVARIANT;
+  }
+
+  private void keep(List<Sighting> evidence, ViolationMessage message) {
+    String check = Objects.requireNonNull(current).invariant.name();
+    List<Sighting> cited = evidence.stream().map(InvariantRunner::onItsMachine).toList();
+    violations.add(
+        new Violation(check, "", time, event, cited, Optional.empty(), quiescent)
+            .withMessage(message.withSuffix(suffix)));
   }
 
   /** Adds a violation that was not found by an invariant. */

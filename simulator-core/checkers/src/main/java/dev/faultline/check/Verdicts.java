@@ -21,4 +21,9 @@ public interface Verdicts {
    * @param format what is wrong, in one sentence, for {@code String.format} in the root locale
    */
   void violated(List<Sighting> evidence, String format, Object... args);
+
+  /** Reports a violation whose message has details or states the failure's signature. */
+  default void violated(List<Sighting> evidence, ViolationMessage message) {
+    violated(evidence, "%s", message.text());
+  }
 }

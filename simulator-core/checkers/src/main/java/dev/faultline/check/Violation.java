@@ -1,9 +1,11 @@
 package dev.faultline.check;
 
 import dev.faultline.history.Operation;
+import dev.faultline.values.Extensions;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A violation of an invariant or another check.
@@ -45,12 +47,13 @@ public record Violation(
   public static final String WITHOUT_FAULTS =
       "; writes fail without faults too, so the cause is the protocol or a setting such as a timeout";
 
-  /** Begins a suffix of the message with data from the run, which does not identify the cause. */
-  @API(status = API.Status.INTERNAL)
-  public static final String EXAMPLE = ". Example: ";
+  /** The parts of the message. A stable record cannot grow, so the evidence list stores them. */
+  private record Parts(ViolationMessage message) {}
 
   public Violation {
-    evidence = List.copyOf(evidence);
+    // A copy with another message must not keep the parts of the former one.
+    boolean hasParts = parts(evidence).filter(parts -> parts.text().equals(message)).isPresent();
+    evidence = hasParts ? Extensions.copyOf(evidence) : List.copyOf(evidence);
     operations = List.copyOf(operations);
   }
 
@@ -122,8 +125,7 @@ public record Violation(
 
   /**
    * Returns a short description for users: the headline of the {@link Anomaly} if there is one,
-   * otherwise the message. Failures are matched by their {@link #message}, so headlines may be
-   * reworded.
+   * otherwise the message. It is no part of the failure signature.
    */
   public String headline() {
     return anomaly.map(Anomaly::headline).orElse(message);
@@ -131,23 +133,40 @@ public record Violation(
 
   /** Returns whether the system failed to recover because it was overloaded. */
   public boolean isOfOverload() {
-    return needsRecovery && message.contains(OVERLOADED);
+    return parts(evidence).filter(ViolationMessage::isOfOverload).isPresent();
   }
 
   /**
-   * Returns the message without its suffixes: an example, the description of what the stalled
-   * system did, and {@link #WITHOUT_FAULTS}.
+   * Returns the message without its details, such as an example, the description of what the
+   * stalled system did, and {@link #WITHOUT_FAULTS}.
    */
   public String claim() {
-    String tail = standstill.map(Standstill::inWords).map(words -> ": " + words).orElse("");
-    int example = message.indexOf(EXAMPLE);
-    return example >= 0
-        ? message.substring(0, example)
-        : without(without(message, WITHOUT_FAULTS), tail);
+    return parts(evidence).map(ViolationMessage::claim).orElse(message);
   }
 
-  private static String without(String text, String suffix) {
-    return text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text;
+  /** Returns the signature that the check stated, if any; see {@link ViolationMessage}. */
+  public Optional<String> signature() {
+    return parts(evidence).flatMap(ViolationMessage::signature);
+  }
+
+  /** Returns a copy with another message, which may have details and a signature. */
+  public Violation withMessage(ViolationMessage other) {
+    Extensions stored = other.isPlain() ? Extensions.NONE : Extensions.NONE.with(new Parts(other));
+    return new Violation(
+        check,
+        other.text(),
+        time,
+        event,
+        stored.storedIn(evidence),
+        stack,
+        needsRecovery,
+        operations,
+        standstill,
+        anomaly);
+  }
+
+  private static Optional<ViolationMessage> parts(List<Sighting> evidence) {
+    return Extensions.in(evidence).get(Parts.class).map(Parts::message);
   }
 
   /**
@@ -190,5 +209,15 @@ public record Violation(
       String what, String remedy, Throwable place, long time, long event) {
     String stack = StackTraceFormatter.of(remedy, place);
     return new Violation(DETERMINISM, what, time, event, List.of(), Optional.of(stack));
+  }
+
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof Violation that && Extensions.areEqual(this, that, Violation::evidence);
+  }
+
+  @Override
+  public final int hashCode() {
+    return Extensions.hash(this);
   }
 }

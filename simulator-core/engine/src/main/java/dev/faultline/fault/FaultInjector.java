@@ -13,6 +13,7 @@ import dev.faultline.trace.Leadership;
 import dev.faultline.trace.Membership;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeName;
+import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -182,7 +183,8 @@ public final class FaultInjector {
   FaultAction bindReporter(FaultAction action, NodeId reporter) {
     boolean stops =
         action.effect() instanceof Effect.Pause
-            || (action.effect().keepsDown() && !action.effect().kind().equals("wipe"));
+            || (action.effect().keepsDown()
+                && EffectKind.of(action.effect().kind()) != EffectKind.WIPE);
     return cluster.isServer(reporter)
             || (stops
                 && cluster.hasGroups()
@@ -281,13 +283,17 @@ public final class FaultInjector {
     long now = engine.now();
     long until = Math.min(end, now + durationNanos(action));
     long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect, 0);
+    FaultScope scope =
+        new FaultScope(
+            FaultLabels.domains(effect, nodes, network.sites()),
+            FaultNotes.connected(effect, nodes, cluster),
+            FaultNotes.of(effect, nodes, cluster));
     FaultSpan span =
         new FaultSpan(
             action.id(),
             effect.kind(),
-            FaultLabels.label(effect, nodes, network.sites())
-                + FaultNotes.of(effect, nodes, cluster),
-            nodes.isEmpty() ? named(effect) : nodes,
+            FaultLabels.label(effect, nodes, network.sites()) + scope.note(),
+            Extensions.NONE.with(scope).storedIn(nodes.isEmpty() ? named(effect) : nodes),
             now,
             until,
             "",

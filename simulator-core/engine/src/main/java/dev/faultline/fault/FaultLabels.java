@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Builds short labels of faults for charts and summaries. */
-final class FaultLabels {
+public final class FaultLabels {
   private static final int MAX_UNABBREVIATED = 5;
   private static final Pattern NUMBERED = Pattern.compile("([a-z]+)([1-9][0-9]{0,8})");
 
@@ -54,10 +54,29 @@ final class FaultLabels {
     };
   }
 
+  /** Returns the regions, zones or racks that the label of a fault on these nodes names. */
+  static List<String> domains(Effect effect, List<NodeId> nodes, List<Site> sites) {
+    return switch (effect) {
+      case Effect.Partition(Cut.Groups(List<List<NodeId>> groups)) ->
+          groups.stream().flatMap(side -> wholeSites(side, sites, Site::nodes).stream()).toList();
+      case Effect.Partition(Cut cut)
+          when !(cut instanceof Cut.Split || cut instanceof Cut.Bridge) ->
+          List.of();
+      default -> wholeSites(nodes, sites, Site::servers);
+    };
+  }
+
   private static String bySite(
       List<NodeId> nodes, List<Site> sites, Function<Site, List<NodeId>> members) {
+    List<String> whole = wholeSites(nodes, sites, members);
+    return whole.isEmpty() ? names(nodes) : String.join(" ", whole);
+  }
+
+  /** Returns the sites that consist of exactly these nodes, if they are fewer than the nodes. */
+  private static List<String> wholeSites(
+      List<NodeId> nodes, List<Site> sites, Function<Site, List<NodeId>> members) {
     if (sites.isEmpty()) {
-      return names(nodes);
+      return List.of();
     }
     Set<NodeId> left = new HashSet<>(nodes);
     List<String> whole = new ArrayList<>();
@@ -68,7 +87,7 @@ final class FaultLabels {
         whole.add(site.name());
       }
     }
-    return left.isEmpty() && whole.size() < nodes.size() ? String.join(" ", whole) : names(nodes);
+    return left.isEmpty() && whole.size() < nodes.size() ? whole : List.of();
   }
 
   /** Returns a label for a cut whose target has the given names. */
@@ -76,16 +95,25 @@ final class FaultLabels {
     return switch (cut) {
       case Cut.Groups(List<List<NodeId>> groups) ->
           groups.stream().map(FaultLabels::names).collect(Collectors.joining(" | "));
-      case Cut.OneWay(List<NodeId> from, List<NodeId> to) -> "cut " + arrow(from, to);
-      case Cut.Links(List<Cut.Link> links) ->
-          links.stream()
-              .map(link -> link.a() + "–" + link.b())
-              .collect(Collectors.joining(", ", "cut ", ""));
+      case Cut.OneWay oneWay -> "cut " + links(oneWay);
+      case Cut.Links links -> "cut " + links(links);
       case Cut.Bridge bridge -> "bridge over " + names;
       case Cut.Ring ring -> "ring";
       case Cut.Isolate isolate -> "isolate " + names;
       case Cut.Split split -> names + " | others";
     };
+  }
+
+  /** Describes the links that a one-way cut affects: {@code n1 → n2}. */
+  public static String links(Cut.OneWay cut) {
+    return arrow(cut.from(), cut.to());
+  }
+
+  /** Describes the links that a cut lists: {@code n1–n2, n1–n3}. */
+  public static String links(Cut.Links cut) {
+    return cut.links().stream()
+        .map(link -> link.a() + "–" + link.b())
+        .collect(Collectors.joining(", "));
   }
 
   /** Formats senders and receivers as {@code n1 → n2}; an empty list means all nodes. */

@@ -13,8 +13,8 @@ final class FaultNotes {
   /** Returns the suffix of the label of a fault on these nodes; usually empty. */
   static String of(Effect effect, List<NodeId> nodes, Cluster cluster) {
     return switch (effect) {
-      case Effect.Partition(Cut.Isolate isolate) -> clients(nodes, cluster);
-      case Effect.Partition(Cut.Split split) -> clients(nodes, cluster);
+      case Effect.Partition(Cut.Isolate isolate) -> clients(effect, nodes, cluster);
+      case Effect.Partition(Cut.Split split) -> clients(effect, nodes, cluster);
       case Effect.Slow slow -> assumedServiceTime(slow, cluster.machines(nodes));
       default -> "";
     };
@@ -32,16 +32,27 @@ final class FaultNotes {
         .orElse("");
   }
 
+  /** Returns the servers that a partition cuts off although their clients still reach them. */
+  static List<NodeId> connected(Effect effect, List<NodeId> nodes, Cluster cluster) {
+    return effect instanceof Effect.Partition
+        ? serversWithClients(nodes, cluster).stream()
+            .filter(it -> !cluster.isStandalone(it))
+            .toList()
+        : List.of();
+  }
+
+  private static List<NodeId> serversWithClients(List<NodeId> nodes, Cluster cluster) {
+    return !cluster.distinguishesStandalone() || cluster.clients().isEmpty()
+        ? List.of()
+        : nodes.stream().filter(it -> cluster.isServer(it) || cluster.isOrchestrated(it)).toList();
+  }
+
   /** Says whether the servers that a partition cuts off keep their clients. */
-  private static String clients(List<NodeId> nodes, Cluster cluster) {
-    List<NodeId> servers =
-        nodes.stream().filter(it -> cluster.isServer(it) || cluster.isOrchestrated(it)).toList();
-    if (!cluster.distinguishesStandalone() || cluster.clients().isEmpty() || servers.isEmpty()) {
-      return "";
-    }
-    List<NodeId> connected = servers.stream().filter(it -> !cluster.isStandalone(it)).toList();
+  private static String clients(Effect effect, List<NodeId> nodes, Cluster cluster) {
+    List<NodeId> servers = serversWithClients(nodes, cluster);
+    List<NodeId> connected = connected(effect, nodes, cluster);
     if (connected.isEmpty()) {
-      return " (clients cut off)";
+      return servers.isEmpty() ? "" : " (clients cut off)";
     }
     return connected.size() == servers.size()
         ? " (clients connected)"

@@ -1,5 +1,6 @@
 package dev.faultline.fault;
 
+import dev.faultline.values.Extensions;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -29,7 +30,7 @@ public record FaultSpan(
     long spent,
     Affected affected) {
   public FaultSpan {
-    nodes = List.copyOf(nodes);
+    nodes = Extensions.copyOf(nodes);
   }
 
   /** Creates a fault record in which only the nodes that were hit may be suspected of failing. */
@@ -51,7 +52,7 @@ public record FaultSpan(
         to,
         skipped,
         spent,
-        new Affected(nodes, kind.equals("partition")));
+        new Affected(nodes, EffectKind.of(kind) == EffectKind.PARTITION));
   }
 
   /** Creates the record of a fault whose impact lasts until the fault ends. */
@@ -68,17 +69,35 @@ public record FaultSpan(
 
   /** Returns whether the fault keeps its nodes down while it lasts, and then restarts them. */
   public boolean takesNodesDown() {
-    return switch (kind) {
-      case "crash", "wipe", "kill", "stop", "upgrade" -> true;
-      default -> false;
-    };
+    return effectKind().takesNodesDown();
   }
 
   /** Returns whether this is an admin command rather than a failure. */
   public boolean isOrder() {
-    return switch (kind) {
-      case "add", "remove", "replace", "members", "transfer", "rollout", "drain" -> true;
-      default -> false;
-    };
+    return effectKind().isAdminCommand();
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public EffectKind effectKind() {
+    return EffectKind.of(kind);
+  }
+
+  /** Returns whether the events of this fault have the given type in a trace. */
+  @API(status = API.Status.INTERNAL)
+  public boolean isOfType(String eventType) {
+    return kind.equals(eventType);
+  }
+
+  /** Returns the label, after the kind for a partition, whose label is only the cut. */
+  @API(status = API.Status.INTERNAL)
+  public String title() {
+    boolean wasInjected = skipped.isEmpty() || to > from;
+    return wasInjected && effectKind() == EffectKind.PARTITION ? kind + " " + label : label;
+  }
+
+  /** Returns the data behind the label. It follows from the label, so equality ignores it. */
+  @API(status = API.Status.INTERNAL)
+  public FaultScope scope() {
+    return Extensions.in(nodes).get(FaultScope.class).orElse(FaultScope.NONE);
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
@@ -302,7 +303,7 @@ final class ImpactAnalysis {
     for (Dip dip : own) {
       long since = fault.from();
       // The rollback of a rollout only begins when the fault ends.
-      if (dip.from() >= fault.spent() && !fault.kind().equals("rollout")) {
+      if (dip.from() >= fault.spent() && fault.effectKind() != EffectKind.ROLLOUT) {
         long change = changeUpTo(dip.from());
         boolean standsAlone = dip.lost() == 0 && dip.from() - Math.max(change, lastEnd) >= NEAR;
         since = standsAlone ? dip.from() : change;
@@ -352,7 +353,7 @@ final class ImpactAnalysis {
 
   private TimeTo detection(FaultSpan fault, long until, TimeTo recovery) {
     // A rollout is no failure, and a suspicion of its service may be due to any other fault.
-    if (symptoms.suspicions().isEmpty() || fault.kind().equals("rollout")) {
+    if (symptoms.suspicions().isEmpty() || fault.effectKind() == EffectKind.ROLLOUT) {
       return TimeTo.UNTOLD;
     }
     Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();
@@ -375,7 +376,7 @@ final class ImpactAnalysis {
    * suspected, instead of the first.
    */
   private static boolean stopsNodes(FaultSpan fault) {
-    return fault.takesNodesDown() || fault.kind().equals("pause");
+    return fault.effectKind().haltsNodes();
   }
 
   /** Returns whether a later fault explains why the node was suspected of having failed. */

@@ -7,6 +7,7 @@ import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.history.Symptoms;
@@ -272,7 +273,7 @@ public sealed interface ImpactThreshold extends Validation {
                 + " protocol wait for them");
       }
       for (FaultImpact impact : FaultImpact.of(ending)) {
-        if (impact.fault().kind().equals("wipe")) {
+        if (impact.fault().effectKind() == EffectKind.WIPE) {
           return Optional.of(impact.inWords() + " may have taken the only copy of others");
         }
         boolean hasRecovery = ending.end() > ending.duration();

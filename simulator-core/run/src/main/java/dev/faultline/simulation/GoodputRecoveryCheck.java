@@ -4,6 +4,7 @@ import static dev.faultline.simulation.GoodputSample.slots;
 import static dev.faultline.simulation.GoodputSample.time;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -190,13 +191,12 @@ final class GoodputRecoveryCheck {
             .or(() ->
                 run.busierThan(FaultFreeBaseline.SATURATED)
                     .map(server -> server + " is saturated"));
-    return new LivenessResult(
-        Verdict.VIOLATION,
-        "goodput did not come back within "
-            + time(bound - boundStart)
-            + " after the faults ended: "
-            + baseline.counts(last)
-            + OverloadDiagnosis.suffix(simulation, overload));
+    ViolationMessage message =
+        ViolationMessage.of(
+            "goodput did not come back within %s after the faults ended: %s",
+            time(bound - boundStart), baseline.counts(last));
+    return LivenessResult.violated(
+        OverloadDiagnosis.addTo(message, simulation, overload), Optional.empty());
   }
 
   private LivenessResult passed(GoodputSample back) {

@@ -4,23 +4,30 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessage;
 import java.util.List;
 import java.util.Optional;
 
 /** The verdict of the liveness check, its reason and, if progress stalled, a diagnosis. */
-record LivenessResult(Verdict verdict, String why, Optional<Standstill> standstill) {
+record LivenessResult(Verdict verdict, ViolationMessage why, Optional<Standstill> standstill) {
   static final String NAME = "liveness";
 
   LivenessResult(Verdict verdict, String why) {
-    this(verdict, why, Optional.empty());
+    this(verdict, ViolationMessage.of("%s", why), Optional.empty());
+  }
+
+  static LivenessResult violated(ViolationMessage why, Optional<Standstill> standstill) {
+    return new LivenessResult(Verdict.VIOLATION, why, standstill);
   }
 
   CheckResult asCheck() {
-    return new CheckResult(NAME, verdict, verdict == Verdict.UNDECIDED ? 0 : 1, Optional.of(why));
+    return new CheckResult(
+        NAME, verdict, verdict == Verdict.UNDECIDED ? 0 : 1, Optional.of(why.text()));
   }
 
   Violation asViolation(long time, long event) {
     return new Violation(
-        NAME, why, time, event, List.of(), Optional.empty(), true, List.of(), standstill);
+            NAME, "", time, event, List.of(), Optional.empty(), true, List.of(), standstill)
+        .withMessage(why);
   }
 }

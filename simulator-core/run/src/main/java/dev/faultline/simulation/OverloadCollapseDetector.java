@@ -1,6 +1,6 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.Verdict;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.workload.Cohorts;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -97,12 +97,13 @@ final class OverloadCollapseDetector {
         baseline
             .undecidedByLoad(window)
             .orElseGet(() ->
-                new LivenessResult(
-                    Verdict.VIOLATION,
-                    "goodput did not come back"
-                        + OverloadDiagnosis.suffix(simulation, Optional.of(growth))
-                        + "; "
-                        + baseline.counts(window))));
+                LivenessResult.violated(
+                    OverloadDiagnosis.addTo(
+                            ViolationMessage.of("goodput did not come back"),
+                            simulation,
+                            Optional.of(growth))
+                        .withSuffix("; " + baseline.counts(window)),
+                    Optional.empty())));
   }
 
   /**

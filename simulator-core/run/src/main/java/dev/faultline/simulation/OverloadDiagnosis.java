@@ -1,6 +1,6 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.node.Machine;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Semantics;
@@ -48,14 +48,15 @@ final class OverloadDiagnosis {
         + " of work";
   }
 
-  /** Returns a suffix for a violation's message that reports overload; empty without evidence. */
-  static String suffix(Simulation simulation, Optional<String> evidence) {
+  /** Adds the evidence of overload, if there is any, to a violation's message. */
+  static ViolationMessage addTo(
+      ViolationMessage message, Simulation simulation, Optional<String> evidence) {
     return simulation.settings().semantics().isAtLeast(Semantics.V2)
-        ? evidence.map(words -> Violation.OVERLOADED + words).orElse("")
-        : "";
+        ? evidence.map(message::withOverload).orElse(message)
+        : message;
   }
 
-  /** Like {@link #suffix}, for a violation at quiescence that a server's backlog may explain. */
+  /** Returns a suffix for a violation at quiescence that a server's backlog may explain. */
   static String suffixAtQuiescence(Simulation simulation) {
     return simulation.settings().semantics().isAtLeast(Semantics.V4)
         ? backlog(simulation)

@@ -3,6 +3,7 @@ package dev.faultline.simulation;
 import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.service.LongRunningService;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -118,23 +119,25 @@ final class ProbeWriteRecoveryCheck {
     if (!stalled.isEmpty()) {
       Standstill standstill = last.standstill();
       String words = standstill.inWords();
-      return new LivenessResult(
-          Verdict.VIOLATION,
-          (hasLongOperations() ? "no operation of " : "no write of ")
-              + names(stalled)
-              + " succeeded within "
-              + Durations.format(bound)
-              + afterFaults()
-              + OverloadDiagnosis.suffix(simulation, OverloadDiagnosis.backlog(simulation))
-              + (words.isEmpty() ? "" : ": " + words)
-              + (failsWithoutFaults(recovery, bound) ? Violation.WITHOUT_FAULTS : ""),
+      ViolationMessage message =
+          ViolationMessage.of(
+              "no %s of %s succeeded within %s%s",
+              hasLongOperations() ? "operation" : "write",
+              names(stalled),
+              Durations.format(bound),
+              afterFaults());
+      return LivenessResult.violated(
+          OverloadDiagnosis.addTo(message, simulation, OverloadDiagnosis.backlog(simulation))
+              .withDetails(words.isEmpty() ? "" : ": " + words)
+              .withDetails(failsWithoutFaults(recovery, bound) ? Violation.WITHOUT_FAULTS : ""),
           Optional.of(standstill));
     }
     String progress = "progress " + Durations.format(sinceHeal()) + afterFaults();
     Optional<String> leaderChurn =
         core.isEmpty() ? Optional.empty() : recovery.settling().flatMap(this::leaderChurn);
     return leaderChurn
-        .map(why -> new LivenessResult(Verdict.VIOLATION, why, Optional.of(Standstill.UNREST)))
+        .map(why ->
+            LivenessResult.violated(ViolationMessage.of("%s", why), Optional.of(Standstill.UNREST)))
         .orElse(new LivenessResult(Verdict.PASS, progress));
   }
 

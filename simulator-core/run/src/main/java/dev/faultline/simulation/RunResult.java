@@ -5,6 +5,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
@@ -25,7 +26,6 @@ import dev.faultline.partitioned.LogAnalysis;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apiguardian.api.API;
 
 /**
@@ -256,7 +256,9 @@ public record RunResult(
   /** Returns the pods that were on the hosts which a fault stopped, paused, slowed or drained. */
   public List<ClusterLog.Binding> podsHit(FaultSpan fault) {
     boolean actsOnHosts =
-        fault.takesNodesDown() || Set.of("pause", "slow", "drain").contains(fault.kind());
+        fault.effectKind().haltsNodes()
+            || fault.effectKind() == EffectKind.SLOW
+            || fault.effectKind() == EffectKind.DRAIN;
     return readings()
         .callGraph()
         .filter(figures -> actsOnHosts && fault.skipped().isEmpty())

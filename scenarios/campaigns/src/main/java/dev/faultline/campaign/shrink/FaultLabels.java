@@ -1,5 +1,6 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
@@ -34,7 +35,7 @@ final class FaultLabels {
   }
 
   private static boolean isOf(FaultSpan span, Handled event) {
-    return span.from() == event.time() && span.kind().equals(event.type());
+    return span.from() == event.time() && span.isOfType(event.type());
   }
 
   /** Describes the fault that an event starts, unless it was skipped or only prunes a message. */
@@ -45,8 +46,13 @@ final class FaultLabels {
   }
 
   private String words(FaultSpan span) {
-    String label = span.label().contains("|") ? "partition " + span.label() : span.label();
     FaultAction action = actions.get(span.id());
+    // The labels of other cuts have a word for the fault: "isolate n1", "cut n1 → n2".
+    boolean listsSides =
+        action != null
+            && action.effect() instanceof Effect.Partition(Cut cut)
+            && (cut instanceof Cut.Groups || cut instanceof Cut.Split);
+    String label = listsSides ? span.title() : span.label();
     return action != null && action.effect() instanceof Effect.MessageFault fault
         ? label + words(fault)
         : label + " for " + Durations.format(span.to() - span.from());

@@ -1,6 +1,7 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.shrink.RunTrace.Message;
+import dev.faultline.check.MessageTimes;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Finds the steps that a violation requires, by dropping every message that it does not depend on.
@@ -19,9 +19,6 @@ import java.util.regex.Pattern;
 final class MessageDeliveryPruner {
   /** The id prefix of the faults that drop the messages which the violation does not need. */
   static final String LOST = "not-needed-";
-
-  /** Matches times in violation messages, which differ from run to run. */
-  private static final Pattern TIMES = Pattern.compile("[0-9.]+(ns|us|ms|s)\\b");
 
   private final CandidateRunner runner;
   private final String violation;
@@ -100,6 +97,6 @@ final class MessageDeliveryPruner {
   }
 
   private static String withoutTimes(ScenarioWithResult sample) {
-    return TIMES.matcher(sample.violation().claim()).replaceAll("");
+    return MessageTimes.removed(sample.violation().claim());
   }
 }

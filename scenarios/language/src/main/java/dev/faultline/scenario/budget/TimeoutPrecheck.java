@@ -1,6 +1,7 @@
 package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.network.LinkClass;
@@ -74,7 +75,7 @@ public final class TimeoutPrecheck {
             settings.actions().stream().map(FaultAction::effect),
             settings.rules().stream().map(FaultRule::effect))
         .anyMatch(effect ->
-            effect.kind().equals("duplicate")
+            EffectKind.of(effect.kind()) == EffectKind.DUPLICATE
                 || (effect instanceof Effect.Noise noise && noise.duplicate().isPresent()));
   }
 

@@ -53,7 +53,7 @@ record ClusterRows(Rows rows, ClusterLog log) {
         pods.size() > SHOWN_PODS
             ? " and " + NumberFormats.count(pods.size() - SHOWN_PODS) + " more"
             : "";
-    return Optional.of(new Line(fault.from(), FaultRows.labelled(fault) + ": " + names + more));
+    return Optional.of(new Line(fault.from(), fault.title() + ": " + names + more));
   }
 
   void events() {

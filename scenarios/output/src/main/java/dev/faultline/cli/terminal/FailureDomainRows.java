@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Lists the nodes of each region, zone or rack that the faults of a run name. */
 final class FailureDomainRows {
@@ -20,12 +19,12 @@ final class FailureDomainRows {
   private FailureDomainRows() {}
 
   static List<String> of(CompletedRun run) {
-    Set<String> words =
+    Set<String> domains =
         run.result().faults().stream()
-            .flatMap(fault -> Stream.of(fault.label().split("[ ,:()]")))
+            .flatMap(fault -> fault.scope().domains().stream())
             .collect(Collectors.toSet());
     List<Placement.Site> named =
-        sites(run.scenario()).stream().filter(site -> words.contains(site.name())).toList();
+        sites(run.scenario()).stream().filter(site -> domains.contains(site.name())).toList();
     List<String> lines = new ArrayList<>();
     named.stream().limit(SHOWN).map(FailureDomainRows::line).forEach(lines::add);
     if (named.size() > SHOWN) {

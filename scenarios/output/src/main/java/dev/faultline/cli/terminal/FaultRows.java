@@ -66,11 +66,6 @@ record FaultRows(Rows rows, RunResult result, NodeNames names) {
   }
 
   private static String what(FaultSpan fault) {
-    return fault.skipped().isEmpty() ? labelled(fault) : fault.label() + ": " + fault.skipped();
-  }
-
-  /** Returns a fault's label, prefixed for a partition, whose label names only its sides. */
-  static String labelled(FaultSpan fault) {
-    return fault.kind().equals("partition") ? "partition " + fault.label() : fault.label();
+    return fault.skipped().isEmpty() ? fault.title() : fault.label() + ": " + fault.skipped();
   }
 }

@@ -102,6 +102,6 @@ final class ImpactTable {
     return Rows.pad(
             (impact.overlaps() ? "* " : GAP) + NumberFormats.since(impact.fault().from()),
             Rows.NAME)
-        + FaultRows.labelled(impact.fault());
+        + impact.fault().title();
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
 import dev.faultline.check.Verdicts;
-import dev.faultline.check.Violation;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.blocks.FileStatus;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.JobPaths;
@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 /** Every attempt, and the files that a client finds, agree with a sequential execution. */
 final class CorrectOutput extends JobInvariant {
   private static final int SHOWN = 6;
+
+  private static final String EXAMPLE = ". Example: ";
 
   private final MapReduceCluster cluster;
   private final JobPlan plan;
@@ -53,11 +55,10 @@ final class CorrectOutput extends JobInvariant {
         checkFiles(read, verdicts);
       }
     } catch (JobFunctionException e) {
-      report(
-          verdicts,
-          "a function of the job fails on the generated input"
-              + Violation.EXAMPLE
-              + e.getMessage());
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          ViolationMessage.of("a function of the job fails on the generated input")
+              .withDetails(EXAMPLE + e.getMessage()));
     }
   }
 
@@ -80,33 +81,39 @@ final class CorrectOutput extends JobInvariant {
               + " outputs of earlier tasks instead of "
               + inputs);
     } else if (computed.outputDigest() != reference.digest(attempt.task())) {
-      report(
-          verdicts,
-          attempt + " computed other records than a sequential execution" + cause(attempt.task()));
+      verdicts.violated(List.of(verdicts.sighting()), wrongRecords(attempt));
     }
   }
 
-  private String cause(int task) {
+  private ViolationMessage wrongRecords(AttemptId attempt) {
+    int task = attempt.task();
+    ViolationMessage message =
+        ViolationMessage.of("%s computed other records than a sequential execution", attempt);
     return reference
         .orderDependence(task)
         .map(found ->
-            ", and its reducer depends on the order of the values"
-                + Violation.EXAMPLE
-                + "for the key '"
-                + RecordText.abbreviate(found.key())
-                + "' in "
-                + plan.taskName(task)
-                + ", "
-                + call(found.values(), found.output())
-                + ", but "
-                + call(found.otherValues(), found.otherOutput()))
-        .orElse(
-            "; either its input was wrong or a function of the job is not deterministic"
-                + Violation.EXAMPLE
-                + "in "
-                + plan.taskName(task)
-                + ", which should emit "
-                + RecordText.abbreviate(reference.output(task), SHOWN));
+            message
+                .withSuffix(", and its reducer depends on the order of the values")
+                .withDetails(
+                    EXAMPLE
+                        + "for the key '"
+                        + RecordText.abbreviate(found.key())
+                        + "' in "
+                        + plan.taskName(task)
+                        + ", "
+                        + call(found.values(), found.output())
+                        + ", but "
+                        + call(found.otherValues(), found.otherOutput())))
+        .orElseGet(() ->
+            message
+                .withSuffix(
+                    "; either its input was wrong or a function of the job is not deterministic")
+                .withDetails(
+                    EXAMPLE
+                        + "in "
+                        + plan.taskName(task)
+                        + ", which should emit "
+                        + RecordText.abbreviate(reference.output(task), SHOWN)));
   }
 
   private static String call(List<String> values, List<KeyValue> output) {

@@ -4,12 +4,12 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.sharded.ShardAudit.OfLog;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -59,12 +59,13 @@ final class ReplicaLogsAreSafe extends NamedInvariant {
     @Override
     @SuppressWarnings("AnnotateFormatMethod") // the module has no dependency on Error Prone
     public void violated(List<Sighting> evidence, String format, Object... args) {
-      outer.violated(
-          evidence,
-          "the log of %s breaks %s: %s",
-          replicas,
-          invariant.name(),
-          String.format(Locale.ROOT, format, args));
+      violated(evidence, ViolationMessage.of(format, args));
+    }
+
+    @Override
+    public void violated(List<Sighting> evidence, ViolationMessage message) {
+      String log = "the log of " + replicas + " breaks " + invariant.name() + ": ";
+      outer.violated(evidence, message.withPrefix(log));
     }
   }
 }

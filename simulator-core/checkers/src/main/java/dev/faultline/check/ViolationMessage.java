@@ -1,0 +1,124 @@
+package dev.faultline.check;
+
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The message of a violation, in its parts: a claim that says what is wrong, details of one run,
+ * and optionally a signature.
+ *
+ * <p>Campaigns group failures, and name their files, by the signature or else by the claim. In both
+ * they ignore words with a digit, such as nodes, terms and times. A check that states its signature
+ * can therefore reword its claim without renaming known failures.
+ */
+@API(status = API.Status.STABLE)
+@SuppressWarnings("AnnotateFormatMethod") // the core has no dependency on Error Prone
+public final class ViolationMessage {
+  private final String claim;
+  private final String details;
+  private final Optional<String> signature;
+  private final boolean overload;
+
+  private ViolationMessage(
+      String claim, String details, Optional<String> signature, boolean overload) {
+    this.claim = claim;
+    this.details = details;
+    this.signature = signature;
+    this.overload = overload;
+  }
+
+  /** Creates a message from a format for {@code String.format} in the root locale. */
+  public static ViolationMessage of(String format, Object... args) {
+    String claim = String.format(Locale.ROOT, format, args);
+    return new ViolationMessage(claim, "", Optional.empty(), false);
+  }
+
+  /**
+   * Creates a message that states its signature. To reword a message whose failures are already
+   * stored, pass its former format as the signature.
+   *
+   * @param signature a second format for the same arguments, which it need not use
+   */
+  public static ViolationMessage withSignature(String signature, String format, Object... args) {
+    return new ViolationMessage(
+        String.format(Locale.ROOT, format, args),
+        "",
+        Optional.of(String.format(Locale.ROOT, signature, args)),
+        false);
+  }
+
+  /**
+   * Returns a copy that ends with details, such as an example, which do not identify the cause.
+   *
+   * @param more including its leading punctuation
+   */
+  public ViolationMessage withDetails(String more) {
+    return new ViolationMessage(claim, details + more, signature, overload);
+  }
+
+  /** Returns a copy whose claim and signature begin with a text. */
+  @API(status = API.Status.INTERNAL)
+  public ViolationMessage withPrefix(String prefix) {
+    return new ViolationMessage(prefix + claim, details, signature.map(prefix::concat), overload);
+  }
+
+  /** Returns a copy whose claim and signature end with a text. */
+  @API(status = API.Status.INTERNAL)
+  public ViolationMessage withSuffix(String suffix) {
+    return new ViolationMessage(
+        claim + suffix, details, signature.map(stated -> stated + suffix), overload);
+  }
+
+  /** Returns a copy that gives overload as the cause, with the evidence for it. */
+  @API(status = API.Status.INTERNAL)
+  public ViolationMessage withOverload(String evidence) {
+    return new ViolationMessage(claim, details, signature, true)
+        .withSuffix(Violation.OVERLOADED + evidence);
+  }
+
+  /** Returns the whole message. */
+  public String text() {
+    return claim + details;
+  }
+
+  /** Returns the message without its details. */
+  public String claim() {
+    return claim;
+  }
+
+  /** Returns the signature, if one was stated. */
+  public Optional<String> signature() {
+    return signature;
+  }
+
+  boolean isOfOverload() {
+    return overload;
+  }
+
+  /** Returns whether the text alone says everything. */
+  boolean isPlain() {
+    return details.isEmpty() && signature.isEmpty() && !overload;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ViolationMessage that
+        && claim.equals(that.claim)
+        && details.equals(that.details)
+        && signature.equals(that.signature)
+        && overload == that.overload;
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(claim, details, signature, overload);
+  }
+
+  @Override
+  public String toString() {
+    return text();
+  }
+}

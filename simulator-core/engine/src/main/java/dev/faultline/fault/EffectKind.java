@@ -1,0 +1,81 @@
+package dev.faultline.fault;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The kind of an {@link Effect} or a {@link FaultSpan}, which their stable API gives as a string.
+ * Rules about kinds are switches without a default, so that a new kind does not compile until each
+ * rule covers it.
+ */
+public enum EffectKind {
+  PARTITION,
+  CLOG,
+  NETWORK,
+  CRASH,
+  WIPE,
+  KILL,
+  STOP,
+  PAUSE,
+  SLOW,
+  DISK,
+  CLOCK,
+  UPGRADE,
+  ADD,
+  REMOVE,
+  REPLACE,
+  MEMBERS,
+  TRANSFER,
+  DROP,
+  DELAY,
+  DUPLICATE,
+  CORRUPT,
+  ROLLOUT,
+  DRAIN,
+  ERRORS,
+  TRAITOR,
+  /** An {@link EffectExtension} without a constant here, or a fault that expands into others. */
+  OTHER;
+
+  private static final Map<String, EffectKind> BY_KEY =
+      Stream.of(values())
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  kind -> kind.name().toLowerCase(Locale.ROOT), kind -> kind));
+
+  /** Returns the kind with this key in the scenario language. */
+  public static EffectKind of(String key) {
+    return BY_KEY.getOrDefault(key, OTHER);
+  }
+
+  /** What a kind of fault does to its targets. */
+  private enum Category {
+    OUTAGE,
+    ADMIN_COMMAND,
+    IMPAIRMENT
+  }
+
+  private Category category() {
+    return switch (this) {
+      case CRASH, WIPE, KILL, STOP, UPGRADE -> Category.OUTAGE;
+      case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN -> Category.ADMIN_COMMAND;
+      case PARTITION, CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT -> Category.IMPAIRMENT;
+      case PAUSE, SLOW, DISK, CLOCK, ERRORS, TRAITOR, OTHER -> Category.IMPAIRMENT;
+    };
+  }
+
+  boolean takesNodesDown() {
+    return category() == Category.OUTAGE;
+  }
+
+  boolean isAdminCommand() {
+    return category() == Category.ADMIN_COMMAND;
+  }
+
+  /** Returns whether the targets handle no events while the fault lasts. */
+  public boolean haltsNodes() {
+    return takesNodesDown() || this == PAUSE;
+  }
+}
