@@ -209,21 +209,12 @@ final class ClusterMembership {
     return rules.mayStand(configuration().isVoter(self), votedBefore);
   }
 
-  // Electorates: 0 is the incoming voters, 1 the outgoing voters of a joint configuration.
-
-  int electorates() {
-    return rules.electorates(configuration().isJoint());
-  }
-
-  List<Member> voters(int electorate) {
-    return electorate == 0 ? configuration().voters() : configuration().outgoing();
-  }
-
-  /**
-   * Returns whether this server is in a voter set: 0 for the incoming, 1 for the outgoing voters.
-   */
-  boolean selfVotes(int electorate) {
-    return voters(electorate).contains(self);
+  /** Returns the voter sets that must each give a majority: the incoming, then any outgoing one. */
+  List<List<Member>> voterSets() {
+    Configuration active = configuration();
+    return rules.electorates(active.isJoint()) > 1
+        ? List.of(active.voters(), active.outgoing())
+        : List.of(active.voters());
   }
 
   /**
@@ -231,25 +222,25 @@ final class ClusterMembership {
    * alone, because they answer only requests that name their disk ID.
    */
   boolean isMajority(Collection<NodeId> votes) {
-    for (int electorate = 0; electorate < electorates(); electorate++) {
+    for (List<Member> voters : voterSets()) {
       int count = 0;
       for (NodeId voter : votes) {
-        if (votes(voter, electorate)) {
+        if (isAmong(voter, voters)) {
           count++;
         }
       }
-      if (count < rules.majority(voters(electorate).size())) {
+      if (count < rules.majority(voters.size())) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean votes(NodeId server, int electorate) {
+  private boolean isAmong(NodeId server, List<Member> voters) {
     if (server.equals(self.server())) {
-      return selfVotes(electorate);
+      return voters.contains(self);
     }
-    for (Member voter : voters(electorate)) {
+    for (Member voter : voters) {
       if (voter.server().equals(server)) {
         return true;
       }

@@ -9,12 +9,22 @@ import org.jspecify.annotations.Nullable;
  * The leader's view of one follower: figure 2's {@code nextIndex[]} and {@code matchIndex[]}, and
  * the messages in flight.
  *
- * <p>A follower is in one of three states. Probing: the leader searches for the point where the
- * logs match, with one batch in flight. Replicating: the logs match, and batches are pipelined
- * (dissertation, section 10.2.1). Snapshot: the follower needs compacted entries, and gets a
- * snapshot in chunks.
+ * <p>The assertions of {@link #checkInvariants} hold whatever the follower answers and whichever
+ * rules are flawed.
  */
 final class Progress {
+  private sealed interface State {}
+
+  private enum SendingEntries implements State {
+    /** The leader searches for the point where the logs match, with one batch in flight. */
+    PROBE,
+    /** The logs match, and batches are pipelined (dissertation, section 10.2.1). */
+    REPLICATE
+  }
+
+  /** The follower needs compacted entries, and gets a snapshot in chunks, next from the offset. */
+  private record SendingSnapshot(Snapshot snapshot, long offset) implements State {}
+
   private final Member member;
 
   /**
@@ -36,16 +46,12 @@ final class Progress {
   /** The number of batches rejected for arriving out of order since the match index last rose. */
   private int reorderedRejections;
 
-  private boolean replicating;
+  private State state = SendingEntries.PROBE;
   private boolean inConfiguration;
-  private boolean votes;
-  private boolean votesOutgoing;
   private long nextIndex;
   private long matchIndex;
   private long round;
   private boolean recentActive;
-  private @Nullable Snapshot snapshot;
-  private long offset;
 
   /** Starts with the optimistic guess that the follower has the whole log (section 5.3). */
   Progress(Member member, long lastIndex, long joinedInRound, int pipeline) {
@@ -53,6 +59,7 @@ final class Progress {
     this.nextIndex = lastIndex + 1;
     this.joinedInRound = joinedInRound;
     this.pipeline = pipeline;
+    checkInvariants();
   }
 
   Member member() {
@@ -63,11 +70,8 @@ final class Progress {
     return member.server();
   }
 
-  /** Records the follower's status in the active configuration. */
-  void setMembership(boolean isMember, boolean votesNow, boolean votesAmongOutgoing) {
+  void setMember(boolean isMember) {
     inConfiguration = isMember;
-    votes = votesNow;
-    votesOutgoing = votesAmongOutgoing;
   }
 
   /**
@@ -75,10 +79,6 @@ final class Progress {
    */
   boolean isMember() {
     return inConfiguration;
-  }
-
-  boolean votesIn(int electorate) {
-    return electorate == 0 ? votes : votesOutgoing;
   }
 
   /** Returns whether a response to this heartbeat round was sent after this follower joined. */
@@ -102,12 +102,19 @@ final class Progress {
   }
 
   boolean hasInFlight() {
-    return inFlight > 0 || snapshot != null;
+    return inFlight > 0 || state instanceof SendingSnapshot;
   }
 
   /** Returns whether flow control forbids sending more. */
   boolean isPaused() {
-    return snapshot != null || inFlight >= (replicating ? pipeline : 1);
+    return inFlight >= maxInFlight();
+  }
+
+  private int maxInFlight() {
+    if (state == SendingEntries.REPLICATE) {
+      return pipeline;
+    }
+    return state == SendingEntries.PROBE ? 1 : 0;
   }
 
   /** Returns the latest heartbeat round that the follower acknowledged. */
@@ -116,9 +123,8 @@ final class Progress {
   }
 
   private void probe() {
-    replicating = false;
+    state = SendingEntries.PROBE;
     resetInFlight();
-    snapshot = null;
   }
 
   /** Treats all batches in flight as lost. */
@@ -128,10 +134,14 @@ final class Progress {
 
   /** Records a sent batch that ends at this index. The pipeline must have room for it. */
   void sent(long lastIndex) {
+    if (lastIndex < nextUnsent()) {
+      throw broken("a batch that ends at " + lastIndex + " must follow those already sent");
+    }
     if (inFlight == inFlightLastIndexes.length) {
       inFlightLastIndexes = Arrays.copyOf(inFlightLastIndexes, 2 * inFlight);
     }
     inFlightLastIndexes[inFlight++] = lastIndex;
+    checkInvariants();
   }
 
   void answered(long answeredRound) {
@@ -154,11 +164,11 @@ final class Progress {
     }
     matchIndex = index;
     nextIndex = Math.max(nextIndex, index + 1);
-    replicating = true;
     freeInFlightUpTo(index);
-    if (snapshot != null && index >= snapshot.lastIndex()) {
-      snapshot = null;
+    if (!(state instanceof SendingSnapshot sending && index < sending.snapshot().lastIndex())) {
+      state = SendingEntries.REPLICATE;
     }
+    checkInvariants();
   }
 
   private void freeInFlightUpTo(long index) {
@@ -178,6 +188,7 @@ final class Progress {
     }
     nextIndex = earlier;
     probe();
+    checkInvariants();
     return true;
   }
 
@@ -192,7 +203,7 @@ final class Progress {
    */
   boolean rejectedOutOfOrder(long previousIndex) {
     int before = inFlight;
-    if (replicating && previousIndex >= matchIndex) {
+    if (state == SendingEntries.REPLICATE && previousIndex >= matchIndex) {
       while (inFlight > 0 && inFlightLastIndexes[inFlight - 1] > previousIndex) {
         inFlight--;
       }
@@ -200,30 +211,55 @@ final class Progress {
     if (inFlight < before && ++reorderedRejections > pipeline) {
       probe();
     }
+    checkInvariants();
     return inFlight < before;
   }
 
   @Nullable Snapshot snapshot() {
-    return snapshot;
+    return state instanceof SendingSnapshot sending ? sending.snapshot() : null;
   }
 
   /** Returns the offset of the next snapshot item to send. */
   long offset() {
-    return offset;
+    return state instanceof SendingSnapshot sending ? sending.offset() : 0;
   }
 
   void startSnapshot(Snapshot latest) {
     resetInFlight();
-    snapshot = latest;
-    offset = 0;
+    state = new SendingSnapshot(latest, 0);
   }
 
   /** Records the snapshot offset that the follower asks for, and returns whether it changed. */
   boolean resumeSnapshot(long lastIndex, long wanted) {
-    boolean changed = snapshot != null && snapshot.lastIndex() == lastIndex && wanted != offset;
-    if (changed) {
-      offset = wanted;
+    if (state instanceof SendingSnapshot(Snapshot snapshot, long offset)
+        && snapshot.lastIndex() == lastIndex
+        && wanted != offset) {
+      state = new SendingSnapshot(snapshot, wanted);
+      return true;
     }
-    return changed;
+    return false;
+  }
+
+  private void checkInvariants() {
+    if (matchIndex < 0 || matchIndex >= nextIndex) {
+      throw broken("the match index must be at least 0 and below the next index");
+    }
+    if (inFlight > maxInFlight()) {
+      throw broken("at most " + maxInFlight() + " batches may be in flight");
+    }
+  }
+
+  private IllegalStateException broken(String requirement) {
+    return new IllegalStateException(
+        requirement
+            + "; "
+            + follower()
+            + " has match index "
+            + matchIndex
+            + ", next index "
+            + nextIndex
+            + " and "
+            + inFlight
+            + " batches in flight");
   }
 }

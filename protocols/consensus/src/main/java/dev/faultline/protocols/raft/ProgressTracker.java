@@ -19,14 +19,26 @@ final class ProgressTracker {
   private final NodeTable<Progress> byName = new NodeTable<>();
   private Progress[] all = {};
 
-  /** The number of voters in each voter set; a joint configuration has two sets. */
-  private int[] voters = {};
+  /** A joint configuration has two voter sets, and any other has one. */
+  private VoterSet[] voterSets = {};
 
-  /** For each voter set, a reusable buffer for sorting match indexes, including the leader's. */
-  private long[][] sortedMatches = {};
+  private static final class VoterSet {
+    final int size;
+    final Progress[] followers;
 
-  /** For each voter set, whether this server counts toward its majority. */
-  private boolean[] countsSelf = {};
+    /** Whether this server counts toward the majority. */
+    final boolean countsSelf;
+
+    /** A reusable buffer for sorting match indexes, including the leader's. */
+    final long[] sortedMatches;
+
+    VoterSet(int size, Progress[] followers, boolean countsSelf) {
+      this.size = size;
+      this.followers = followers;
+      this.countsSelf = countsSelf;
+      this.sortedMatches = new long[size + 1];
+    }
+  }
 
   ProgressTracker(ClusterMembership cluster, RaftRules rules, int pipeline) {
     this.cluster = cluster;
@@ -95,23 +107,18 @@ final class ProgressTracker {
   private void rebuild(List<Progress> now) {
     all = now.toArray(Progress[]::new);
     byName.clear();
-    int electorates = cluster.electorates();
-    voters = new int[electorates];
-    sortedMatches = new long[electorates][];
-    countsSelf = new boolean[electorates];
-    for (int electorate = 0; electorate < electorates; electorate++) {
-      voters[electorate] = cluster.voters(electorate).size();
-      sortedMatches[electorate] = new long[voters[electorate] + 1];
-      countsSelf[electorate] = rules.countsItself(cluster.selfVotes(electorate));
-    }
+    voterSets = cluster.voterSets().stream().map(this::voterSet).toArray(VoterSet[]::new);
     for (Progress follower : all) {
       byName.put(follower.follower(), follower);
-      Member member = follower.member();
-      follower.setMembership(
-          cluster.peers().contains(member),
-          cluster.voters(0).contains(member),
-          electorates > 1 && cluster.voters(1).contains(member));
+      follower.setMember(cluster.peers().contains(follower.member()));
     }
+  }
+
+  private VoterSet voterSet(List<Member> voters) {
+    return new VoterSet(
+        voters.size(),
+        Arrays.stream(all).filter(each -> voters.contains(each.member())).toArray(Progress[]::new),
+        rules.countsItself(voters.contains(cluster.self())));
   }
 
   /**
@@ -120,37 +127,35 @@ final class ProgressTracker {
    */
   long indexOnMajority(long ownMatch) {
     long index = Long.MAX_VALUE;
-    for (int electorate = 0; electorate < voters.length; electorate++) {
-      index = Math.min(index, indexOnMajority(electorate, ownMatch));
+    for (VoterSet voters : voterSets) {
+      index = Math.min(index, indexOnMajority(voters, ownMatch));
     }
     return index;
   }
 
-  private long indexOnMajority(int electorate, long ownMatch) {
-    long[] sorted = sortedMatches[electorate];
+  private long indexOnMajority(VoterSet voters, long ownMatch) {
+    long[] sorted = voters.sortedMatches;
     int count = 0;
-    if (countsSelf[electorate]) {
+    if (voters.countsSelf) {
       sorted[count++] = ownMatch;
     }
-    for (Progress follower : all) {
-      if (follower.votesIn(electorate)) {
-        sorted[count++] = follower.matchIndex();
-      }
+    for (Progress follower : voters.followers) {
+      sorted[count++] = follower.matchIndex();
     }
     Arrays.sort(sorted, 0, count);
-    return sorted[count - rules.majority(voters[electorate])];
+    return sorted[count - rules.majority(voters.size)];
   }
 
   /** Returns whether a majority, including this server, acknowledged this round or a later one. */
   boolean haveConfirmed(long round) {
-    for (int electorate = 0; electorate < voters.length; electorate++) {
-      int count = countsSelf[electorate] ? 1 : 0;
-      for (Progress follower : all) {
-        if (follower.votesIn(electorate) && follower.round() >= round) {
+    for (VoterSet voters : voterSets) {
+      int count = voters.countsSelf ? 1 : 0;
+      for (Progress follower : voters.followers) {
+        if (follower.round() >= round) {
           count++;
         }
       }
-      if (!rules.isStillLeader(count, voters[electorate])) {
+      if (!rules.isStillLeader(count, voters.size)) {
         return false;
       }
     }
@@ -174,8 +179,8 @@ final class ProgressTracker {
   /** Returns whether a majority, including this server, responded since the previous call. */
   boolean pollRecentActive() {
     boolean heard = true;
-    for (int electorate = 0; electorate < voters.length; electorate++) {
-      heard &= countRecentActive(electorate) >= rules.majority(voters[electorate]);
+    for (VoterSet voters : voterSets) {
+      heard &= countRecentActive(voters) >= rules.majority(voters.size);
     }
     for (Progress follower : all) {
       follower.clearRecentActive();
@@ -183,10 +188,10 @@ final class ProgressTracker {
     return heard;
   }
 
-  private int countRecentActive(int electorate) {
-    int count = countsSelf[electorate] ? 1 : 0;
-    for (Progress follower : all) {
-      if (follower.votesIn(electorate) && follower.isRecentActive()) {
+  private int countRecentActive(VoterSet voters) {
+    int count = voters.countsSelf ? 1 : 0;
+    for (Progress follower : voters.followers) {
+      if (follower.isRecentActive()) {
         count++;
       }
     }

@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 /**
  * Figure 2's {@code log[]}: in memory, and written through to disk. The first index is 1, until a
  * snapshot replaces a prefix (section 7).
+ *
+ * <p>Its assertions hold whichever rules are flawed and whatever the disk has lost. Properties that
+ * depend on either, such as Log Matching, are checked on facts.
  */
 final class RaftLog {
   private final WriteAheadLog<WalRecord> wal;
@@ -121,6 +124,9 @@ final class RaftLog {
 
   /** Removes the entries from an index on. The next append makes the truncation persistent. */
   void truncateFrom(long index) {
+    if (!holds(index)) {
+      throw broken("a truncation from " + index + " must start at an uncompacted entry");
+    }
     removeFrom(index);
     truncations++;
     durableIndex = Math.min(durableIndex, index - 1);
@@ -130,6 +136,9 @@ final class RaftLog {
 
   /** Discards the entries up to and including an index, and returns the remaining ones. */
   List<Entry> compact(long index) {
+    if (index < snapshotIndex || index > lastIndex()) {
+      throw broken("a snapshot up to " + index + " must end within the log");
+    }
     snapshotTerm = termAt(index);
     entries.subList(0, offsetOf(index) + 1).clear();
     snapshotIndex = index;
@@ -154,6 +163,9 @@ final class RaftLog {
   }
 
   void replay(long index, Entry entry) {
+    if (index <= snapshotIndex) {
+      throw broken("the recovered entry " + index + " must follow the snapshot");
+    }
     removeFrom(index);
     cluster.truncateFrom(index);
     entries.add(entry);
@@ -178,8 +190,17 @@ final class RaftLog {
 
   /** Advances the durable index to a mark, unless the log was truncated since. */
   void durableTo(Mark mark) {
+    if (mark.truncations() == truncations && mark.index() > lastIndex()) {
+      throw broken(
+          "the synced entry " + mark.index() + " must be in the log unless it was truncated");
+    }
     if (rules.isStillThere(mark.truncations(), truncations)) {
       durableIndex = Math.max(durableIndex, mark.index());
     }
+  }
+
+  private IllegalStateException broken(String requirement) {
+    return new IllegalStateException(
+        requirement + "; the snapshot ends at " + snapshotIndex + " and the log at " + lastIndex());
   }
 }

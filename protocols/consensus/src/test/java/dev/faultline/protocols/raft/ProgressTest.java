@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
@@ -79,5 +80,55 @@ class ProgressTest {
 
     assertThat(follower.snapshot()).isNull();
     assertThat(follower.isPaused()).isFalse();
+  }
+
+  @Test
+  void aNegativeMatchIndexIsRefused() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.matched(-1))
+        .withMessageContaining("match index must be at least 0");
+  }
+
+  @Test
+  void theNextIndexMustExceedTheMatchIndex() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> new Progress(follower.member(), -1, 0, 3))
+        .withMessageContaining("below the next index");
+  }
+
+  @Test
+  void aSecondBatchIsRefusedWhileProbing() {
+    follower.sent(11);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.sent(12))
+        .withMessageContaining("at most 1 batches");
+  }
+
+  @Test
+  void aBatchBeyondThePipelineIsRefused() {
+    follower.matched(10);
+    follower.sent(11);
+    follower.sent(12);
+    follower.sent(13);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.sent(14))
+        .withMessageContaining("at most 3 batches");
+  }
+
+  @Test
+  void aBatchIsRefusedDuringASnapshot() {
+    follower.startSnapshot(new Snapshot(7, 2, Configuration.NONE, 0, List.of()));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.sent(11))
+        .withMessageContaining("at most 0 batches");
+  }
+
+  @Test
+  void aBatchMustFollowThoseInFlight() {
+    follower.matched(10);
+    follower.sent(12);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.sent(12))
+        .withMessageContaining("must follow those already sent");
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.replicated.Command;
@@ -92,5 +93,45 @@ class RaftLogTest {
     log.append(new Entry(7, new Command.NoOp()));
     assertThat(log.lastIndex()).isEqualTo(7);
     assertThat(log.entry(7).term()).isEqualTo(7);
+  }
+
+  @Test
+  void compactedEntriesCannotBeTruncated() {
+    log.compact(4);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.truncateFrom(4))
+        .withMessageContaining("must start at an uncompacted entry");
+  }
+
+  @Test
+  void aSnapshotCannotEndBeyondTheLog() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.compact(7))
+        .withMessageContaining("must end within the log");
+  }
+
+  @Test
+  void aSnapshotCannotEndBeforeThePreviousOne() {
+    log.compact(4);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.compact(3))
+        .withMessageContaining("must end within the log");
+  }
+
+  @Test
+  void aRecoveredEntryMustFollowTheSnapshot() {
+    log.compact(4);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.replay(4, new Entry(2, new Command.NoOp())))
+        .withMessageContaining("must follow the snapshot");
+  }
+
+  @Test
+  void aLogThatShrankWithoutATruncationCannotBecomeDurable() {
+    RaftLog.Mark before = log.mark();
+    log.replay(3, new Entry(2, new Command.NoOp()));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.durableTo(before))
+        .withMessageContaining("must be in the log");
   }
 }

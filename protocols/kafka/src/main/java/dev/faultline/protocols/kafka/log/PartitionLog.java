@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The log of one replica. Appends go to the page cache: the caller decides when to sync. */
+/**
+ * The log of one replica. Appends go to the page cache: the caller decides when to sync.
+ *
+ * <p>Its assertions hold under every flaw and fault. The order of epochs is not among them, because
+ * it depends on the controllers' disks.
+ */
 public final class PartitionLog {
   private final Journal<LogEntry> journal;
   private final List<LogEntry> entries = new ArrayList<>();
@@ -46,8 +51,17 @@ public final class PartitionLog {
       throw new IllegalStateException(
           "the log ends at offset " + end.offset() + ", not at " + entry.baseOffset());
     }
+    checkJournal();
     journal.append(entry);
     index(entry);
+  }
+
+  /** Truncation and recovery rely on a batch having the same index in memory and on disk. */
+  private void checkJournal() {
+    if (journal.size() != entries.size()) {
+      throw new IllegalStateException(
+          "the journal must have the log's " + entries.size() + " batches, not " + journal.size());
+    }
   }
 
   private void index(LogEntry entry) {
@@ -61,6 +75,7 @@ public final class PartitionLog {
 
   /** Removes the batches that end after an offset, and rebuilds what was derived from them. */
   public void truncateTo(long offset) {
+    checkJournal();
     List<LogEntry> kept = List.copyOf(entries.subList(0, LogEntry.indexOf(entries, offset)));
     journal.truncate(kept.size());
     entries.clear();
@@ -83,6 +98,10 @@ public final class PartitionLog {
 
   /** Returns the position of the prefix that ends at a positive offset. */
   public LogPosition positionAt(long offset) {
+    if (offset <= 0 || offset > end.offset()) {
+      throw new IllegalStateException(
+          "a prefix must end at an offset from 1 to " + end.offset() + ", not at " + offset);
+    }
     return offset == end.offset()
         ? end
         : new LogPosition(entries.get(LogEntry.indexOf(entries, offset - 1)).leaderEpoch(), offset);

@@ -5,6 +5,7 @@ import static dev.faultline.protocols.kafka.fixtures.Fixtures.entryAfter;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.logOf;
 import static dev.faultline.protocols.kafka.fixtures.Fixtures.position;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.faultline.disk.Journal;
 import dev.faultline.disk.Stored;
@@ -66,5 +67,42 @@ class PartitionLogTest {
     assertThat(log.read(1, 5, 3)).hasSize(3);
     assertThat(log.read(1, 5, 0)).hasSize(1);
     assertThat(log.read(3, 3, 9)).isEmpty();
+  }
+
+  @Test
+  void aBatchMustStartAtTheEndOfTheLog() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.append(entryAfter(position(5, 6), 5, batch(6))))
+        .withMessageContaining("the log ends at offset 5");
+  }
+
+  @Test
+  void anAppendIsRefusedIfTheJournalDiffersFromTheLog() {
+    journal.truncate(3);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.append(entryAfter(log.end(), 5, batch(5))))
+        .withMessageContaining("5 batches, not 3");
+  }
+
+  @Test
+  void aTruncationIsRefusedIfTheJournalDiffersFromTheLog() {
+    journal.truncate(3);
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.truncateTo(2))
+        .withMessageContaining("5 batches, not 3");
+  }
+
+  @Test
+  void anEmptyPrefixHasNoPosition() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.positionAt(0))
+        .withMessageContaining("from 1 to 5");
+  }
+
+  @Test
+  void aPrefixCannotEndBeyondTheLog() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.positionAt(6))
+        .withMessageContaining("from 1 to 5");
   }
 }
